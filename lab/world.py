@@ -155,17 +155,20 @@ class World:
                     self.clock.sleep(max(min(pause - late, until - self.clock.now()), 0))
         return moment > now
 
-    def begin_call(self, host: str, channel: str, text: str, costs: float = 1.0, *, part: bool = False) -> Call:
+    def begin_call(
+        self, host: str, channel: str, text: str, costs: float = 1.0, *, part: bool = False, logon: bool = False
+    ) -> Call:
         """Receive a call: write the journal, apply faults, and let the time pass that it `costs` at speed 0.
 
-        `part`: the call is a small request, and several of them form one check.
+        `part`: the call is a small request, and several of them form one check. `logon`: the call is a step of a logon,
+        which is never polling. It must not wait for the other clients, because they may wait for its result.
         """
         with self.clock.lock:
             self.clock.now()
             if self.clock.speed == 0:
                 questions = self._questions[host]
                 asks = Asks.ANEW
-                if part or not questions.tells:
+                if not logon and (part or not questions.tells):
                     asks = questions.put(text, self.generation, small=part)
                 if asks is Asks.IN_VAIN:
                     self.clock.jump(questions.patience(self.generation, small=part), _POLL)

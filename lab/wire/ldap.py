@@ -166,7 +166,7 @@ class _Connection:
             case sansldap.BindRequest():
                 sasl = isinstance(message.authentication, sansldap.SaslCredential)
                 name = message.name or ("by SASL" if sasl else "anonymously")
-                self._call(f"bind {name}", lambda: self._bind(message))
+                self._call(f"bind {name}", lambda: self._bind(message), logon=True)
             case sansldap.SearchRequest() if unknown:
                 self._done(message, Code.UNAVAILABLE_CRITICAL_EXTENSION, f"control {unknown[0]}")
                 self._send()
@@ -189,14 +189,14 @@ class _Connection:
                 return f" ({len(self._pages.get(control.cookie, []))} left)"
         return ""
 
-    def _call(self, text: str, work: Callable[[], Code]) -> None:
+    def _call(self, text: str, work: Callable[[], Code], *, logon: bool = False) -> None:
         """Do a piece of work as a call of the journal, with its faults.
 
         Its response is sent after the lock is released.
         """
         world = self.server.world
         with world.clock.lock:
-            call = world.begin_call(self.server.controller, "ldap", text)
+            call = world.begin_call(self.server.controller, "ldap", text, logon=logon)
             if call.fault == "refuse":
                 world.end_call(call, None, False)
                 raise Reset

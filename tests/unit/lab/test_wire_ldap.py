@@ -286,3 +286,15 @@ def test_names_are_compared_in_one_way_of_writing() -> None:
     """Blanks and case do not matter; an escaped comma does not end a part."""
     assert parts("CN=A\\, B , dc = X") == parts("cn=a\\, b,DC=x") == ["cn=a\\, b", "dc=x"]
     assert parts("") == []
+
+
+def test_a_logon_does_not_wait_for_other_clients(
+    lab: Lab, bound: ldap3.Connection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The others may be waiting for this logon: the collection lets one host at a time try a password."""
+    waits: list[float] = []
+    monkeypatch.setattr(lab.world.clock, "sleep", waits.append)
+    assert bound.bind(read_server_info=False) and bound.bind(read_server_info=False)
+    assert waits == []
+    assert found(bound, SERVERS) == found(bound, SERVERS)
+    assert waits, "a repeated search is polling"
