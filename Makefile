@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Two commands do all of their set-up themselves: `make rehearse` and `make test`. `make help` lists the others.
-# PYTHON=/path/to/python chooses the interpreter, else the newest usable one of 3.11 to 3.13 is taken.
+# PYTHON=/path/to/python chooses the interpreter, else the newest usable one of 3.11 to 3.14 is taken.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c

@@ -50,6 +50,10 @@ class TransferableLock:
             self._owner = None
             self._block.release()
 
+    def locked(self) -> bool:
+        """Return whether a thread owns the lock. `threading.Condition` needs this since Python 3.14."""
+        return self._block.locked()
+
     __enter__ = acquire
 
     def __exit__(self, *details: object) -> None:

@@ -5,14 +5,20 @@
 
 from __future__ import annotations
 
+import ctypes
 import os
+
+_CLOSE_ON_EXEC = 1  # MFD_CLOEXEC
 
 
 class MemoryFile:
     """A file in memory (Linux) that can be opened by its path, from this process only."""
 
     def __init__(self, text: str) -> None:
-        self._number = os.memfd_create("lab")
+        # From the C library, because conda-forge builds Python without os.memfd_create.
+        self._number: int = ctypes.CDLL(None, use_errno=True).memfd_create(b"lab", _CLOSE_ON_EXEC)
+        if self._number < 0:
+            raise OSError(ctypes.get_errno(), f"no file in memory: {os.strerror(ctypes.get_errno())}")
         os.write(self._number, text.encode())
 
     @property
