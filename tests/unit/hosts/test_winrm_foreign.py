@@ -1,21 +1,25 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The variables of Ansible's own connection winrm: each is used or refused by its name, and none is ignored."""
+"""The variables of Ansible's own connections winrm and psrp: each is used or named, and none is ignored."""
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
+from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.connection import winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import (
     PREFIX,
+    PSRP,
+    PSRP_SETTINGS,
     SETTINGS,
     translate_options,
 )
@@ -92,3 +96,60 @@ def test_every_variable_of_ansibles_own_connection_is_known() -> None:
     }
     assert len(theirs) > 10
     assert theirs - set(SETTINGS) - own == set()
+
+
+def endpoint(more: dict[str, Any] | None = None, **psrp: Any) -> Any:
+    """Return the endpoint of a host with these variables of psrp, and ``more`` others."""
+    connection: Any = connection_loader.get("mailops.exchange.winrm", PlayContext())
+    variables = {"inventory_hostname": "ex1", "ansible_user": "CONTOSO\\exadmin", "ansible_password": "secret"}
+    connection.set_options(var_options=variables | (more or {}) | {PSRP + name: each for name, each in psrp.items()})
+    return connection._endpoint("ex1")
+
+
+@pytest.mark.parametrize(
+    ("psrp", "remedy"),
+    [
+        ({"auth": "kerberos"}, "set mailops_exchange_transport"),
+        ({"protocol": "https"}, "set mailops_exchange_scheme"),
+        ({"cert_validation": "ignore"}, "set mailops_exchange_scheme: https"),
+        ({"port": 5986}, "set mailops_exchange_port"),
+        ({"host": "ex1.dmz.example"}, "set mailops_exchange_host"),
+        ({"user": "CONTOSO\\other"}, "set mailops_exchange_user"),
+        ({"message_encryption": "always"}, "set mailops_exchange_message_encryption"),
+        ({"proxy": "socks5h://me:Zirkel@proxy:1080", "auth": "credssp"}, "make it empty"),
+    ],
+)
+def test_what_psrp_would_do_otherwise_is_refused_by_its_name(psrp: dict[str, Any], remedy: str) -> None:
+    with pytest.raises(Refused) as refused:
+        endpoint(**psrp)
+    assert all(PSRP + name in refused.value.message for name in psrp) and remedy in refused.value.remedy
+    assert "Zirkel" not in refused.value.message + refused.value.remedy
+
+
+@pytest.mark.parametrize(
+    ("more", "psrp", "warned"),
+    [
+        ({}, {"auth": "ntlm", "protocol": "http", "port": "5985", "user": "exadmin@contoso.example", "proxy": ""}, []),
+        ({"ansible_port": 5986}, {"protocol": "https", "cert_validation": "validate"}, []),
+        ({"_extras": {"ansible_winrm_transport": "kerberos"}}, {"auth": "kerberos"}, []),
+        ({"mailops_exchange_transport": "ntlm", "mailops_exchange_port": 80}, {"auth": "credssp", "port": 5986}, []),
+        (
+            {"ansible_port": 5985},
+            {"cert_validation": "ignore", "read_timeout": 90},
+            ["cert_validation", "read_timeout"],
+        ),
+    ],
+)
+def test_variables_of_psrp_that_lose_no_protection_can_stay(
+    monkeypatch: pytest.MonkeyPatch, more: dict[str, Any], psrp: dict[str, Any], warned: list[str]
+) -> None:
+    said: list[str] = []
+    monkeypatch.setattr(winrm.display, "warning", said.append)
+    assert endpoint(more, **psrp) == endpoint(more)
+    assert [text.split()[0].removeprefix(PSRP) for text in said] == warned
+
+
+def test_every_variable_of_psrp_reaches_the_check() -> None:
+    source = Path(connection_loader.find_plugin("ansible.builtin.psrp")).read_text(encoding="utf-8")
+    declared = {each["name"] for each in yaml.safe_load(winrm.DOCUMENTATION)["options"]["psrp"]["vars"]}
+    assert {PSRP + name for name in PSRP_SETTINGS} == declared >= {*re.findall(rf"name: ({PSRP}\w+)", source)}

@@ -5,17 +5,20 @@
 
 None is ignored silently: an operator who asks for Kerberos must not be logged on by NTLM. An equivalent setting of this
 collection wins, so that a variable that other servers need can stay where it is.
+
+Those of the connection psrp (``ansible_psrp_*``) are not adopted, but compared with what is in force.
 """
 
 from __future__ import annotations
 
 import difflib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
+from ..accounts import same_account
 from ..errors import Refused
 
-PREFIX = "ansible_winrm_"
+PREFIX, PSRP = "ansible_winrm_", "ansible_psrp_"
 _TRUE, _FALSE = ("1", "1.0", "yes", "on", "true", "y", "t"), ("0", "0.0", "no", "off", "false", "n", "f")
 _LOGONS = ("ntlm", "kerberos", "certificate")
 
@@ -43,6 +46,45 @@ def translate_options(theirs: Mapping[str, Any], own: Mapping[str, Any]) -> dict
         except _Unsupported as error:
             raise _refusal(name, str(error)) from None
     return found
+
+
+def check_psrp_options(theirs: Mapping[str, Any], in_force: Mapping[str, Any], own: Collection[str]) -> list[str]:
+    """Return a warning for each variable of psrp that has no effect, and whose loss weakens nothing.
+
+    ``theirs``: variable -> value. ``in_force``: this connection's values, by the names of its settings without their
+    prefix, and ``has_port``: whether a port was given. ``own``: the settings that the operator has made. Raises
+    Refused, which names all other variables that differ, without their values: a proxy may have a password.
+    """
+    given = {name.removeprefix(PSRP): value for name, value in theirs.items() if value not in (None, "", [])}
+    # [V, psrp.py of ansible-core] Without a protocol, psrp uses TLS on every port but 5985.
+    chosen = "protocol" in given or "port" in given or "scheme" in own or in_force["has_port"]
+    plain = in_force["scheme"] == "http" and not chosen
+    refused, warnings = {}, []
+    for name, value in given.items():
+        setting, harmless = PSRP_SETTINGS[name]
+        word = str(value).strip().casefold()
+        if plain and setting in ("cert_validation", "ca_trust_path"):
+            refused[name] = f"set mailops_exchange_scheme: https, and mailops_exchange_{setting}"
+        elif setting in own or (setting and _says_the_same(setting, word, in_force[setting])):
+            continue
+        elif harmless is _ANY or word in harmless:
+            instead = f"; the setting here is mailops_exchange_{setting}" if setting else ""
+            warnings.append(f"{PSRP}{name} has no effect on the connection mailops.exchange.winrm{instead}.")
+        else:
+            refused[name] = f"set mailops_exchange_{setting}" if setting else "remove it, or make it empty for this run"
+    if refused:
+        raise Refused(
+            "this connection does not use the variables of Ansible's connection psrp, and would not do what these ask"
+            f" for: {', '.join(PSRP + name for name in refused)}",
+            remedy="; ".join(f"for {PSRP}{name} {remedy}" for name, remedy in refused.items()),
+        )
+    return warnings
+
+
+def _says_the_same(setting: str, word: str, in_force: Any) -> bool:
+    if isinstance(in_force, bool):
+        return word in (_TRUE if in_force else _FALSE)
+    return same_account(word, in_force) if setting == "user" else word == str(in_force).casefold()
 
 
 def _by_option(option: str | None, value: Any) -> dict[str, Any]:
@@ -173,4 +215,33 @@ SETTINGS: dict[str, tuple[str | None, Callable[[Any, Mapping[str, Any]], Any]]] 
     "send_cbt": ("send_cbt", _boolean),
     "proxy": (None, _no_proxy),
     "credssp_disable_tlsv1_2": (None, _never("remove it: CredSSP is not offered")),
+}
+
+_ANY = ("any value",)
+# Name without its prefix -> the setting of this collection, if any, and the values that ask for no more than it gives.
+PSRP_SETTINGS: dict[str, tuple[str, tuple[str, ...]]] = {
+    "host": ("host", ()),
+    "port": ("port", ()),
+    "user": ("user", ()),
+    "protocol": ("scheme", ("http",)),
+    "path": ("path", ()),
+    # negotiate allows NTLM.
+    "auth": ("transport", ("negotiate", "ntlm")),
+    "cert_validation": ("cert_validation", ("ignore",)),
+    "ca_cert": ("ca_trust_path", ()),
+    "cert_trust_path": ("ca_trust_path", ()),
+    "message_encryption": ("message_encryption", ("auto", "never")),
+    "certificate_pem": ("certificate_pem", ()),
+    "certificate_key_pem": ("certificate_key_pem", ()),
+    "certificate_key_password": ("certificate_key_password", ()),
+    "negotiate_hostname_override": ("kerberos_hostname_override", ()),
+    "negotiate_service": ("kerberos_service", ("host", "http", "wsman")),
+    "negotiate_delegate": ("kerberos_delegation", _ANY),
+    "proxy": ("", ()),
+    # Another endpoint may restrict the account, and the shell of cmd.exe does not.
+    "configuration_name": ("", ("microsoft.powershell",)),
+    **{name: (name, _ANY) for name in ("connection_timeout", "operation_timeout", "read_timeout")},
+    **dict.fromkeys(("negotiate_send_cbt", "ignore_proxy", "max_envelope_size", "no_profile"), ("", _ANY)),
+    **dict.fromkeys(("reconnection_retries", "reconnection_backoff", "connection_backoff"), ("", _ANY)),
+    **dict.fromkeys(("credssp_auth_mechanism", "credssp_disable_tlsv1_2", "credssp_minimum_version"), ("", _ANY)),
 }
