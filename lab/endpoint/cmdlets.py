@@ -152,6 +152,8 @@ def _set_component_state(organization: Organization, here: Server, parameters: P
             here=both or bool(parameters.get("LocalOnly")),
             directory=both or bool(parameters.get("RemoteOnly")),
         )
+        if component == WIDE:
+            server.on_wide_request()
     yield from ()
 
 

@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
 
+from ..tables import sentence
 from .common import CHANGES, CONFIGURATION, CONTROLLER, DATA, ENTRY, Cmdlet, Parameters, entry_of, missing, server_of
 from .copies import REPLICATION, Database, status
 from .dags import Dag
@@ -213,7 +214,7 @@ def _test_replication(organization: Organization, here: Server, parameters: Para
         kind = "Microsoft.Exchange.Monitoring.ReplicationCheckOutcome"
         result = Thing(
             ("Microsoft.Exchange.Monitoring.ReplicationCheckResult",),
-            "*FAILED*" if wrong else "Passed",
+            sentence(here.language, "check_failed" if wrong else "check_passed"),
             {"Value": Word("Microsoft.Exchange.Monitoring.ReplicationCheckResultEnum", *_outcome(wrong))},
         )
         properties = {

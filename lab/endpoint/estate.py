@@ -12,6 +12,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ..exchange.modern_exchange import cumulative, products
+from ..tables import sentence
 from ..wire.ntlm import Accounts
 from ..wire.weather import Weather
 from .active_manager import ActiveManager, carry_out
@@ -149,6 +150,8 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
         site=settings["site"],
         activation_policy=settings["activation_policy"],
         components={name: dict(states) for name, states in settings["components"].items()},
+        language=host.language,
+        on_wide_request=partial(_log_end_of_front_end, host),
     )
     server.move_now, server.max_active = settings["move_now"], settings["max_active"]
     server.own_port = "own_port" not in host.lacks
@@ -161,6 +164,15 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
         host.registry.set(f"{_HTTP}\\{_BACK_END}", "SslCertHash", "REG_BINARY", _DELETED)
     host.world.observers.append(partial(_bind_back_end, host, server))
     return server
+
+
+def _log_end_of_front_end(host: Host) -> None:
+    """Log that the Frontend Transport service has ended, as Exchange 2013 and 2016 do by design [V, KB 4043629]."""
+    name = "MSExchangeFrontEndTransport"
+    if host.product in ("2013", "2016") and host.service_running(name):
+        display = host.services[name].display
+        text = sentence(host.language, "service_ended").format(service=display)
+        host.log_event("System", "Service Control Manager", 7031, "error", text, [display, "1"])
 
 
 def _certify(organization: Organization, host: Host, server: Server, hours: float) -> None:

@@ -98,6 +98,9 @@ class Server:
     """Protocols for clients that connect over the web."""
     own_port: bool = True
     """False if an administrator has bound a connector of the Transport service to the front end's port."""
+    language: str = "en"
+    on_wide_request: Callable[[], None] = lambda: None
+    """Called when the whole server is taken offline or online."""
 
     def state(self, component: str) -> str:
         """Return the effective state of a component: the strictest one that was requested.

@@ -10,7 +10,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from ..errors import EstateError
-from ..tables import table
+from ..tables import sentence, table
 from .services import Service
 from .systems import TODAY
 
@@ -80,6 +80,8 @@ def build_services(host: Host, beyond: dict[str, Any], more: list[Row]) -> Servi
     services = Services()
     for row in [*rows, *more]:
         services[row["name"]] = service = service_of(row)
+        if service.name.startswith("MSExchange"):
+            service.display = sentence(host.world.language, service.name, service.display)
         if host.cluster_name and service.name in managed:
             service.cluster_managed, service.start_type = True, "manual"
     if "ClusSvc" in services:

@@ -34,10 +34,14 @@ def properties(thing: Any) -> dict[str, Any]:
 
 
 def _properties(thing: Any, above: tuple[int, ...]) -> dict[str, Any]:
+    within = (*above, id(thing))
+    return {each.name: plain(each.get_value(thing), within) for each in _named(thing)}
+
+
+def _named(thing: Any) -> list[Any]:
     meta = getattr(thing, "PSObject", None)
     named = [*meta.adapted_properties, *meta.extended_properties] if meta is not None else []
-    within = (*above, id(thing))
-    return {each.name: plain(each.get_value(thing), within) for each in named if each.name not in _BESIDE}
+    return [each for each in named if each.name not in _BESIDE]
 
 
 def plain(value: Any, above: tuple[int, ...] = ()) -> Any:
@@ -68,7 +72,13 @@ def _compound(value: Any, above: tuple[int, ...]) -> Any:
     if isinstance(value, Iterable):
         return [plain(inner, above) for inner in value]
     text = _text(value)
-    return (_properties(value, above) or None) if text is None else text
+    if text is None:
+        return _properties(value, above) or None
+    # The result of Test-ReplicationHealth wraps an enumeration value. Its text is translated, the value's name is not.
+    if [each.name for each in _named(value)] == ["Value"]:
+        name = _properties(value, above)["Value"]
+        return name if isinstance(name, str) else text
+    return text
 
 
 def _text(value: Any) -> str | None:

@@ -4,7 +4,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Errors that appear in the event logs after a healthy restart, and need not be reported. ``sources``: names in WMI and in the log
-# itself; ``about``: a text that the entry must contain, if the same number can have another meaning.
+# itself; ``about``: a text that the entry must contain, if the same number can have another meaning; ``service``: a
+# service whose display name on the host counts like ``about``, because that name is translated.
 
 - # Exchange queries its own account before the domain's services respond. Logged when a server restarts [V, KB 2025528]
   sources: [MSExchange ADAccess, MSExchangeADAccess]
@@ -14,6 +15,8 @@
   sources: [Service Control Manager]
   ids: [7031]
   about: Frontend Transport
+  # In German "Microsoft Exchange-Front-End-Transport" [V, Microsoft's German page on legacy transport agents]
+  service: MSExchangeFrontEndTransport
 - # A counter of a process that has ended, mostly harmless [V, Microsoft's support blog: Not all 106 are created equal]
   sources: [MSExchange Common]
   ids: [106]

@@ -10,7 +10,8 @@ start show what is normal there, in addition to the day before an update.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from ...hosts.models import Event
 from ...hosts.session import Session
@@ -34,25 +35,39 @@ def read(session: Session, since: float, started: float | None = None, *, until:
         until = min(started + _STARTING, since)
         for log in LOGS:
             found += session.events(log, since=started, until=until, limit=_MOST, errors=True)
-    return kinds(found)
+    # The services are only read if an entry may name one in another language.
+    unsure = any("service" in known for event in found if not _usual(event, {}) for known in _known(event))
+    services = session.all_services().values() if unsure else ()
+    return kinds(found, {each.name.casefold(): each.display_name for each in services if each.display_name})
 
 
-def kinds(events: Iterable[Event]) -> dict[str, str]:
-    """Return source and number -> count and beginning of the newest. Pure. ``events``: newest of a kind first."""
+def kinds(events: Iterable[Event], display_names: Mapping[str, str]) -> dict[str, str]:
+    """Return source and number -> count and beginning of the newest. Pure.
+
+    ``events``: newest of a kind first. ``display_names``: of the host's services, by their names in lower case.
+    """
     often: Counter[str] = Counter()
     texts: dict[str, str] = {}
     for event in events:
-        if not _usual(event):
+        if not _usual(event, display_names):
             name = f"{event.source} {event.id}"
             often[name] += 1
             texts.setdefault(name, " ".join(event.text.partition("\n")[0].split())[:_LONGEST].rstrip("."))
     return {name: f"{count} times: {texts[name]}" if count > 1 else texts[name] for name, count in often.items()}
 
 
-def _usual(event: Event) -> bool:
-    return any(
-        event.id in known["ids"]
-        and event.source.casefold() in map(str.casefold, known["sources"])
-        and known.get("about", "") in event.text
+def _usual(event: Event, display_names: Mapping[str, str]) -> bool:
+    for known in _known(event):
+        about = known.get("about", "")
+        if about in event.text or display_names.get(known.get("service", "").casefold(), about) in event.text:
+            return True
+    return False
+
+
+def _known(event: Event) -> list[dict[str, Any]]:
+    """Return the usual errors with the source and number of an entry."""
+    return [
+        known
         for known in load_data("usual_errors.yml")
-    )
+        if event.id in known["ids"] and event.source.casefold() in map(str.casefold, known["sources"])
+    ]
