@@ -86,7 +86,7 @@ class ReplayedDirectory(LdapServer):
 class _Replayed(_Connection):
     server: ReplayedDirectory
 
-    def _call(self, text: str, work: Callable[[], Code]) -> None:
+    def _call(self, text: str, work: Callable[[], Code], *, logon: bool = False) -> None:
         work()
         self._send()
 
