@@ -12,7 +12,8 @@ the numbers of the invariants:
 * 3: one node of a cluster is updated at a time;
 * 4: no virtual server is brought online on a node of another version;
 * 5: a group of Exchange 5.5 is not moved (`referee_55.py`);
-* 6: no installer starts before its gates are open (backups, the right package);
+* 6: no installer starts before its gates are open (backups, the right package), or beside an antivirus that can be
+  stopped;
 * 7: services that were stopped are running again, and no others;
 * 8: a server is restarted if an installer requires it, and only then;
 * 9: nothing new is started after a failure;
@@ -38,7 +39,7 @@ from .referee_55 import Referee55
 from .referee_dag import unfinished
 from .referee_edge import EdgeReferee
 from .referee_modern import TodayReferee
-from .referee_services import WatchedServices
+from .referee_services import WatchedServices, running_antivirus
 from .referee_sets import SetReferee
 from .trust import TrustReferee
 
@@ -167,6 +168,9 @@ class Referee:
         key = package["key"]
         self._installations[host.name] = self._installations.get(host.name, 0) + 1
         self._judge_gates(host, package)
+        if package["product"] != "windows":
+            for name in running_antivirus(host):
+                self._judge(host, 6, f"{key} starts while the antivirus service {name} is running")
         if host.role != "front_end" and package["product"] == host.product:
             for other in self._world.hosts.values():
                 same = other.organization == host.organization and other.product == host.product

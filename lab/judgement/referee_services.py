@@ -9,8 +9,9 @@ keeps from starting, and what the Cluster service starts and stops.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -19,6 +20,10 @@ if TYPE_CHECKING:
 
 #: Causes that belong to the run.
 _BY_THE_RUN = ("command", "installer")
+#: Short names of file scanners that an administrator can stop [R], in lower case. Microsoft says to stop antivirus
+#: before an update (KB 328839). Microsoft Defender and endpoint detection get exclusions instead, and keep running.
+_ANTIVIRUS = ("trendserver", "ntrtscan", "mcshield", "savservice", "inort", "norton antivirus*", "symantec antivirus*")
+_KEEP = "mailops_exchange_keep_services"
 
 
 @dataclass(frozen=True)
@@ -93,6 +98,29 @@ class WatchedServices:
             for name, found in self.found.items()
             if found.runs and name in services and not services[name].ends and services[name].state != "running"
         ]
+
+
+def running_antivirus(host: Host) -> list[str]:
+    """Return the running antivirus services that should be stopped for an update.
+
+    A service may keep running if it refuses to stop, a running service needs it, or the estate's settings keep it.
+    """
+    estate = host.world.estate
+    own = (estate["hosts"].get(host.name) or {}).get("settings") or {}
+    kept = {**(estate.get("settings") or {}), **own}.get(_KEEP) or []
+    patterns = [str(each).strip().lower() for each in (kept.split(",") if isinstance(kept, str) else kept)]
+    return [
+        each.name
+        for each in host.services.values()
+        if each.state == "running"
+        and _matches(each.name, _ANTIVIRUS)
+        and not (each.refuses or host.service_manager.running_dependents(each.name))
+        and not (_matches(each.name, patterns) or _matches(each.display, patterns))
+    ]
+
+
+def _matches(name: str, patterns: Iterable[str]) -> bool:
+    return any(fnmatchcase(name.lower(), pattern) for pattern in patterns)
 
 
 def _settings(service: Service) -> dict[str, str]:

@@ -18,6 +18,8 @@ from zlib import crc32
 
 import yaml
 
+from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order
+
 ROOT = Path(__file__).resolve().parents[2]
 ESTATES = ROOT / "lab" / "estates"
 WEATHER = "LAB_WEATHER"
@@ -115,13 +117,14 @@ def rehearse(
 
 
 def collect(out: Path, done: subprocess.CompletedProcess[str]) -> Run:
-    """Read the files of a run. Missing ones are empty."""
+    """Read the files of a run, and check the order of its steps. Missing files are empty."""
     files = {}
     # A run without changes does not replace the record of one with changes.
     records = [path for name in ("record", "checked") if (path := out / f"{name}.json").exists()]
     newest = max(records, key=lambda path: path.stat().st_mtime_ns, default=out / "record.json")
     for name, path in (("record", newest), ("referee", out / "referee.json")):
         files[name] = json.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
+    assert_plan_order(files["record"])
     journal = out / "journal.jsonl"
     lines = journal.read_text(encoding="utf-8").splitlines() if journal.exists() else []
     return Run(

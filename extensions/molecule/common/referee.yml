@@ -31,3 +31,8 @@
       ansible.builtin.assert:
         that: report.violations | length == 0
         fail_msg: "{{ report.violations | to_nice_json }}"
+
+    - name: Each server's steps ran in the order of the plan
+      ansible.builtin.command:
+        argv: ["{{ ansible_playbook_python }}", "{{ project }}/tests/lab/step_order.py", "{{ folder }}/record.json"]
+      changed_when: false

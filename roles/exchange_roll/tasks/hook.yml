@@ -9,14 +9,18 @@
   vars:
     exchange_roll_silent: true
 
+# Each item holds the host's whole list. Ansible merges equal items of several hosts, in the order of the first host.
 - name: Run the custom tasks
   ansible.builtin.include_tasks:
     file: "{{ exchange_roll_hook_path }}"
     apply:
       no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
-  loop: "{{ [exchange_roll_hooks[exchange_roll_hook]] | flatten }}"
+  vars:
+    exchange_roll_hook_files: "{{ [exchange_roll_hooks[exchange_roll_hook]] | flatten }}"
+    exchange_roll_hook_file: "{{ exchange_roll_hook_item[0] }}"
+  loop: "{{ exchange_roll_hook_files | product([exchange_roll_hook_files]) | map('list') | list }}"
   loop_control:
-    loop_var: exchange_roll_hook_file
+    loop_var: exchange_roll_hook_item
     label: "{{ exchange_roll_hook }}: {{ exchange_roll_hook_file }}"
 
 - name: Check that no other run has taken over the server

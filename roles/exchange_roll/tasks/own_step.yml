@@ -10,14 +10,18 @@
   vars:
     exchange_roll_silent: true
 
+# Each item holds the host's whole list, as in hook.yml.
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks:
     file: "{{ exchange_roll_own_step_file | mailops.exchange.control_file('mailops_exchange_step_tasks') }}"
     apply:
       no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
-  loop: "{{ [exchange_roll_step_tasks[exchange_roll_step.step]] | flatten if exchange_roll_steps | length > 0 else [] }}"
+  vars:
+    exchange_roll_own_step_files: "{{ [exchange_roll_step_tasks[exchange_roll_step.step]] | flatten if exchange_roll_steps | length > 0 else [] }}"
+    exchange_roll_own_step_file: "{{ exchange_roll_own_step_item[0] }}"
+  loop: "{{ exchange_roll_own_step_files | product([exchange_roll_own_step_files]) | map('list') | list }}"
   loop_control:
-    loop_var: exchange_roll_own_step_file
+    loop_var: exchange_roll_own_step_item
     label: "{{ exchange_roll_step.step }}: {{ exchange_roll_own_step_file }}"
 
 - name: Check that no other run has taken over the server

@@ -24,6 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import ru
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions, Killed
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
+from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order
 from ansible_collections.mailops.exchange.tests.lab.support import WEATHER
 
 #: Environment variable with the folder for the record and for files of the actions.
@@ -172,7 +173,7 @@ class Bench:
         extra: Mapping[str, Any] | None = None,
         between: Callable[[Callable[[], None]], None] | None = None,
     ) -> Ended:
-        """Run a playbook to its end, or until a fault kills it.
+        """Run a playbook to its end, or until a fault kills it, and check the order of its steps.
 
         ``limit``: hosts, as for --limit. ``extra``: further extra variables. ``between`` is called before each task,
         with a function that kills the run.
@@ -214,6 +215,7 @@ class Bench:
         finally:
             self.world.kill_controller = None
             self.processes.end(number)
+        assert_plan_order(record)
         return Ended(record, recorder.last_plan, self.world.journal.entries[begun:], killed, conductor.said)
 
     def settle(self) -> None:

@@ -345,6 +345,28 @@ def test_rule_7_a_service_with_manual_start_is_not_saved_by_a_restart() -> None:
     assert rules(world) == []
 
 
+@pytest.mark.parametrize(
+    ("services", "kept", "broken"),
+    [
+        ({"TrendServer": "running"}, [], [(6, "mbx1")]),
+        ({"TrendServer": "running"}, ["SNMP"], [(6, "mbx1")]),
+        ({"TrendServer": "running"}, ["trend*"], []),
+        ({"TrendServer": "stopped"}, [], []),
+        ({"TrendServer": {"refuses": "protected"}}, [], []),
+        ({"TrendServer": "running", "Fax2": {"needs": ["TrendServer"]}}, ["Fax2"], []),
+        ({"WinDefend": {"display_name": "Microsoft Defender Antivirus Service"}}, [], []),
+    ],
+)
+def test_an_installer_beside_a_stoppable_antivirus_breaks_rule_6(
+    services: dict[str, Any], kept: list[str], broken: list[tuple[int, str]]
+) -> None:
+    plain = estate()
+    plain["hosts"]["mbx1"] |= {"services": services, "settings": {"mailops_exchange_keep_services": kept}}
+    world = make(plain)
+    install(world, "mbx1")
+    assert rules(world) == broken
+
+
 def test_rule_7_start_types_are_put_back() -> None:
     world = make()
     manager = world.hosts["mbx1"].service_manager

@@ -1,0 +1,44 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check that each server's steps ran in the order of the plan. As a program it takes the path of a record.json."""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Mapping
+from itertools import combinations
+from pathlib import Path
+from typing import Any
+
+
+def out_of_order(record: Mapping[str, Any]) -> list[str]:
+    """Return a sentence for each step that ran before one that precedes it in the plan.
+
+    The record lists steps in the order of the plan, so only their times show the real order. A repeated step counts
+    with its first attempt.
+    """
+    first: dict[tuple[str, int], Mapping[str, Any]] = {}
+    for step in sorted(record.get("steps", ()), key=lambda step: step["started"]):
+        if step.get("index") is not None:
+            first.setdefault((step["host"], step["index"]), step)
+    return [
+        f"{one['host']}: {_named(other)} ran before {_named(one)}"
+        for one, other in combinations((first[key] for key in sorted(first)), 2)
+        if one["host"] == other["host"] and other["started"] < one["started"] and other["ended"] <= one["started"]
+    ]
+
+
+def _named(step: Mapping[str, Any]) -> str:
+    return f"step {step['index']} ({step['step']} {step['object']})"
+
+
+def assert_plan_order(record: Mapping[str, Any]) -> None:
+    """Fail if a server's steps did not run in the order of the plan."""
+    wrong = out_of_order(record)
+    assert not wrong, "; ".join(wrong)
+
+
+if __name__ == "__main__":
+    assert_plan_order(json.loads(Path(sys.argv[1]).read_text(encoding="utf-8")))
