@@ -88,13 +88,9 @@ def test_after_the_window_nothing_new_begins_and_the_approval_holds_until_the_en
     with serving(tmp_path, two_nodes()) as lab:
         digest = lab.play("plan", record="run").record["digest"]
         approved = f"approved_plan={digest}"
-        for unused in range(2):
-            late = lab.play("apply", "-e", approved, "-e", "mailops_exchange_stop_after=2026-01-01T04:00", record="run")
-            # The first run copies the packages, the second one finds them there, and neither may start anything else.
-            assert late.status == 2, late.output[-2000:]
-            assert late.record["outcome"] == "stopped"
-            assert any("n1" in problem["what"] and "window" in problem["what"] for problem in late.record["problems"])
-            assert not [entry for entry in lab.calls if "/unattend" in entry["call"]]
+        late = lab.play("apply", "-e", approved, "-e", "mailops_exchange_stop_after=2026-01-01T04:00", record="run")
+        assert (late.status, late.record["outcome"], late.steps) == (2, "refused", []), late.output[-2000:]
+        assert any("n1" in problem["what"] and "window" in problem["what"] for problem in late.record["problems"])
         begin = {"mailops_exchange_start_after": SOON}
         done = lab.play("apply", "-e", approved, "-e", json.dumps(begin), record="run")
         assert (done.status, done.record["outcome"]) == (0, "done"), done.output[-3000:]

@@ -17,6 +17,7 @@
   when:
     - "'before_run' in exchange_roll_hooks"
     - exchange_roll_current.changes
+    - not exchange_roll_window_closed
   run_once: true
 
 - name: Restore what did not return after an earlier update
@@ -38,3 +39,4 @@
     - exchange_roll_current.digest == exchange_roll_approved_plan
     - inventory_hostname in [exchange_roll_current.waves | flatten | first | default(''), exchange_roll_current.waves | flatten | last | default('')]
     - not exchange_roll_rehearsal
+    - not exchange_roll_window_closed

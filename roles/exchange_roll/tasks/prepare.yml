@@ -7,13 +7,16 @@
 
 - name: Prepare the server
   block:
+    # Each item holds the host's whole list, as in hook.yml. Custom tasks of one server make its list differ.
     - name: Prepare the server
-      ansible.builtin.include_tasks: "{{ exchange_roll_part.file }}"
-      loop: "{{ exchange_roll_current | mailops.exchange.prepare_parts(exchange_roll_step_tasks, exchange_roll_pages) }}"
+      ansible.builtin.include_tasks: prepare_part.yml
+      loop: "{{ exchange_roll_preparations | product([exchange_roll_preparations]) | map('list') | list }}"
       loop_control:
-        loop_var: exchange_roll_part
+        loop_var: exchange_roll_preparation
         label: "{{ exchange_roll_part.label }}"
       vars:
+        exchange_roll_preparations: "{{ exchange_roll_current | mailops.exchange.prepare_parts(exchange_roll_step_tasks, exchange_roll_pages) }}"
+        exchange_roll_part: "{{ exchange_roll_preparation[0] }}"
         exchange_roll_steps: "{{ exchange_roll_prepare | selectattr('step', 'eq', exchange_roll_part.word) | list }}"
 
     - name: Record that the server is prepared

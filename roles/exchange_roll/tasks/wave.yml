@@ -13,13 +13,16 @@
       when:
         - exchange_roll_turn.wave | int > 0
         - "'after_wave' in exchange_roll_hooks"
+        - not exchange_roll_only_finishes
 
     - name: Run the custom tasks before the wave
       ansible.builtin.include_tasks: hook.yml
       vars:
         exchange_roll_hook: before_wave
         exchange_roll_wave: "{{ exchange_roll_turn.wave | int }}"
-      when: "'before_wave' in exchange_roll_hooks"
+      when:
+        - "'before_wave' in exchange_roll_hooks"
+        - not exchange_roll_only_finishes
 
     - name: Record that the wave has begun
       ansible.builtin.set_fact:
@@ -41,4 +44,6 @@
 - name: Stop if something failed before the wave
   ansible.builtin.fail:
     msg: "{{ inventory_hostname }} is left as it is: what runs before the wave failed on {{ exchange_roll_wave_first }}."
-  when: hostvars[exchange_roll_wave_first].exchange_roll_wave_begun is undefined
+  when:
+    - hostvars[exchange_roll_wave_first].exchange_roll_wave_begun is undefined
+    - not exchange_roll_only_finishes

@@ -1,0 +1,115 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""After the end of the maintenance window nothing begins. Only interrupted work is finished."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.support import write
+
+END = "mailops_exchange_stop_after"
+OPEN, CLOSED = "2099-01-01 00:00", "2000-01-01 00:00"
+PLACES = [f"{when}_{what}" for what in ("run", "wave", "turn", "installation") for when in ("before", "after")]
+SU = {"update": "exchange-2026-10-su", "speed": 0, "hosts": {"ex1": {"product": "2019"}, "ex2": {"product": "2019"}}}
+CU = {
+    "update": ["exchangese-rtm", "exchange-2026-10-su"],
+    "speed": 0,
+    "directory": {"prepared_for": "exchange2019-cu14"},
+    "hosts": {"ex1": {"product": "2019", "build": "15.2.1544.25"}},
+}
+
+
+def settings(folder: Path, end: str) -> dict[str, Any]:
+    """Return the end of the window, and hooks that print their place."""
+    hook = str(write(folder, "hook.yml", [{"ansible.builtin.debug": {"msg": "hook {{ exchange_roll_hook }}"}}]))
+    return {END: end, "mailops_exchange_hooks": dict.fromkeys(PLACES, hook)}
+
+
+def hooks(run: Ended) -> list[str]:
+    return [line.replace(" hook", "") for line in run.said if ": hook " in line]
+
+
+def steps(run: Ended) -> list[str]:
+    return [f"{step['host']} {step['step']}" for step in run.record["steps"]]
+
+
+def assert_left_for_later(lab: Bench, run: Ended) -> None:
+    assert run.outcome in ("refused", "stopped")
+    assert ["The maintenance window ended at" in each["what"] for each in run.record["problems"]] == [True]
+    assert (run.record["out_of_service"], lab.world.referee.report()["violations"]) == ({}, [])
+
+
+def kill_in_maintenance_mode(lab: Bench, extra: Mapping[str, Any]) -> str:
+    """Run until a server is in maintenance mode, kill the run, and return the name of that server."""
+
+    def between(kill: Any) -> None:
+        if any("ServerWideOffline" in call and "Inactive" in call for call in calls()):
+            kill()
+
+    def calls() -> list[str]:
+        return [entry["call"] for entry in lab.world.journal.entries]
+
+    (name,) = lab.run(extra=extra, between=between).record["out_of_service"]
+    return str(name)
+
+
+def test_a_late_run_copies_nothing_prepares_nothing_and_runs_no_hook(tmp_path: Path) -> None:
+    with bench(complete(CU), tmp_path) as lab:
+        run = lab.run(extra=settings(tmp_path, CLOSED))
+        assert (steps(run), hooks(run), run.outcome) == ([], [], "refused")
+        assert_left_for_later(lab, run)
+
+
+def test_the_directory_is_not_prepared_if_the_window_ends_during_a_hook(tmp_path: Path) -> None:
+    hook = write(tmp_path, "slow.yml", [{"ansible.builtin.set_fact": {END: CLOSED}}])
+    with bench(complete(CU), tmp_path) as lab:
+        run = lab.run(extra={"mailops_exchange_hooks": {"before_run": str(hook)}})
+        assert steps(run) == []
+        assert_left_for_later(lab, run)
+
+
+def test_no_further_package_is_copied_if_the_window_ends_during_a_copy(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    extra, step_done = {END: OPEN}, Record.step_done
+
+    def close_window(self: Record, host: str, result: Mapping[str, Any], at: str, **more: Any) -> None:
+        if (result.get("step") or {}).get("step") == "stage_package":
+            extra[END] = CLOSED
+        step_done(self, host, result, at, **more)
+
+    monkeypatch.setattr(Record, "step_done", close_window)
+    with bench(complete(SU), tmp_path, extra=extra) as lab:
+        run = lab.run()
+        assert steps(run) == ["ex1 stage_package"]
+        assert_left_for_later(lab, run)
+
+
+def test_only_the_interrupted_server_is_finished_with_its_own_hooks(tmp_path: Path) -> None:
+    with bench(complete(SU), tmp_path) as lab:
+        name = kill_in_maintenance_mode(lab, {})
+        run = lab.run(extra=settings(tmp_path, CLOSED))
+        assert {step["host"] for step in run.record["steps"]} == {name}
+        assert lab.world.referee.report()["installations"] == {name: 1}
+        places = ("before_turn", "before_installation", "after_installation", "after_turn")
+        assert hooks(run) == [f"{name}: {place}" for place in places]
+        assert_left_for_later(lab, run)
+
+
+def test_a_server_leaves_maintenance_mode_if_its_update_would_need_the_directory_prepared(tmp_path: Path) -> None:
+    """The interrupted run had another update."""
+    with bench(complete({**CU, "hosts": {"ex1": {"product": "2019"}}}), tmp_path) as lab:
+        kill_in_maintenance_mode(lab, {"mailops_exchange_update": "exchange-2026-10-su"})
+        run = lab.run(extra={END: CLOSED})
+        assert "ex1 prepare_directory" not in steps(run)
+        assert lab.world.referee.report()["installations"] == {}
+        assert_left_for_later(lab, run)
