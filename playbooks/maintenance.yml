@@ -24,7 +24,7 @@
 # The other servers are asked, too, so the password would be tried on all of them. No other mistake keeps a server out
 # of service.
 - name: Check the settings
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false
@@ -43,6 +43,14 @@
         exchange_roll_update_needed: false
         exchange_roll_settings_of: "{{ [] if exchange_maintenance_state | default(maintenance | default('')) == 'left' else ansible_play_hosts_all }}"
         exchange_roll_accounts_of: "{{ ansible_play_hosts_all + exchange_roll_absent }}"
+
+    - name: Check that mailops_exchange_rehearsal is not taken for check mode
+      ansible.builtin.assert:
+        that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
+        quiet: true
+        fail_msg: >-
+          mailops_exchange_rehearsal is true, and this playbook has check mode only with --check. Nothing was changed. Add --check,
+          or -e mailops_exchange_rehearsal=false to change the server.
 
 # One after the other, until the first failure.
 - name: Work on the server while others serve

@@ -20,7 +20,7 @@
         rolespec_validate: false
 
 - name: Read the servers and make the plan
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

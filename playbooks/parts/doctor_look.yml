@@ -2,7 +2,7 @@
 # Only the doctor.
 
 - name: Check whether the servers can be managed
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filter: check whether a playbook of this collection may run with the options of this command."""
+"""Filters: check whether a playbook of this collection may run with the options of this command."""
 
 from __future__ import annotations
 
@@ -20,6 +20,8 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import blank_extra_vars, slicing_problem
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import know_realm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_variables import broken_credential
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.play_settings import HOSTS, WHERE_HOSTS_COUNTS
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import settings
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
 
 OURS = "mailops.exchange."
@@ -56,20 +58,45 @@ def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, s
     return hosts
 
 
-def without_servers(groups: Mapping[str, Sequence[str]], servers: str, sources: Iterable[str]) -> str:
-    """Return why the inventory names no Exchange server, or an empty text if it does.
+def with_servers(servers: str, groups: Mapping[str, Sequence[str]]) -> str:
+    """Return the group or pattern of the Exchange servers. Raises AnsibleFilterError if the run has none.
 
-    With ``--limit``, Ansible skips the play on localhost that checks this, and then all others: the run would succeed.
+    Ansible skips a play without hosts, and ends with exit code 0.
     """
+    options = context.CLIARGS
+    if any(options.get(name) for name in LISTINGS):
+        return servers
+    if problem := without_servers(groups, servers, options.get("inventory") or ()):
+        raise AnsibleFilterError(problem)
+    manager = _inventory(groups)
+    manager.subset(options.get("subset"))
+    if not manager.get_hosts(servers):
+        raise AnsibleFilterError(
+            f"The limit leaves no server of {servers}: nothing was looked at. Specify at least one of them."
+        )
+    return servers
+
+
+def _inventory(groups: Mapping[str, Sequence[str]]) -> InventoryManager:
+    """Return an inventory with these groups, in which Ansible can resolve patterns."""
     manager = InventoryManager(loader=DataLoader(), parse=False)
     for group, names in groups.items():
         manager.add_group(group)
         for name in names:
             manager.add_host(name, group=group)
-    if manager.get_hosts(servers):
+    return manager
+
+
+def without_servers(groups: Mapping[str, Sequence[str]], servers: str, sources: Iterable[str]) -> str:
+    """Return why the inventory names no Exchange server, or an empty text if it does.
+
+    With ``--limit``, Ansible skips the play on localhost that checks this, and then all others: the run would succeed.
+    """
+    if _inventory(groups).get_hosts(servers):
         return ""
     why = hint(servers, groups, sources, Path.cwd()) or "See that its file can be read, and has the group."
-    return f"The inventory has no server for {servers}: nothing was looked at. {why}"
+    other = f" If another group has the servers: {WHERE_HOSTS_COUNTS}" if servers == settings()[HOSTS].default else ""
+    return f"The inventory has no server for {servers}: nothing was looked at. {why}{other}"
 
 
 def setting_in_the_way() -> str:
@@ -125,5 +152,5 @@ class FilterModule:
     """Filters of this file, for Ansible."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
-        """Return the filter by its name."""
-        return {"start_check": start_check}
+        """Return the filters by their names."""
+        return {"start_check": start_check, "with_servers": with_servers}

@@ -10,6 +10,8 @@ from collections.abc import Iterable
 from datetime import datetime
 
 FORM = "NAME: GATE GATE"
+PLACEHOLDER = "YOUR NAME"
+"""Stands for the name in every text that is offered for copying."""
 QUESTION = "What you have seen to"
 """The question in surveys of AWX."""
 
@@ -29,9 +31,15 @@ def read(text: str, now: datetime) -> list[dict[str, str]]:
     return [{"gate": name, "who": who, "when": when, "what": "Stated with the command."} for name in names]
 
 
+def is_placeholder(text: str) -> bool:
+    """Return whether a text is still the placeholder of a message or of the manual, in any case and punctuation."""
+    words = " ".join(re.findall(r"[^\W_]+", text)).upper()
+    return words in ("", FORM.partition(":")[0]) or f"{words} ".startswith(f"{PLACEHOLDER} ")
+
+
 def how(gates: Iterable[str], *, asked: bool) -> str:
     """Return how to state something, ready to copy except for the name. ``asked``: by a survey instead of a command."""
-    text = f"YOUR NAME: {' '.join(gates)}"
+    text = f"{PLACEHOLDER}: {' '.join(gates)}"
     if asked:
         return f'To confirm what you have done, answer "{QUESTION}" with this when you launch the job:\n  {text}'
     return f"""To confirm what you have done, add this to the same command:\n  -e "stated='{text}'\""""
