@@ -4,6 +4,8 @@
 ---
 # Two single Mailbox servers of today get the security update of October 2026: one name, and for each server its package.
 speed: 0
+# This is the first command of the README, which ends the same for everybody.
+weather: calm
 update: exchange-2026-10-su
 hosts:
   ex1: {product: se, start_types: {MSExchangePop3: automatic}, setup: {minutes: 25}}

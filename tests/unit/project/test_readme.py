@@ -13,6 +13,9 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
+from ansible_collections.mailops.exchange.lab.wire.weather import chosen
+
 from ..action.test_settings import run
 from ..hosts.test_certificates import Authority
 
@@ -65,3 +68,10 @@ def test_without_the_vault_the_first_command_names_what_is_missing(files: dict[s
     (folder / "group_vars/all/vault.yml").unlink()
     result = run(folder, files["inventory.yml"])
     assert "ansible_password names vault_exadmin_password, which is not defined" in result["msg"]
+
+
+def test_the_first_command_of_the_readme_has_no_random_weather() -> None:
+    estate = re.findall(
+        r"^make rehearse ESTATE=(\S+)$", (ROOT / "README.md").read_text(encoding="utf-8"), re.MULTILINE
+    )[0]
+    assert chosen(load_estate(ROOT / estate)) is None
