@@ -14,7 +14,7 @@ ROOT := $(CURDIR)
 COPY := .cache/copy/ansible_collections/mailops/exchange
 PY := .venv/bin/python
 # What the linters of shell scripts look at.
-SCRIPTS := .ci/run requirements/install.sh requirements/control_node.sh requirements/lock.sh
+SCRIPTS := .ci/run .ci/packages .ci/targets requirements/install.sh requirements/control_node.sh requirements/lock.sh
 
 # Values from the command line reach the recipes through the environment: a path may hold blanks.
 export ESTATE FAULTS FOLDER OUT PYTHON ROOT
@@ -28,7 +28,7 @@ export PYTHONPYCACHEPREFIX := $(ROOT)/.cache/pycache
 unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
 help: ## Show the targets
-	@sed -nE 's/^([a-z-]+):.*## /\1\t/p' Makefile | expand -t 18
+	@sed -nE 's/^([a-z%-]+):.*## /\1\t/p' Makefile | expand -t 19
 
 # --- The environment ---------------------------------------------------------------------------------------------
 
@@ -95,23 +95,38 @@ picture: .venv/legacy.ready ## The README's picture of a change record, from a r
 KEPT := PYTHONPATH="$$ROOT/tests/utils/quick"
 
 # The tests differ in length by three orders of magnitude: a worker that is done takes from the other one.
-PYTEST := $(KEPT) $(PY) -m pytest -n 2 --dist worksteal
+WORKERS := -n 2 --dist worksteal
+PYTEST := $(KEPT) $(PY) -m pytest $(WORKERS)
+# One worker more than there are cores: in a rehearsal the playbook and the lab take turns.
+REHEARSE := $(PYTEST) -n 3 --durations=10
+# With all their cases these take days, so each night takes other ones.
+SWEEPS := tests/lab/test_faults.py tests/lab/test_odd_answers.py
+UNSAMPLED := --all-rehearsals $(SWEEPS:%=--ignore=%)
 
 test: .venv/dev.ready ## The tests of every part (ARGS=... for pytest)
 	@$(PYTEST) --durations=10 $(if $(findstring tests/,$(ARGS)),,tests/unit) $(ARGS)
 
-# One more than there are cores: a rehearsal spends a part of its time in turns between the playbook and the lab.
-rehearsals: .venv/dev.ready ## The long ones: whole rolls, also on random estates (ARGS=--all-rehearsals for those that are sampled)
-	@$(PYTEST) -n 3 --durations=10 $(if $(findstring tests/,$(ARGS)),,tests/lab) $(ARGS)
+integration: .venv/dev.ready ## Single actions over the wire, and one whole run by Ansible for each topology
+	@$(PYTEST) --durations=10 $(UNSAMPLED) -m integration tests/lab $(ARGS)
 
-# The oldest ansible-core that is supported, and the newest that PyPI has for this Python: what differs between them is
-# mostly how templates are evaluated. Each has an environment of its own.
-ansible-versions: .venv/dev.ready ## The README's inventory and commands with the oldest and the newest ansible-core
-	@requirements/install.sh run .cache/ansible/oldest \
-		"$$(sed -nE 's/^requires_ansible: ">=([0-9]+\.[0-9]+).*/ansible-core==\1.*/p' meta/runtime.yml)"
-	@requirements/install.sh run .cache/ansible/newest "$$(sed -nE 's/^  "(ansible-core[^"]*)".*/\1/p' pyproject.toml)"
-	@for age in oldest newest; do requirements/install.sh legacy .cache/ansible/$$age; done
+rehearsals: .venv/dev.ready ## The long ones: whole rolls, also on random estates (ARGS=--all-rehearsals for those that are sampled)
+	@$(REHEARSE) $(if $(findstring tests/,$(ARGS)),,tests/lab) $(ARGS)
+
+# What differs between them is mostly how templates are evaluated. Each has an environment of its own, with the one Python
+# that all of them support.
+ansible-versions: .venv/dev.ready ## The README's inventory and commands with each supported ansible-core
+	@PYTHON=$${PYTHON:-$$(requirements/install.sh python 3.13)}; \
+		for core in $$($(PY) tests/versions/cores.py); do \
+			requirements/install.sh run .cache/ansible/$$core "ansible-core==$$core.*"; \
+			requirements/install.sh legacy .cache/ansible/$$core; \
+		done
 	@$(PYTEST) --durations=2 tests/versions $(ARGS)
+
+# The dress rehearsal has whole runs of the collection and of the lab.
+python-%: ## The unit tests and a dress rehearsal with another Python: python-3.11
+	@PYTHON=$$(requirements/install.sh python $*); requirements/install.sh dev .cache/python/$*/venv
+	@PATH="$$ROOT/.cache/python/$*/venv/bin:$$PATH" $(KEPT) python -m pytest $(WORKERS) --all-rehearsals tests/unit \
+		tests/lab/test_dress_rehearsal.py::test_a_person_rehearses_the_night_and_a_mishap $(ARGS)
 
 # Some hours for ten thousand; each estate follows from its number, so what fails can be tried again.
 sweep: .venv/dev.ready ## Check mode against the run on many random estates (ESTATES=2000 FIRST=0 ARGS="--exchange 2000")
@@ -121,11 +136,12 @@ sweep: .venv/dev.ready ## Check mode against the run on many random estates (EST
 coverage: .venv/dev.ready ## All tests (or ARGS=...) with coverage of branches
 	@$(PYTEST) --cov --cov-report=term:skip-covered $(ARGS)
 
-lint: .venv/dev.ready ## ruff, mypy, shellcheck where it is installed
+lint: .venv/dev.ready ## ruff, mypy, and shellcheck and actionlint where they are installed
 	@ruff check .
 	@ruff format --check .
 	@mypy -p ansible_collections.mailops.exchange.plugins -p ansible_collections.mailops.exchange.lab
 	@! command -v shellcheck >/dev/null || shellcheck $(SCRIPTS)
+	@! command -v actionlint >/dev/null || actionlint .github/workflows/*.yml
 
 ansible-lint: .venv/dev.ready ## ansible-lint with the production profile
 	@$(KEPT) ansible-lint --offline --strict
@@ -146,6 +162,15 @@ sanity: copy ## ansible-test sanity, in a copy
 		[ -s "$$stand_in" ] || { mkdir -p "$${stand_in%/*}" && cp tests/utils/get_pip.py "$$stand_in"; }
 	@version=$$($(PY) -c 'import sys; print("%d.%d" % sys.version_info[:2])'); \
 		cd $(COPY) && ansible-test sanity --local --requirements --python "$$version" --color no $(ARGS)
+
+# ansible-test's rules are for plugins. ruff looks at the lab and the tests.
+PLUGINS_ONLY := --exclude lab/ --exclude tests/
+
+quick-sanity: ## ansible-test sanity without pylint
+	@$(MAKE) sanity ARGS="--skip-test pylint $(PLUGINS_ONLY)"
+
+pylint: ## The sanity test pylint, which takes five minutes
+	@$(MAKE) sanity ARGS="--test pylint $(PLUGINS_ONLY)"
 
 molecule: .venv/dev.ready ## Every molecule scenario (ARGS="-s exchange2003_cluster" for one)
 	@$(KEPT) molecule test $(or $(ARGS),--all)
@@ -168,8 +193,43 @@ docs: .venv/dev.ready ## The documentation of the plugins and the changelog (ant
 	@antsibull-docs lint-collection-docs --plugin-docs --check-extra-docs-refs --validate-collection-refs dependent .
 	@antsibull-changelog lint
 
+# --- Every night ---------------------------------------------------------------------------------------------------
+
+# Random estates, faults and weather follow from this number. A failure is repeated with the same one: NIGHT=20812.
+NIGHT := $(or $(NIGHT),$(shell echo $$(($$(date +%s) / 86400))))
+
+nightly: night .venv/dev.ready ## Everything that .ci/run leaves out; it takes hours (NIGHT=number repeats a night)
+	@NIGHT=$(NIGHT) .ci/targets "molecule pylint" \
+		"all-rehearsals legacy-rehearsals new-estates new-faults new-weather ansible-versions python-3.11 python-3.12 python-3.13 python-3.14"
+
+# Without one of them its tests would be skipped, and the night would pass.
+peers: .venv/dev.ready
+	@.ci/packages check
+	@test -d .cache/tree/ansible_collections/awx || { echo "awx.awx is missing. Run make clean setup." >&2; exit 1; }
+	@$(MAKE) kerberos $(if $(shell command -v pwsh),,powershell)
+
+all-rehearsals: peers ## Every other test of the lab, also with AWX's modules, PowerShell, Samba, OpenLDAP and MIT Kerberos
+	@$(REHEARSE) $(UNSAMPLED) -m "not integration" --random-estates 2 tests/lab --ignore=tests/lab/up_to_2003 $(ARGS)
+
+legacy-rehearsals: .venv/dev.ready ## The same for Exchange 5.5, 2000 and 2003
+	@$(REHEARSE) $(UNSAMPLED) -m "not integration" tests/lab/up_to_2003 $(ARGS)
+
+night:
+	@echo "NIGHT=$(NIGHT)"
+
+new-estates: night ## Check mode against the run on the 24 random estates of this night
+	@$(MAKE) sweep ESTATES=24 FIRST=$$(($(NIGHT) * 24))
+
+new-faults: night .venv/dev.ready ## The kills, faults and odd answers of this night, for each topology
+	@$(REHEARSE) $(SWEEPS) --night $(NIGHT) $(ARGS)
+
+new-weather: night .venv/dev.ready ## Each topology in the weather of this night
+	@$(REHEARSE) tests/lab/test_weather.py --weather $(NIGHT) $(ARGS)
+
 clean: ## Remove everything that make has made
 	@rm -rf .venv .cache build .mypy_cache .ruff_cache .pytest_cache .ansible .coverage .coverage.* .hypothesis
 	@find . -name __pycache__ -type d -prune -exec rm -rf {} +
 
-.PHONY: FORCE help setup kerberos powershell lock rehearse lab picture test ansible-versions sweep coverage lint ansible-lint copy sanity molecule build import docs clean
+.PHONY: FORCE help setup kerberos install powershell lock rehearse lab picture test integration rehearsals ansible-versions
+.PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity pylint molecule build import docs nightly night peers
+.PHONY: all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean

@@ -31,6 +31,7 @@ build_ignore:
   - .ci
   - .coverage*
   - .git
+  - .github
   - .gitignore
   - .hypothesis
   - .mypy_cache

@@ -8,6 +8,7 @@
 # install.sh SET DIRECTORY REQUIREMENT: the same with another ansible-core than the pinned one ('ansible-core==2.18.*').
 # install.sh check DIRECTORY: print "yes" if the environment still fits this checkout and PYTHON=...
 # install.sh python: print the path of the newest usable Python.
+# install.sh python 3.12: print the path of that version. If this machine does not have it, micromamba gets it.
 #
 # It only needs a Python of 3.11 to 3.14 (PYTHON=... selects one). pip installs uv, which is several times as fast, into
 # .cache/uv. If uv is not available or does not work, pip installs everything.
@@ -62,6 +63,18 @@ choose_python() { # sets $python
   say "  sudo apt install python3.11-venv      # Ubuntu 22.04"
   say "  sudo zypper install python311         # SUSE Linux Enterprise 15"
   exit 1
+}
+
+get_python() { # sets $python to the version $1
+  local prefix=$root/.cache/python/$1/conda-forge
+  python=$({ PYTHON='' find_python && inspect "$prefix/bin/python3"; } | sed -n "s/^$1 //p" | sed -n 1p)
+  [ -z "$python" ] || return 0
+  if ! command -v micromamba >/dev/null; then
+    say "Python $1 was not found. Install it, or install micromamba, which gets it from conda-forge."
+    exit 1
+  fi
+  micromamba create --yes --quiet --prefix "$prefix" --channel conda-forge --override-channels "python=$1" >&2
+  python=$prefix/bin/python3
 }
 
 # Run pip for the environment $1. If the interpreter has neither pip nor ensurepip, run it from its wheel.
@@ -159,7 +172,7 @@ if [ "$set_name" = check ]; then
   exit 0
 fi
 if [ "$set_name" = python ]; then
-  choose_python
+  if [ -n "${2:-}" ]; then get_python "$2"; else choose_python; fi
   echo "$python"
   exit 0
 fi

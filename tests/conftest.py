@@ -67,6 +67,10 @@ sys.dont_write_bytecode, sys.pycache_prefix = False, os.environ["PYTHONPYCACHEPR
 ROOT = Path(__file__).parents[1]
 LEGACY = "/up_to_2003"
 """Marks the folders of tests for Exchange 2003 and earlier."""
+SINGLE_ACTIONS = tuple(
+    f"tests/lab/{folder}/" for folder in ("actions", "exchange", "hosts", "up_to_2003/exchange", "up_to_2003/hosts")
+)
+"""All tests in these folders have the marker ``integration``."""
 MODERN = (
     *("changelogs/", "docs/", "lab/endpoint/", "playbooks/"),
     *(f"plugins/plugin_utils/{name}/" for name in ("capture", "cluster", "cmdlets", "dag", "modelled", "rolling/dags")),
@@ -77,6 +81,7 @@ MODERN = (
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Offer the whole of what is sampled otherwise."""
     parser.addoption("--all-rehearsals", action="store_true", help="every test of the modules that are sampled")
+    parser.addoption("--night", type=int, default=0, help="the sweeps also try the faults of this night")
     parser.addoption("--random-estates", type=int, default=40, help="so many random estates are rolled (40)")
     parser.addoption("--weather", type=int, default=0, help="all runs have this one (calm, or the test's own)")
     parser.addoption(
@@ -111,7 +116,8 @@ def needs_legacy_tests(config: pytest.Config) -> bool:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Name the marker."""
+    """Name the markers."""
+    config.addinivalue_line("markers", "integration: a test of the lab that runs for each change, not only nightly")
     config.addinivalue_line(
         "markers", "rehearsals(every): run by default is one of so many in the module, without a number none"
     )
@@ -119,17 +125,21 @@ def pytest_configure(config: pytest.Config) -> None:
         os.environ["LAB_WEATHER"] = str(config.getoption("--weather"))
 
 
+@pytest.hookimpl(tryfirst=True)  # before -m selects
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Leave out tests of modules that are sampled, always the same ones: each is a whole roll, or several.
 
     What rolls by Ansible itself takes ten times as long as the rest: it comes first, so that no core waits at the end.
     """
     items.sort(key=lambda item: not {"rehearse", "serving"} & set(vars(getattr(item, "module", item))))
+    for item in items:
+        if item.nodeid.startswith(SINGLE_ACTIONS):
+            item.add_marker("integration")
     legacy = [item for item in items if LEGACY in item.nodeid]
     if legacy and not needs_legacy_tests(config):
         config.hook.pytest_deselected(items=legacy)
         items[:] = [item for item in items if LEGACY not in item.nodeid]
-    if config.getoption("--all-rehearsals") or any("::" in argument for argument in config.args):
+    if config.getoption("--all-rehearsals") or config.getoption("--night") or any("::" in word for word in config.args):
         return
     seen: dict[str, int] = {}
     kept, left = [], []

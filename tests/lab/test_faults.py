@@ -6,8 +6,8 @@
 A run that stops first returns all servers to service that can serve.
 
 The run is killed, a connection is lost, a call is refused, or a server crashes. If only an operator can complete the
-work after a crash, the run reports that. By default a few cases are tried. ``--all-rehearsals`` tries all of them,
-which takes days, and ``-k "edge and crash"`` some.
+work after a crash, the run reports that. By default a few cases are tried, and with ``--night 7`` some more.
+``--all-rehearsals`` tries all of them, which takes days, and ``-k "edge and crash"`` some.
 """
 
 from __future__ import annotations
@@ -21,14 +21,13 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.tests.lab.driven.judge import final_as_planned
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.samples import GOLDEN, case_numbers
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import CALLS, ESTATES, SIDE_BY_SIDE, extra
 
 #: Number of cases that are tried by default for each topology.
 SAMPLE = 1
 #: Distance between the first cases of two topologies, in the order that ``GOLDEN`` defines.
 APART = 3
-#: With this step (the golden ratio), any number of cases are spread evenly.
-GOLDEN = 0.6180339887
 
 
 def cases(name: str) -> Iterator[tuple[str, str, int]]:
@@ -40,11 +39,11 @@ def cases(name: str) -> Iterator[tuple[str, str, int]]:
             yield from ((host, do, number) for number in range(1, count + 1))
 
 
-def sample(count: int) -> Iterator[tuple[str, tuple[str, str, int]]]:
-    """Yield some cases for each topology, always the same ones."""
+def sample(night: int) -> Iterator[tuple[str, tuple[str, str, int]]]:
+    """Yield some cases for each topology: always the same ones, and those of a night."""
     for place, name in enumerate(ESTATES):
         every = list(cases(name))
-        for number in range(count):
+        for number in case_numbers(SAMPLE, night):
             yield name, every[int((place * APART + number + 1) * GOLDEN % 1 * len(every))]
 
 
@@ -53,7 +52,8 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "case" in metafunc.fixturenames:
         config = metafunc.config
         every = config.getoption("all_rehearsals") or any("::" in argument for argument in config.args)
-        found = [(name, case) for name in ESTATES for case in cases(name)] if every else [*sample(SAMPLE)]
+        night = config.getoption("night")
+        found = [(name, case) for name in ESTATES for case in cases(name)] if every else [*sample(night)]
         ids = [f"{name}: {host} {do} {number}" for name, (host, do, number) in found]
         metafunc.parametrize(("name", "case"), found, ids=ids)
 

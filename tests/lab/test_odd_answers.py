@@ -7,8 +7,8 @@ A value that a run reads is missing, empty, refused or of another form, always o
 service. The run either succeeds, or is refused before it changes anything, or stops with all servers in service that
 can serve. Its messages are written for people.
 
-By default a few of these answers are tried. ``--all-rehearsals`` tries all of them, which takes days, and ``-k "edge
-and Win32_Service"`` some.
+By default a few of these answers are tried, and with ``--night 7`` some more. ``--all-rehearsals`` tries all of them,
+which takes days, and ``-k "edge and Win32_Service"`` some.
 """
 
 from __future__ import annotations
@@ -18,11 +18,10 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.driven.odd_answers import TODAY, Fault, drive, undisturbed
+from ansible_collections.mailops.exchange.tests.lab.driven.samples import GOLDEN, case_numbers
 
 #: Number of answers that are tried by default for each topology.
 SAMPLE = 2
-#: With this step (the golden ratio), any number of cases are spread evenly.
-GOLDEN = 0.6180339887
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -34,7 +33,8 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         ids = [f"{name}: {' '.join(str(each) for each in fault.values())}" for name, fault in found]
         metafunc.parametrize(("name", "case"), found, ids=ids)
     else:
-        metafunc.parametrize(("name", "case"), [(name, number) for name in TODAY for number in range(SAMPLE)])
+        numbers = case_numbers(SAMPLE, metafunc.config.getoption("night"))
+        metafunc.parametrize(("name", "case"), [(name, number) for name in TODAY for number in numbers])
 
 
 def chosen(name: str, number: int) -> Fault:

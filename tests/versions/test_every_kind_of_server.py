@@ -15,15 +15,16 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, weather
+from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, OLDEST
 
-OLDEST = ROOT / ".cache" / "ansible" / "oldest" / "bin"
+TOOLS = ENVIRONMENTS / OLDEST / "bin"
 
 
 @pytest.mark.parametrize("estate", ["single", "management_tools"])
 def test_it_is_rolled(estate: str, tmp_path: Path) -> None:
-    command = [str(OLDEST / "python"), "-m", "lab", "rehearse", "--out", str(tmp_path), "--weather", weather()]
+    command = [str(TOOLS / "python"), "-m", "lab", "rehearse", "--out", str(tmp_path), "--weather", weather()]
     command += [f"lab/estates/{estate}.yml"]
-    environment = {**os.environ, "PATH": f"{OLDEST}:{os.environ['PATH']}"}
+    environment = {**os.environ, "PATH": f"{TOOLS}:{os.environ['PATH']}"}
     done = subprocess.run(
         command, cwd=ROOT, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False
     )

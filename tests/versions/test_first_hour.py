@@ -1,10 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The inventory of the docs and the README's commands, one after the other, with an ansible-core of another version.
+"""The inventory of the docs and the README's commands, one after the other, with each supported ansible-core.
 
-`make ansible-versions` makes the environments first: the oldest that is supported, and the newest that there is. What
-differs between releases is mostly how templates are evaluated, so every playbook has its turn.
+`make ansible-versions` makes the environments first. What differs between releases is mostly how templates are
+evaluated, so every playbook is run.
 """
 
 from __future__ import annotations
@@ -17,10 +17,10 @@ from typing import Any
 import pytest
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, serving
 from ansible_collections.mailops.exchange.tests.unit.project.test_readme import files_of
+from ansible_collections.mailops.exchange.tests.versions.cores import CORES, ENVIRONMENTS
 
-ENVIRONMENTS = ROOT / ".cache" / "ansible"
 ESTATE: dict[str, Any] = {"speed": 0, "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}}
 COMMANDS = ("doctor", "preflight", "plan", "apply --check", "apply", "verify")
 # What leads to the lab in place of a server: ports, its clock, and a logon without Kerberos.
@@ -49,9 +49,9 @@ def as_the_docs_say(folder: Path, lab: dict[str, Any]) -> None:
         (folder / name).write_text(yaml.safe_dump(content), encoding="utf-8")
 
 
-@pytest.mark.parametrize("age", ["oldest", "newest"])
-def test_the_first_hour(age: str, tmp_path: Path) -> None:
-    tools = ENVIRONMENTS / age / "bin"
+@pytest.mark.parametrize("core", CORES)
+def test_the_first_hour(core: str, tmp_path: Path) -> None:
+    tools = ENVIRONMENTS / core / "bin"
     environment = {**os.environ, "PATH": f"{tools}:{os.environ['PATH']}", "no_proxy": "*"}
     environment |= {"ANSIBLE_CALLBACKS_ENABLED": "mailops.exchange.change_record"}
     with serving(tmp_path, ESTATE) as lab:

@@ -13,8 +13,7 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
-
-from .test_first_hour import ENVIRONMENTS
+from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 
 STEPS = sorted(f"steps/{path.stem}" for path in (ROOT / "roles/exchange_roll/tasks/steps").glob("*.yml"))
 TOLD = (
@@ -24,13 +23,13 @@ TOLD = (
 """Those that the role's README lists."""
 
 
-@pytest.mark.parametrize("age", ["oldest", "newest"])
-def test_each_is_found_with_what_it_imports(age: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("core", [OLDEST, NEWEST])
+def test_each_is_found_with_what_it_imports(core: str, tmp_path: Path) -> None:
     role = "mailops.exchange.exchange_roll"
     tasks = [{"ansible.builtin.import_role": {"name": role, "tasks_from": file}} for file in (*STEPS, *TOLD)]
     play = {"hosts": "localhost", "gather_facts": False, "tasks": tasks}
     (tmp_path / "own.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
-    tools = ENVIRONMENTS / age / "bin"
+    tools = ENVIRONMENTS / core / "bin"
     done = subprocess.run(
         [str(tools / "ansible-playbook"), "own.yml", "--list-tasks"],
         cwd=tmp_path,

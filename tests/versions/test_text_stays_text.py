@@ -20,9 +20,9 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT
+from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, NEWEST, OLDEST
 
-ENVIRONMENTS = ROOT / ".cache" / "ansible"
 TEMPLATE, RESULT = "{{ 6 * 7000 }}", "42000"
 SERVERS = ("ex1", "ex2", "ex3")
 ESTATE: dict[str, Any] = {
@@ -56,8 +56,8 @@ def lab() -> Iterator[Lab]:
 class Tools:
     """The commands of one ansible-core, in a folder of the test."""
 
-    def __init__(self, age: str, folder: Path) -> None:
-        self.bin, self.folder = ENVIRONMENTS / age / "bin", folder
+    def __init__(self, core: str, folder: Path) -> None:
+        self.bin, self.folder = ENVIRONMENTS / core / "bin", folder
 
     def run(self, *command: str) -> str:
         """Return the output of a command, which has to end well."""
@@ -75,7 +75,7 @@ class Tools:
         return said
 
 
-@pytest.fixture(params=["oldest", "newest"])
+@pytest.fixture(params=[OLDEST, NEWEST])
 def tools(request: pytest.FixtureRequest, lab: Lab, tmp_path: Path) -> Tools:
     (tmp_path / "authority.pem").write_text(lab.authority.pem, encoding="ascii")
     (tmp_path / "typed").write_text(lab.password("exadmin"), encoding="utf-8")

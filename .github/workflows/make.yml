@@ -1,0 +1,54 @@
+---
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# One make target as a job. The other workflows call it for each of their targets.
+name: make
+
+"on":
+  workflow_call:
+    inputs:
+      target:
+        description: Target of the Makefile
+        type: string
+        required: true
+      minutes:
+        description: Time limit of the job
+        type: number
+        required: true
+      night:
+        description: Number of the night to repeat. By default that of today.
+        type: string
+        default: ""
+
+permissions:
+  contents: read
+
+jobs:
+  make:
+    name: ${{ inputs.target }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.minutes }}
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+
+      # make takes the newest one, except for the targets python-* and ansible-versions.
+      - uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
+        with:
+          python-version: |
+            3.11
+            3.12
+            3.13
+            3.14
+
+      - name: Install the Debian packages
+        run: .ci/packages install
+
+      - name: Run the target
+        run: make "$TARGET"
+        env:
+          TARGET: ${{ inputs.target }}
+          NIGHT: ${{ inputs.night }}

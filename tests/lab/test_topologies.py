@@ -1,0 +1,24 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Ansible itself updates each topology of each generation of Exchange, over the wire."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, SIDE_BY_SIDE, extra
+from ansible_collections.mailops.exchange.tests.lab.support import rehearse
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=() if name in SIDE_BY_SIDE else pytest.mark.integration) for name in ESTATES]
+)
+def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str) -> None:
+    run = rehearse(tmp_path, {"speed": 0, "settings": extra(name), **ESTATES[name]})
+    assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
+    assert run.referee["violations"] == run.referee["not_back"] == []
+    planned = {step["host"] for step in run.record["plan"]["steps"] if step["step"] == "install_update"}
+    assert planned and planned == set(run.referee["installations"])

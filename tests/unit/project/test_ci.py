@@ -1,0 +1,87 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`.ci/run`, `make nightly` and the hosted workflows run the same targets, and fail if one of them fails."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from ansible_collections.mailops.exchange.tests.lab.driven.samples import case_numbers
+from ansible_collections.mailops.exchange.tests.versions.cores import OLDEST
+
+ROOT = Path(__file__).resolve().parents[3]
+WORKFLOWS = sorted(path.name for path in (ROOT / ".github/workflows").iterdir())
+
+
+def text(name: str) -> str:
+    return (ROOT / name).read_text(encoding="utf-8")
+
+
+def workflow(name: str) -> dict[str, Any]:
+    return yaml.safe_load(text(f".github/workflows/{name}"))
+
+
+def targets_in(name: str) -> list[str]:
+    """Return the targets that a file gives to .ci/targets."""
+    (lanes,) = re.findall(r'\.ci/targets ((?:"[^"]+"[\s\\]*)+)', text(name))
+    return re.findall(r"[\w.-]+", lanes)
+
+
+def run_targets(folder: Path, *lanes: str) -> subprocess.CompletedProcess[str]:
+    (folder / "Makefile").write_text("good better:\n\ttouch $@.ran\nbad:\n\techo the reason; false\n")
+    command = [str(ROOT / ".ci/targets"), *lanes]
+    environment = {"PATH": os.environ["PATH"]}
+    return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=60, check=False)
+
+
+@pytest.mark.parametrize(("local", "hosted"), [(".ci/run", "change.yml"), ("Makefile", "nightly.yml")])
+def test_a_workflow_has_the_same_targets(local: str, hosted: str) -> None:
+    assert targets_in(local) == workflow(hosted)["jobs"]["check"]["strategy"]["matrix"]["target"]
+
+
+@pytest.mark.parametrize("name", WORKFLOWS)
+def test_a_workflow_only_reads_and_pins_its_actions(name: str) -> None:
+    assert workflow(name)["permissions"] == {"contents": "read"}
+    assert not [job for job in workflow(name)["jobs"].values() if "permissions" in job]
+    used = re.findall(r"uses: (\S+)", text(f".github/workflows/{name}"))
+    assert used and [each for each in used if not re.fullmatch(r"\./\S+|\S+@[0-9a-f]{40}", each)] == []
+
+
+def test_each_supported_python_is_tested_nightly() -> None:
+    ((first, last),) = re.findall(
+        r"\(3, (\d+)\) <= sys.version_info\[:2\] <= \(3, (\d+)\)", text("requirements/install.sh")
+    )
+    supported = [f"3.{minor}" for minor in range(int(first), int(last) + 1)]
+    assert re.findall(r"python-(\S+)", " ".join(targets_in("Makefile"))) == supported
+    assert workflow("make.yml")["jobs"]["make"]["steps"][1]["with"]["python-version"].split() == supported
+
+
+def test_the_oldest_tested_ansible_core_is_the_oldest_supported_one() -> None:
+    assert yaml.safe_load(text("meta/runtime.yml"))["requires_ansible"] == f">={OLDEST}.0"
+
+
+def test_each_night_adds_other_faults() -> None:
+    assert [case_numbers(2, night) for night in (0, 1, 2)] == [[0, 1], [0, 1, 2, 3], [0, 1, 4, 5]]
+
+
+def test_targets_that_pass_end_with_zero(tmp_path: Path) -> None:
+    done = run_targets(tmp_path, "good", "better")
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (0, "2 passed, 0 failed")
+
+
+@pytest.mark.parametrize("lanes", [("bad good", "better"), ("good", "better bad"), ("good better", "missing")])
+def test_one_failed_target_fails_the_check_and_the_others_still_run(tmp_path: Path, lanes: tuple[str, str]) -> None:
+    (tmp_path / "build/ci").mkdir(parents=True)
+    (tmp_path / "build/ci/bad.passed").touch()  # of an earlier check
+    done = run_targets(tmp_path, *lanes)
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (1, "2 passed, 1 failed")
+    assert ("No rule to make target" if "missing" in lanes else "the reason") in done.stdout
+    assert sorted(path.stem for path in tmp_path.glob("*.ran")) == ["better", "good"]

@@ -1,0 +1,20 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The supported versions of ansible-core. As a program it prints them, for `make ansible-versions`."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+#: Has an environment for each of them.
+ENVIRONMENTS = ROOT / ".cache" / "ansible"
+
+((_FIRST, _BEYOND),) = re.findall(r'"ansible-core>=2\.(\d+),<2\.(\d+)"', (ROOT / "pyproject.toml").read_text("utf-8"))
+CORES = [f"2.{minor}" for minor in range(int(_FIRST), int(_BEYOND))]
+OLDEST, NEWEST = CORES[0], CORES[-1]
+
+if __name__ == "__main__":
+    print(*CORES)
