@@ -12,6 +12,7 @@ from typing import Any
 
 from ..hosts.errors import Refused
 from ..settings import dates
+from ..settings.statement_text import is_placeholder
 from ..settings.suggestions import nearest
 from ..settings.update_keys import means
 from ..updates.kinds import kind_of
@@ -64,15 +65,16 @@ def read_statements(given: Any) -> list[Statement]:
 def read_statement(entry: Any, place: str) -> Statement:
     """Return one statement. Raises Refused if it is incomplete; ``place`` names it in the message."""
     row = _entry(place, entry, {"gate", "who", "when", "what"}, {"hosts", "update"})
+    who = _own_words(place, row["who"], "your own name")
     gate = _gate(place, row["gate"])
     if not gate.statement:
         able = ", ".join(name for name, each in gates().items() if each.statement)
         raise Refused(f"{place}: a statement cannot pass the gate {gate.id}", remedy=f"It can for {able}.")
     found = Statement(
         gate=gate.id,
-        who=str(row["who"]).strip(),
-        when=str(row["when"]).strip(),
-        what=str(row["what"]).strip(),
+        who=who,
+        when=_one_line(row["when"]),
+        what=_own_words(place, row["what"], "what you have done"),
         hosts=_names(place, "hosts", row.get("hosts")),
         updates=_names(place, "update", row.get("update")),
     )
@@ -90,7 +92,8 @@ def read_overrides(given: Any) -> list[Override]:
 def read_override(entry: Any, place: str) -> Override:
     """Return one override. Raises Refused if it names no gate or gives no reason."""
     row = _entry(place, entry, {"gate", "reason"}, {"hosts"})
-    return Override(_gate(place, row["gate"]).id, str(row["reason"]).strip(), _names(place, "hosts", row.get("hosts")))
+    reason = _own_words(place, row["reason"], "your reason")
+    return Override(_gate(place, row["gate"]).id, reason, _names(place, "hosts", row.get("hosts")))
 
 
 def concerns(hosts: Sequence[str], finding: Finding) -> bool:
@@ -232,6 +235,21 @@ def _entry(place: str, entry: Any, needed: set[str], possible: set[str]) -> Mapp
         if not isinstance(value, str) or not value.strip():
             raise Refused(f"{place}: {key} is missing or empty", remedy=f"Write it with {form}.")
     return entry
+
+
+def _one_line(text: str) -> str:
+    """Return a text without line ends and control characters, which could forge lines for the approver."""
+    return " ".join("".join(each if each.isprintable() else " " for each in text).split())
+
+
+def _own_words(place: str, text: str, expected: str) -> str:
+    """Return a text as one line. Raises Refused for a placeholder."""
+    words = _one_line(text)
+    if is_placeholder(words):
+        raise Refused(
+            f"{place}: {words!r} is a placeholder, and confirms nothing", remedy=f"Replace it with {expected}."
+        )
+    return words
 
 
 def _gate(place: str, name: str) -> Gate:

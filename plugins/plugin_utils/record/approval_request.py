@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..files import printable
 from . import rehearsal_report
 from .expected_outages import format_estimate, summarise_names
 
@@ -39,7 +40,7 @@ def request_approval(
     if plan.get("left_out"):
         lines.append(f"  Left out by a limit: {', '.join(plan['left_out'])}")
     lines += [
-        f"  Begins: {f'at {begin}' if begin else 'at once, when it is approved'}",
+        f"  Begins: {f'at {begin}, or at once if it is approved later' if begin else 'at once, when it is approved'}",
         f"  Takes: about {format_estimate(schedule['seconds'])}",
     ]
     if end:
@@ -54,7 +55,8 @@ def request_approval(
     lines.append(f"  Rehearsal: {rehearsal_report.in_words(rehearsal)}")
     closed = [row for row in gates if row["result"] == "failed" and not row.get("overridden")]
     lines += [f"  Closed gate, which stops the update: {row['title']}, {row['host'] or 'all'}" for row in closed]
-    return [*lines, *_list_unproved(gates)]
+    # Whoever launches the workflow has written parts of these lines, and must not be able to add others.
+    return [printable.line(line) for line in (*lines, *_list_unproved(gates))]
 
 
 def _list_unproved(gates: Sequence[Mapping[str, Any]]) -> list[str]:

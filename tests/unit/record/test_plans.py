@@ -65,12 +65,20 @@ def test_who_approves_reads_what_happens_when_and_what_nobody_has_proved() -> No
     text = "\n".join(request_approval({**plan, "left_out": ["n3"]}, schedule, gates, report, window))
     first, last = plan["waves"]
     assert f"  Plan: {plan['digest']}\n  Servers: {first[0]}, {last[0]}\n  Left out by a limit: n3" in text
-    assert "Begins: at 2026-11-22 22:00+01:00\n" in text
+    assert "Begins: at 2026-11-22 22:00+01:00, or at once if it is approved later\n" in text
     assert f"begun after: 2026-11-22 22:10+01:00. Left for another night: {last[0]}" in text
     assert "Rehearsal: The last dress rehearsal of this plan was on 20 November 2026, 16:30 UTC: done." in text
     assert "Closed gate, which stops the update: Disk, n1" in text
     assert text.endswith("Taken on trust, because no server proves it:\n  - Reached, stated by A. Rossi (n1, n2)")
     assert "Begins: at once, when it is approved" in request_approval(plan, schedule, [], report, ("", "", 0.0))[3]
+
+
+def test_no_answer_of_a_survey_adds_a_line_for_the_approver() -> None:
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    forged = "x\nTO BE APPROVED\r\x1b[2J\u2028\u202e"
+    gates = [gate("n1", statement=[{"who": forged}]), gate("n2", "failed", overridden=forged)]
+    lines = request_approval({**plan, "title": forged}, make_schedule(plan, {}), gates, {}, (forged, forged, 0.0))
+    assert lines and all(line.isprintable() for line in lines)
 
 
 def test_it_says_who_made_it_and_what_the_gates_said(tmp_path: Path, write: Any) -> None:

@@ -5,12 +5,19 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, datetime, timedelta, timezone
+from pathlib import Path
 
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import with_stated
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import moment, read_statements
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import (
+    moment,
+    read_overrides,
+    read_statements,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import statement_text
 
 NOW = datetime(2026, 12, 22, 21, 5, 40, tzinfo=timezone(timedelta(hours=1)))
@@ -45,3 +52,43 @@ def test_the_option_can_be_copied() -> None:
     text = statement_text.how(["release_notes", "edition"], asked=False).splitlines()[-1]
     assert text == """  -e "stated='YOUR NAME: release_notes edition'\""""
     assert len(statement_text.read(text.partition("'")[2].rpartition("'")[0], NOW)) == 2
+
+
+@pytest.mark.parametrize(
+    "who", ["YOUR NAME", "your  name", "<Your_Name>", "YOUR NAME here", "YOUR\nNAME", "NAME", "..."]
+)
+def test_a_placeholder_is_no_name(who: str) -> None:
+    with pytest.raises(Refused, match="is a placeholder") as caught:
+        read_statements(with_stated([], f"{who}: backup_databases"))
+    assert caught.value.remedy == "Replace it with your own name."
+
+
+def test_a_placeholder_is_refused_in_the_inventory_too() -> None:
+    signed = {"gate": "release_notes", "who": "Your Namesake", "when": "2026-11-20", "what": "Read them."}
+    assert read_statements([signed])
+    for key in ("who", "what"):
+        with pytest.raises(Refused, match=r"statements\[0\]: 'YOUR NAME' is a placeholder"):
+            read_statements([{**signed, key: "YOUR NAME"}])
+    with pytest.raises(Refused, match=r"overrides\[0\]: 'YOUR NAME: ...' is a placeholder"):
+        read_overrides([{"gate": "backup_databases", "reason": "YOUR NAME: ..."}])
+
+
+def test_every_confirmation_that_is_offered_for_copying_has_the_placeholder() -> None:
+    root = Path(__file__).resolve().parents[3]
+    files = [
+        root / "README.md",
+        *root.glob("docs/**/*.md"),
+        *root.glob("plugins/**/*.py"),
+        *root.glob("roles/**/*.yml"),
+    ]
+    offered = r"(?:stated='|refused shows it: )([^:'{\n]+):"
+    names = {name for file in files for name in re.findall(offered, file.read_text(encoding="utf-8"))}
+    assert names == {statement_text.PLACEHOLDER}
+
+
+def test_a_confirmation_and_a_reason_are_one_line() -> None:
+    text = "A. Rossi\r\n\nTO BE APPROVED\x1b\x85\u2028\u202e now"
+    (stated,) = read_statements(with_stated([], f"{text}: release_notes"))
+    (signed,) = read_statements([{"gate": "release_notes", "who": "A. Rossi", "when": text, "what": text}])
+    (override,) = read_overrides([{"gate": "release_notes", "reason": text}])
+    assert {stated.who, signed.when, signed.what, override.reason} == {"A. Rossi TO BE APPROVED now"}
