@@ -135,8 +135,8 @@ organization:
           returned: always
         newest_update:
           description:
-            - The last security update for that cumulative update, with C(name) and C(build); null if it gets none any
-              more.
+            - The last security update that the collection knows for that cumulative update, with C(name) and C(build);
+              null if it gets none any more. Downloaded packages do not count here.
             - M(mailops.exchange.exchange_info) and the playbook C(mailops.exchange.verify) show whether the server has
               it.
           type: dict

@@ -102,7 +102,9 @@ servers:
       type: str
       returned: always
     has:
-      description: The release of the server; null if it has none, or if it is unknown.
+      description:
+        - The release of the server, or the key of an update that is newer than the collection.
+        - Null if it has none, or if it is unknown.
       type: str
       returned: always
     newest:
@@ -129,7 +131,7 @@ servers:
       returned: always
     to_get:
       description:
-        - Download for the newest release that it lacks, or the reason why there is none.
+        - The package of the newest release that it lacks, else its download, or the reason why there is none.
         - Null where it lacks nothing.
       type: str
       returned: always
@@ -153,7 +155,8 @@ servers:
       remarks: []
       to_get: >-
         Download from Microsoft: Security update of October 2026 for Exchange SE RTM
-        (ExchangeSubscriptionEdition-KB5128895-x64-en.exe, https://support.microsoft.com/help/5128895).
+        (the .msp from https://www.catalog.update.microsoft.com/Search.aspx?q=KB5128895, or
+        ExchangeSubscriptionEdition-KB5128895-x64-en.exe, https://support.microsoft.com/help/5128895).
       words: "lacks updates: exchange-2026-10-su."
 files:
   description: The files that were written.

@@ -31,10 +31,11 @@ def update_keys(written: str, known: Mapping[str, Mapping[str, Any]]) -> list[st
     plain = _plain(written)
     releases = {key: str(entry["release"]) for key, entry in known.items() if entry.get("release")}
     found = [key for key, release in releases.items() if _plain(release) == plain]
-    if plain == _plain(NEWEST):
-        found = newest([known[key] for key in releases])
-    elif plain == FOLDER:
-        return _packaged_updates(known, newest([known[key] for key in releases]))
+    if is_newest(written):
+        # Packages that are newer than the catalogue have no release.
+        found = newest([entry for entry in known.values() if kind_of(entry).one_of_many])
+        if plain == FOLDER:
+            return _packaged_updates(known, found)
     elif not found and (is_release(written) or _LIKE_A_RELEASE.match(plain)):
         names = sorted(set(releases.values()))
         near = nearest(written, _of_its_month(written, [*names, NEWEST]))

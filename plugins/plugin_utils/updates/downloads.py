@@ -15,6 +15,8 @@ from .procedures import procedure_for
 _BUILDS = "https://learn.microsoft.com/exchange/new-features/build-numbers-and-release-dates"
 # R: leads to the article at its current address, which names the download.
 _ARTICLE = "https://support.microsoft.com/help/{}"
+# V: KB5011363 says that the .msp is there, and that it is the form for automation. R: the address of a search.
+_CATALOG = "https://www.catalog.update.microsoft.com/Search.aspx?q={}"
 
 
 def article(update: Mapping[str, Any]) -> str:
@@ -32,8 +34,13 @@ def file_name(update: Mapping[str, Any]) -> str:
 
 
 def lead(update: Mapping[str, Any]) -> str:
-    """Return how to find an update: file name and article, or else its build and the table of builds."""
+    """Return how to find an update: file name and article, or else its build and the table of builds.
+
+    A security update has two forms. The .msp comes first, because it never restarts Windows by itself.
+    """
     found = ", ".join(filter(None, (file_name(update), article(update))))
+    if article(update) and kind_of(update).one_of_many and not (update.get("package") or {}).get("file"):
+        return f"the .msp from {_CATALOG.format(update['kb'])}, or {found}"
     if found or not kind_of(update).by_build:
         return found
     return f"{update['result']['build']} in {_BUILDS}"

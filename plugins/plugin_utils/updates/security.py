@@ -84,16 +84,14 @@ def newest(entries: Sequence[Mapping[str, Any]]) -> list[str]:
     without a release are newer than the catalogue, or custom ones.
     """
     last: dict[tuple[int, ...], Mapping[str, Any]] = {}
-    for entry in entries:
-        build = parts(entry["result"]["build"])
-        if build[:3] not in last or build > parts(last[build[:3]]["result"]["build"]):
-            last[build[:3]] = entry
     reached: dict[str, str] = {}
     latest: dict[str, tuple[int, ...]] = {}
-    for build, entry in last.items():
-        product = str(entry["product"])
+    for entry in entries:
+        build, product = parts(entry["result"]["build"]), str(entry["product"])
+        if build[:3] not in last or build > parts(last[build[:3]]["result"]["build"]):
+            last[build[:3]] = entry
         reached[product] = max(reached.get(product, ""), _release_date(entry))
-        latest[product] = max(latest.get(product, ()), build)
+        latest[product] = max(latest.get(product, ()), build[:3])
     return [
         str(entry["id"])
         for build, entry in last.items()

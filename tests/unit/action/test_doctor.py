@@ -79,7 +79,8 @@ def test_what_the_night_needs_of_a_server_of_today(monkeypatch: pytest.MonkeyPat
         assert (checks["catalogue"]["result"], result["failed"]) == ("failed", True)
         assert checks["catalogue"]["seen"] == "no package is given for exchangese-rtm-kb5128895"
         file = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe, https://support.microsoft.com/help/5128895"
-        download = f"Security update of October 2026 for Exchange SE RTM ({file})"
+        msp = "the .msp from https://www.catalog.update.microsoft.com/Search.aspx?q=KB5128895"
+        download = f"Security update of October 2026 for Exchange SE RTM ({msp}, or {file})"
         assert f"Download from Microsoft: {download}. Put that into a folder" in checks["catalogue"]["remedy"]
         assert lab.world.hosts["ex1"].tasks == {}
 

@@ -164,10 +164,23 @@ def test_what_is_lacking_is_said_as_one_looks_for_it() -> None:
     }
     known = {key: each for key, each in catalogue.load().items() if each["release"] != "exchange-2026-12-su"}
     found = {row["host"]: row for row in patch_rows(hosts, hosts, known, "2026-12-22")}
-    assert "(ExchangeSubscriptionEdition-KB5133453-x64-en.exe, https://support.microsoft.com/help/5133453)" in (
+    assert "(the .msp from https://www.catalog.update.microsoft.com/Search.aspx?q=KB5133453, or " in in_words(
+        found["new"]
+    )
+    assert "ExchangeSubscriptionEdition-KB5133453-x64-en.exe, https://support.microsoft.com/help/5133453)" in (
         in_words(found["new"])
     )
     assert (found["last"]["state"], in_words(found["last"])) == ("current", "is up to date, and gets no more updates.")
     assert "was for holders of a paid contract" in found["late"]["to_get"]
-    assert "The last one for everybody: Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"]
+    assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last one for everybody")[2]
     assert any("nothing, and gets no more" in line for line in table(list(found.values())))
+
+
+def test_a_package_that_is_newer_than_the_collection_is_not_asked_for_again(tmp_path: Path) -> None:
+    key, path = "exchangese-rtm-kb5140002", r"D:\updates\next.msp"
+    site = tmp_path / "site.yml"
+    site.write_text(f"{key}: {{result: {{build: 15.2.2562.60}}, package: {{path: '{path}'}}}}", encoding="utf-8")
+    hosts = {"old": server("se", "15.2.2562.58"), "new": server("se", "15.2.2562.60")}
+    old, new = patch_rows(hosts, hosts, catalogue.load([str(site)]), "2027-01-20", [key])
+    assert (old["complete"], in_words(old)) == (False, f"lacks updates: {key}. Its package is {path}.")
+    assert (new["complete"], new["state"], new["has"]) == (True, "current", key)
