@@ -232,8 +232,9 @@ class HumanOperator:
                 run_installer(context, program, [f"/x:{folder}\\package", "/q"])
                 program = f"{folder}\\package\\{package['setup']}"
         quiet = {"service_pack": [], "hotfix": ["/norestart"]}[package["kind"]]
-        # An operator confirms the update's window, as this switch does.
-        quiet += ["/passive"] if package.get("form") == "security_update" else []
+        if package.get("form") == "security_update":
+            # An operator confirms the update's window, as this switch does. The .exe takes no other.
+            quiet = ["/passive"] if program.lower().endswith(".exe") else [*quiet, "/passive"]
         return _ended(run_installer(context, program, quiet))
 
     def _run_connector(self, host: Host, folder: str, key: str) -> str:

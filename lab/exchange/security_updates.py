@@ -7,20 +7,28 @@ It stops and disables the services of Exchange, and leaves them so if it fails [
 updates]. Exit codes: Windows Installer's own [V]. Its events after a failure: [V, published event logs]; error 1921:
 [V, Windows Installer's table of errors]. Which services exactly, that this error is the one, and the text of its log:
 [R].
+
+The .exe knows /passive and /silent, and stops at any other switch [one report: st03psn/EXpress, commit 53e40b0]; its
+exit code then: [U]. Without /norestart, Windows Installer restarts Windows if it needs to [V, its command-line
+options]. The log of the .exe, and the name of an update in events: [V, Microsoft Q&A 1158449].
 """
 
 from __future__ import annotations
 
+from functools import cached_property
+
 from ..windows.environment import SYSTEM, is_system
 from ..windows.failover import SERVICE as CLUSTER
 from .dialogs import dialog
-from .installer import FATAL, SUCCESS, Installation
+from .installer import FATAL, RESTARTS, SUCCESS, Installation
 from .modern_exchange import service_rows
 from .programs import set_exchange_files
 
-WRONG_PRODUCT, OLDER = 1642, 1648
+WRONG_PRODUCT, OLDER, UNKNOWN_SWITCH = 1642, 1648, 87
 _INSTALLER, _LINGERS = "msiexec.exe", 600.0
 _QUIET = ("/qn", "/quiet", "/passive", "/silent")
+_OF_THE_EXE = ("/passive", "/silent")
+_PRODUCT = "Microsoft Exchange Server"
 #: Services that it stops besides Exchange's own [V, the vendor's manual; reports on CSS-Exchange for the lists of
 #: services; reports of servers on which they were left disabled].
 _OTHERS = (
@@ -38,12 +46,24 @@ class SecurityUpdate(Installation):
             self._image = _INSTALLER
         service = self._host.spawn(_INSTALLER, SYSTEM, "service", command=f"{_INSTALLER} /V")
         try:
-            return super().run()
+            code = super().run()
         finally:
             self._world.clock.after(_LINGERS, lambda: self._host.end_process(service, 0))
+        if code == RESTARTS and "/norestart" not in self._switches:
+            self._host.shutdown(restart=True, delay=5, cause="installer")
+            if self._host.setup.get("exit_code_lost"):
+                # The restart ends the caller, too.
+                self._world.clock.sleep(_LINGERS)
+        return code
+
+    @property
+    def _is_exe(self) -> bool:
+        return self._image != _INSTALLER
 
     def _work(self, others: list[str]) -> int:
         host, package, world = self._host, self._package, self._world
+        if self._is_exe and any(switch not in _OF_THE_EXE for switch in self._switches):
+            return UNKNOWN_SWITCH
         self._log("=== Verbose logging started ===")
         if not any(switch in _QUIET for switch in self._switches):
             return dialog(self._context, self._process)
@@ -82,6 +102,8 @@ class SecurityUpdate(Installation):
             found[name].start_type = start_type
         self._start_services(running[::-1])
         host.pending_restart = host.pending_restart or code != 0
+        text = f"Product: {_PRODUCT} - Update '{self._name}' installed successfully."
+        host.log_event("Application", "MsiInstaller", 1022, "information", text, [_PRODUCT, self._name])
         return self._ended(code)
 
     def _refused(self) -> int:
@@ -98,13 +120,12 @@ class SecurityUpdate(Installation):
 
     def _log_events(self, code: int) -> None:
         """Log the events of a failure: a service that could not be stopped, and the path of the log."""
-        product = "Microsoft Exchange Server"
         if code == FATAL:
             service = "'Microsoft Exchange Search Host Controller' (HostControllerService)"
-            text = f"Product: {product} -- Error 1921. Service {service} could not be stopped. Verify that you have"
+            text = f"Product: {_PRODUCT} -- Error 1921. Service {service} could not be stopped. Verify that you have"
             text += " sufficient privileges to stop system services."
             self._host.log_event("Application", "MsiInstaller", 11921, "error", text, [text])
-        words = [product, f"Security Update ({self._package['hotfix']})", str(code), self._log_path]
+        words = [_PRODUCT, self._name, str(code), self._log_path]
         text = f"Product: {words[0]} - Update '{words[1]}' could not be installed. Error code {code}. Additional"
         text += f" information is available in the log file {self._log_path}."
         self._host.log_event("Application", "MsiInstaller", 1023, "error", text, words)
@@ -114,8 +135,15 @@ class SecurityUpdate(Installation):
         return code
 
     @property
+    def _name(self) -> str:
+        return f"Security Update for Exchange Server ({self._package['hotfix']}) {self._package['build']}"
+
+    @cached_property
     def _log_path(self) -> str:
-        """The path from ``/l*v FILE``; the package's own program writes to the folder for temporary files."""
+        """The path from ``/l*v FILE``. The .exe writes below Exchange's folder, and names its log by the time."""
+        if self._is_exe:
+            name = self._host.local_time.strftime("ExchangeUpdate_%Y-%m-%d-%H%M%S.log")
+            return f"{self._host.exchange_root}\\Logging\\Update\\msi\\{name}"
         following = iter(self._arguments)
         for argument in following:
             if argument.lower().startswith("/l"):

@@ -25,4 +25,5 @@ def msiexec(call: Call) -> int:
     entry = call.disk.find(path)
     if entry is None:
         return NOT_FOUND
-    return run(call.context, path, call.argv) if is_program(entry) else NO_PATCH
+    is_patch = is_program(entry) and not entry.name.lower().endswith(".exe")
+    return run(call.context, path, call.argv) if is_patch else NO_PATCH

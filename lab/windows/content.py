@@ -67,7 +67,8 @@ def part(entry: Entry, offset: int, count: int) -> bytes:
 def recognise(world: World, entry: Entry) -> None:
     """Turn a file from the network into the program that it is, if it is a copy of an update package.
 
-    Any other program keeps its version.
+    A program with the name and the build of a security update's .exe is that update, whatever else it contains. Any
+    other program keeps its version.
     """
     if entry.content is None:
         return
@@ -76,6 +77,10 @@ def recognise(world: World, entry: Entry) -> None:
     digest = ""
     for key in world.packages.keys:
         package = world.packages.described(key)
+        named = entry.name.lower().startswith(package["file"].lower())
+        if named and package.get("form") == "security_update" and package["build"] == version:
+            entry.tag |= {"package": key, "part": "hotfix"}
+            return
         if package["size"] != len(entry.content):
             continue
         digest = digest or hashlib.sha256(entry.content).hexdigest()

@@ -124,3 +124,35 @@ def test_windows_that_restarts_once_more_by_itself_is_waited_for(tmp_path: Path,
         assert violations(lab) == []
         assert [fault.struck for fault in lab.world.faults.faults] == [times]
         assert lab.world.hosts["ex1"].service_running("SNMP")
+
+
+SU, WINDOWS = "exchangese-rtm-kb5128895", "windows2022-kb5066782"
+SERVER = {"product": "se", "os": "server2022"}
+RESTARTS = {"host": "ex1", "on": "install", "do": "exit", "code": 1641}
+
+
+@pytest.mark.parametrize("lost", [True, False])
+def test_the_next_update_waits_for_the_restart_by_an_exe(tmp_path: Path, lost: bool) -> None:
+    host = {**SERVER, "setup": {"exit_code_lost": lost}}
+    with bench(estate([SU, WINDOWS], ex1=host), tmp_path, faults=[RESTARTS]) as lab:
+        run = lab.run()
+        assert (run.outcome, restarts(run)) == ("done", [True]), run.record["problems"]
+        assert violations(lab) == []
+
+
+def test_a_rerun_accepts_an_update_whose_exe_has_restarted_windows(tmp_path: Path) -> None:
+    """The first run is killed while the installer works, so no run sees its end."""
+    host = {**SERVER, "setup": {"exit_code": 1641, "exit_code_lost": True}}
+    with bench(estate(SU, ex1=host), tmp_path / "whole") as lab:
+        run = lab.run()
+        assert (run.outcome, restarts(run)) == ("done", [False]), run.record["problems"]
+        start = max(number for number, call in enumerate(run.calls, 1) if "StartByPath" in call["call"])
+    fault = {"controller": "run", "on": f"call {start + 1}", "do": "kill"}
+    with bench(estate(SU, ex1=host), tmp_path / "cut", faults=[fault]) as lab:
+        assert lab.run().killed
+        with lab.world.clock.lock:
+            lab.world.clock.sleep(3600)
+        again = lab.run()
+        assert (again.outcome, restarts(again)) == ("done", []), again.record["problems"]
+        assert "install_update" not in [step["step"] for step in again.record["steps"]]
+        assert violations(lab) == []

@@ -111,7 +111,8 @@ def _phases(name: str, found: Mapping[str, Any], updates: Updates, problems: Pro
         if phase not in INSTALLATION_PHASES:
             problems.add(name, f"The installation of {key} is in the unknown phase {phase!r}.", "Check the host.")
         elif phase == "interrupted" and not _begins_again(updates.by_id[key], updates.level_of(found["exchange"])):
-            path = str((updates.by_id[key].get("log") or {}).get("path") or "")
+            known = updates.by_id[key].get("log") or {}
+            path = f"the newest file in {known['folder']}" if known.get("folder") else str(known.get("path") or "")
             folder = str((installation or {}).get("folder") or f"C:\\Windows\\mailops\\{key}")
             log = path.replace("{folder}", folder).replace("{drive}\\", "") or "the installer's log"
             problems.add(

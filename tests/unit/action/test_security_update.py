@@ -22,6 +22,8 @@ from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import
 from .runner import run
 
 RELEASE = "exchange-2026-10-su"
+EXE = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"
+LOGS = r"Logging\Update\msi"
 
 
 @contextmanager
@@ -66,7 +68,7 @@ def services(lab: Lab) -> dict[str, tuple[str, str]]:
     ("host", "file", "build"),
     [
         ({}, "Exchange2019-KB5128896-x64-en.msp", "15.2.1748.55"),
-        ({"product": "se"}, "ExchangeSubscriptionEdition-KB5128895-x64-en.exe", "15.2.2562.56"),
+        ({"product": "se"}, EXE, "15.2.2562.56"),
     ],
 )
 def test_one_name_brings_each_server_its_own(host: dict[str, Any], file: str, build: str) -> None:
@@ -123,3 +125,37 @@ def test_a_newer_one_stays() -> None:
     with estate(build="15.2.1748.60") as lab:
         done = install(lab)
         assert (done["failed"], done["changed"], done["after"]["build"]) == (False, False, "15.2.1748.60"), done
+
+
+def test_the_exe_stops_at_a_switch_that_it_does_not_know() -> None:
+    with estate(product="se") as lab:
+        done = install(lab, file=EXE, command='"{package}" /passive /norestart')
+        assert (done["failed"], done["after"]) == (True, done["before"])
+
+
+def test_the_remedy_names_the_log_of_the_exe() -> None:
+    """Windows Installer logs the path after a failure, but not while it hangs."""
+    faults = [{"host": "ex1", "on": "install", "do": do} for do in ("services_disabled", "hang")]
+    with estate(faults, product="se") as lab:
+        path = install(lab, file=EXE)["problems"][0]["remedy"].partition("log is ")[2].removesuffix(".")
+        assert LOGS in path and lab.world.hosts["ex1"].files.exists(path)
+        assert f"%ExchangeInstallPath%{LOGS}" in install(lab, file=EXE, timeout=120)["remedy"]
+
+
+@pytest.mark.parametrize(("lost", "code"), [(True, None), (False, 1641)])
+def test_the_exe_may_restart_windows(lost: bool, code: int | None) -> None:
+    with estate(product="se", setup={"exit_code": 1641, "exit_code_lost": lost}) as lab:
+        boot = lab.world.hosts["ex1"].boot_time
+        done = install(lab, file=EXE)
+        assert (done["failed"], done["exit_code"], done["restart_required"]) == (False, code, False), done
+        assert lab.world.hosts["ex1"].boot_time > boot
+
+
+def test_the_new_build_alone_is_no_success(monkeypatch: pytest.MonkeyPatch) -> None:
+    with estate(product="se", setup={"exit_code": 1641, "exit_code_lost": True}) as lab:
+        host = lab.world.hosts["ex1"]
+        log = host.log_event
+        monkeypatch.setattr(host, "log_event", lambda *event, **more: event[1] == "MsiInstaller" or log(*event, **more))
+        done = install(lab, file=EXE)
+        assert (done["failed"], done["after"]["build"]) == (True, "15.2.2562.56")
+        assert "was cut off by a restart" in done["msg"]

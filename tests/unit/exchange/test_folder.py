@@ -135,7 +135,7 @@ def test_the_folder_is_a_catalogue(packages: Path, tmp_path: Path) -> None:
         str(file),
         sha256(file.read_bytes()).hexdigest(),
     )
-    assert update["command"] == '"{package}" /passive /norestart'
+    assert update["command"] == '"{package}" /passive'
     assert update["title"] == "Security update of October 2026 for Exchange SE RTM"
 
 

@@ -119,7 +119,7 @@ def test_a_site_adds_next_month_in_five_lines(tmp_path: Path) -> None:
     entry = updates["exchangese-rtm-kb5140001"]
     assert entry["title"] == "Security update of January 2027 for Exchange SE RTM"
     assert (entry["product"], entry["kind"]) == ("se", "hotfix")
-    assert fill(entry["command"], entry, r"C:\a b.exe", "") == r'"C:\a b.exe" /passive /norestart'
+    assert fill(entry["command"], entry, r"C:\a b.exe", "") == r'"C:\a b.exe" /passive'
     assert entry["id"] in update_keys("exchange-newest-su", updates)
     assert update_keys("exchange-2027-01-su", updates) == [entry["id"]]
 

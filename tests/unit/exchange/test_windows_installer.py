@@ -1,11 +1,16 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Causes of a failure in the events of Windows Installer."""
+"""Results, and causes of a failure, in the events of Windows Installer."""
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.windows_installer import find_causes
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.windows_installer import (
+    find_causes,
+    find_success,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
 
 
@@ -22,3 +27,27 @@ def test_a_success_of_another_package_is_no_cause() -> None:
         event(11707, "Installation completed successfully."),
     ]
     assert find_causes(found) == (["Service 'MSExchangeTransport' failed to start."], "")
+
+
+OWN = "Security Update for Exchange Server 2019 Cumulative Update 12 (KB5019758) 15.2.1118.20"
+
+
+@pytest.mark.parametrize(
+    ("kb", "logged", "time"),
+    [
+        ("KB5019758", [(1022, OWN), (1023, OWN)], 9.0),
+        (None, [(1023, "An agent's patch"), (1022, OWN)], 8.0),
+        ("KB5019758", [(1019, OWN), (1022, OWN)], None),
+        ("KB5019758", [(1023, OWN), (1022, OWN)], None),
+        ("KB5019758", [(1022, "Security Update for Exchange Server 2019 (KB5019077) 15.2.1118.201")], None),
+        ("KB5019758", [], None),
+    ],
+)
+def test_only_the_last_result_of_the_same_update_proves_success(
+    kb: str | None, logged: list[tuple[int, str]], time: float | None
+) -> None:
+    events = [
+        Event(9.0 - age, "MsiInstaller", number, "information", "", ("Microsoft Exchange Server", name))
+        for age, (number, name) in enumerate(logged)
+    ]
+    assert find_success(events, {"kb": kb, "result": {"build": "15.2.1118.20"}}) == time

@@ -66,7 +66,16 @@ PACKAGE: dict[str, Any] = {
     "languages": ["en"],
     "verify": "sha256",
 }
-LOG: dict[str, Any] = {"path": None, "success": [], "failure": [], "final": [], "in_use": None, "ignore": None}
+LOG: dict[str, Any] = {
+    "path": None,
+    "folder": None,
+    "success": [],
+    "failure": [],
+    "final": [],
+    "in_use": None,
+    "ignore": None,
+}
+"""``folder``: where an installer writes a log whose name it chooses itself. Messages name it instead of ``path``."""
 RESULT = ("service_pack", "build", "hotfix", *sorted(_PARTS))
 WHOLE_FILE = "(file)"
 """Key of a mistake that concerns the whole file."""
@@ -289,7 +298,7 @@ def _check_package(key: str, package: dict[str, Any]) -> None:
 def _check_log(
     key: str, log: dict[str, Any], texts: Callable[[Any], bool], text_or_null: Callable[[Any], bool]
 ) -> None:
-    for name in ("path", "in_use", "ignore"):
+    for name in ("path", "folder", "in_use", "ignore"):
         if not text_or_null(log[name]):
             raise Mistake(f"{key}.log.{name}", "a text or null is expected")
     for name in ("success", "failure", "final"):

@@ -6,8 +6,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -86,16 +85,32 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     if not (tells_build(entry) and kind_of(entry).one_of_many):
         return dict(entry)
     every = dict(load_data("security_updates.yml")["every"])
-    commands, package = every.pop("commands"), entry.get("package")
+    del every["commands"], every["log_folders"]
+    package = entry.get("package")
     names = [str(package.get(key) or "") for key in ("file", "path")] if isinstance(package, Mapping) else []
-    form = "exe" if any(re.search(r"\.exe$", name, re.IGNORECASE) for name in names) else "msp"
     product, for_what = level(entry["result"]["build"])[0], made_for(entry["result"]["build"])
     title = f"{words_of_release(str(entry.get('release') or 'security update'))} for {for_what}"
     derived = {
         "title": title[0].upper() + title[1:],
         "product": product,
         "from": [],
-        "command": commands[form],
         "cumulative_update": for_what,
     }
-    return {**every, **derived, **entry}
+    # A custom command may write its log to {log}.
+    started = {} if "command" in entry else _started(names, every["log"])
+    return {**every, **derived, **started, **entry}
+
+
+def for_file(update: Mapping[str, Any], path: str) -> dict[str, Any]:
+    """Return a complete entry for a package that a task specifies. A custom command stays as it is."""
+    usual = load_data("security_updates.yml")["every"]["commands"].values()
+    if update["command"] not in usual or not path.lower().endswith((".exe", ".msp")):
+        return dict(update)
+    return {**update, **_started([path], update["log"])}
+
+
+def _started(names: Sequence[str], log: Mapping[str, Any]) -> dict[str, Any]:
+    """Return ``command`` and ``log`` for the form of a package, which its names show."""
+    every = load_data("security_updates.yml")["every"]
+    form = "exe" if any(name.lower().endswith(".exe") for name in names) else "msp"
+    return {"command": every["commands"][form], "log": {**log, "folder": every["log_folders"].get(form)}}

@@ -7,7 +7,8 @@
 
 # Fields of every package, unless a custom entry has others.
 # The .msp is Microsoft's form for automation (V: KB5011363); the .exe unpacks it and elevates itself (V), and takes
-# /passive (V: michelderooij/Install-Exchange15). A restart is recommended also after exit code 0 (V).
+# /passive (V: michelderooij/Install-Exchange15). It refuses /norestart (one report: st03psn/EXpress, commit 53e40b0), so
+# it may restart Windows (V: Standard Installer Command-Line Options). A restart is recommended also after exit code 0 (V).
 # Exit codes: Windows Installer's own (V); what they mean with Exchange: R.
 every:
   kind: hotfix
@@ -15,7 +16,11 @@ every:
   minutes: 30
   commands:
     msp: msiexec.exe /p "{package}" /qn /norestart /l*v "{log}"
-    exe: '"{package}" /passive /norestart'
+    exe: '"{package}" /passive'
+  # The .exe takes no path for its log, and names it by the time (V: microsoft/CSS-Exchange, the reviewer of these logs;
+  # learn.microsoft.com/answers/questions/1158449).
+  log_folders:
+    exe: '%ExchangeInstallPath%Logging\Update\msi'
   # Without the full rights of an administrator the update seems to succeed, and leaves OWA and ECP broken (V: support
   # page owa-stops-working-after-update). This key can be read only with them (R), which prevents a start without them.
   extract: reg query HKU\S-1-5-19 >nul

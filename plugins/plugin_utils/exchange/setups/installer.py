@@ -59,6 +59,12 @@ class Installer:
         """Path of the installer's log on the host, or None if unknown."""
         return log_path(self.update, self.folder)
 
+    @property
+    def log_to_read(self) -> str | None:
+        """Where a person finds the installer's log: its path, or its folder if the installer chooses the name."""
+        folder = self.update["log"].get("folder")
+        return f"the newest file in {folder}" if folder else self.log
+
     @cached_property
     def programs(self) -> set[str]:
         """Image names, in lower case, of programs that run during the installation."""

@@ -47,7 +47,7 @@ def verdict(
         cut = "by a restart of the host" if state.restart_since else "without leaving an exit code"
     if installer.kind.judged_by == "setup":
         return judge_setup(installer.update, state.exit_code, lines, after, cut=cut)
-    outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log)
+    outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
     if not cut:
         return outcome
     remedy = "See the System log for why. Start the run again: it installs the same package once more."

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Errors of Windows Installer, which it writes into its log and also into the event log.
+"""Errors and results of Windows Installer, which it writes into its log and also into the event log.
 
 There, each error of its table has the event 10000 plus its number. Event 1023 ends the failed installation of a patch,
 and contains the path of the log [V, event logs that are published]. Therefore the log of many megabytes need not be
@@ -13,13 +13,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
+from typing import Any
 
 from ...hosts.errors import HostError
+from ...hosts.lost_contact import GONE
 from ...hosts.models import Event
 from ...hosts.session import Session
 from .virtual_server_troubles import LOG, SLACK
 
-_SOURCE, _FAILED = "MsiInstaller", 1023
+_SOURCE, _INSTALLED, _FAILED = "MsiInstaller", 1022, 1023
+_RESULTS = (1019, _INSTALLED, _FAILED, 1024)
+"""A patch was removed, installed, or not installed (with and without a log) [V, Windows Installer, Event Logging]."""
 _ERRORS = range(11000, 13000)
 _WELL = frozenset({11707, 11724, 11728})
 """Installed, removed, configured: successes have numbers in that range, too [V, lists of events to watch for]."""
@@ -55,3 +59,26 @@ def find_causes(events: Sequence[Event]) -> tuple[list[str], str]:
     told = [" ".join(event.text.split()).partition(" -- ")[2] for event in errors]
     places = [_PATH.search("\n".join((*event.strings, event.text))) for event in events if event.id == _FAILED]
     return list(dict.fromkeys(filter(None, told)))[:_LAST][::-1], next((found[0] for found in places if found), "")
+
+
+def installed_at(session: Session, update: Mapping[str, Any], since: float) -> float | None:
+    """Return when Windows Installer logged the success of an update, or None. Both times are by the host's clock."""
+    try:
+        return find_success(session.events(LOG, source=_SOURCE, ids=_RESULTS, since=since), update)
+    except GONE:
+        raise
+    except HostError as error:
+        session.trace(f"the event log cannot be searched for the result: {error.message}")
+        return None
+
+
+def find_success(events: Sequence[Event], update: Mapping[str, Any]) -> float | None:
+    """Return the time of the last result of an update (events: newest first) if it is a success, or None. Pure.
+
+    The events name it by KB article and build: "Security Update for Exchange Server 2019 Cumulative Update 12
+    (KB5019758) 15.2.1118.20" [V, learn.microsoft.com/answers/questions/1158449].
+    """
+    names = "|".join(re.escape(str(name)) for name in (update.get("kb"), update["result"]["build"]) if name)
+    own = (event for event in events if re.search(rf"\b(?:{names})\b", "\n".join((*event.strings, event.text))))
+    last = next(own, None)
+    return last.time if last and last.id == _INSTALLED else None

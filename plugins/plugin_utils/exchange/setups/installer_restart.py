@@ -1,0 +1,68 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Security updates whose installer restarts Windows.
+
+The .exe has no switch against that. The restart may end the job before it has saved the exit code, or may still be
+ahead when it has.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from ...hosts.errors import WaitTimeout
+from ...hosts.jobs import JobState, boot_epoch, has_boot_time_changed
+from ...hosts.lost_contact import GONE
+from ...hosts.session import Session
+from . import windows_installer
+from .installer import Installer
+
+_RESTART_STARTED = 1641
+"""Exit code of Windows Installer: it has succeeded, and has started a restart [V]."""
+_RESTART_TIMEOUT = 900.0
+"""Seconds to wait for that restart. If it does not come, the run restarts the server, as after any other success."""
+
+
+def finished_if_logged(
+    session: Session, installer: Installer, state: JobState, exchange: Mapping[str, Any]
+) -> JobState:
+    """Return an interrupted job as finished, without an exit code, if its update is proved. Return others unchanged.
+
+    ``exchange``: as ``read_exchange``. The build alone is no proof, because files are replaced before the installation
+    is complete. Windows Installer must also have logged the success.
+    """
+    interrupted = state.phase == "interrupted" and installer.kind.one_of_many
+    if not (interrupted and state.started_boot and installer.done_on(exchange)):
+        return state
+    # A job only starts where the update is missing, so an earlier success would be followed by its removal.
+    logged = windows_installer.installed_at(session, installer.update, boot_epoch(state.started_boot))
+    if logged is None:
+        return state
+    boot = str(exchange["boot_time"])
+    if logged < boot_epoch(boot):
+        return JobState("finished", None, state.started_boot, restart_since=True)
+    return JobState("finished", None, boot, restart_since=False)
+
+
+def wait_for_restart(session: Session, installer: Installer, state: JobState) -> JobState:
+    """Wait for a restart that the installer has started, which would cut off the next update. Return the new state.
+
+    A job that has just lost its exit code may have been ended by such a restart, too.
+    """
+    boot, begun = state.started_boot, state.phase == "finished" and state.exit_code in (None, _RESTART_STARTED)
+    if not (boot and begun and installer.kind.one_of_many) or state.restart_since:
+        return state
+    with suppress(WaitTimeout):
+        session.wait(
+            lambda: has_boot_time_changed(boot, session.boot_time()) or None,
+            what=f"{session.host} to be restarted by its installer",
+            timeout=_RESTART_TIMEOUT,
+            tolerate=GONE,
+        )
+        return replace(state, restart_since=True)
+    return state
