@@ -1,0 +1,110 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The main job, as a user does it: begin, download an update that the collection does not know, apply, verify."""
+
+from __future__ import annotations
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from cryptography.hazmat.primitives.serialization import Encoding
+
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving, write
+from ansible_collections.mailops.exchange.tests.unit.files.programs import Authority, needs_osslsigncode, program
+
+COLLECTION = "ansible_collections/mailops/exchange"
+KEY, FILE = "exchangese-rtm-kb5999901", "ExchangeSubscriptionEdition-KB5999901-x64-en.exe"
+OLD, NEW = "15.2.2562.58", "15.2.2562.200"
+MEMBER = {"product": "se", "build": OLD}
+ESTATE: dict[str, Any] = {
+    "speed": 0,
+    "weather": "calm",
+    "logon": "typed",
+    "update": KEY,
+    "packages": {KEY: {"product": "se", "build": NEW, "hotfix": "KB5999901", "file": FILE}},
+    # On ex2 the .exe restarts Windows before its exit code is saved.
+    "hosts": {"ex1": MEMBER, "ex2": {**MEMBER, "setup": {"exit_code": 1641, "exit_code_lost": True}}},
+    "dags": {"DAG1": {"members": ["ex1", "ex2"], "witness": "fs1", "databases": {"DB01": {"copies": ["ex1", "ex2"]}}}},
+}
+#: Settings that lead to the lab instead of real servers: its ports, its clock, and a logon without Kerberos.
+PLUMBING = ("time_scale", "poll_interval", "web_port", "shell")
+
+
+def download(folder: Path, collection: Path) -> None:
+    """Put the update into ``packages``, signed by a test CA, and let a copy of the collection trust that CA."""
+    title = "Security Update for Exchange Server Subscription Edition RTM (KB5999901)"
+    one, two, three, four = map(int, NEW.split("."))
+    file = folder / "packages" / FILE
+    file.write_bytes(program({"FileDescription": title}, (one, two, three, four)))
+    authority = Authority(folder)
+    authority.sign(file)
+    with (collection / "plugins/plugin_utils/files/data/signers.pem").open("ab") as trusted:
+        trusted.write(authority.certificate.public_bytes(Encoding.PEM))
+
+
+def lead_to_lab(folder: Path, lab: dict[str, Any]) -> None:
+    """Write the addresses of the lab next to the inventory, which stays as ``begin`` has written it."""
+    for name, variables in lab["hosts"].items():
+        write(folder / "host_vars", f"{name}.yml", variables)
+    settings = {f"mailops_exchange_{name}": lab["vars"][f"mailops_exchange_{name}"] for name in PLUMBING}
+    write(folder / "group_vars", "exchange_servers.yml", {**settings, "mailops_exchange_transport": "ntlm"})
+
+
+@pytest.fixture
+def installed(tmp_path: Path) -> Iterator[Path]:
+    """Yield a search path with a copy of the collection. Its compiled files are not kept."""
+    path = tmp_path / "collections"
+    for part in ("meta", "playbooks", "plugins", "roles"):
+        shutil.copytree(ROOT / part, path / COLLECTION / part)
+    yield path
+    if sys.pycache_prefix:
+        shutil.rmtree(Path(sys.pycache_prefix, *path.parts[1:]), ignore_errors=True)
+
+
+@needs_osslsigncode
+def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path) -> None:
+    folder = tmp_path / "exchange"
+    folder.mkdir()
+    # The ansible.cfg that `begin` writes has to be enough.
+    environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "MAILOPS_"))}
+    environment |= {"ANSIBLE_COLLECTIONS_PATH": str(installed), "ANSIBLE_HOME": str(tmp_path / "home")}
+    environment |= {"PWD": str(folder), "PYTHONPATH": str(installed), "no_proxy": "*"}
+
+    with serving(tmp_path, ESTATE) as lab:
+
+        def play(playbook: str, *arguments: str) -> tuple[int, str]:
+            typed = "--connection-password-file", str(lab.out / "connection-password")
+            command = ["ansible-playbook", f"mailops.exchange.{playbook}", *typed, *arguments]
+            done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=LIMIT)
+            return done.returncode, " ".join((done.stdout + done.stderr).split())
+
+        theirs = yaml.safe_load(lab.inventory.read_text(encoding="utf-8"))["all"]["children"]["exchange_servers"]
+        controller = f"controller={theirs['vars']['mailops_exchange_directory']['uri']}"
+        status, said = play("begin", "-e", controller, "-u", "exsetup@contoso.example")
+        assert status == 0, said
+        lead_to_lab(folder, theirs)
+        download(folder, installed / COLLECTION)
+
+        status, said = play("verify")
+        assert status == 2 and f"Its package is {folder / 'packages' / FILE}." in said, said
+        assert "Download from Microsoft" not in said
+
+        status, said = play("apply", "-e", "stated='A. Rossi: release_notes backup_system_state'")
+        assert status == 0, said
+
+        status, said = play("verify")
+        assert status == 0 and "All 2 servers have the updates" in said, said
+
+    referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
+    assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})
+    assert [referee["final"][name]["build"] for name in ("ex1", "ex2")] == [NEW, NEW]
+    assert referee["final"]["DAG1"]["databases"] == {"DB01": "ex1"}
