@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.world import World
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
@@ -19,11 +20,19 @@ from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
 
 @contextmanager
-def lab_of(**estate: Any) -> Iterator[Lab]:
+def lab_of(*faults: dict[str, Any], **estate: Any) -> Iterator[Lab]:
     """Yield a lab, and check at its end that it had no errors of its own."""
-    with Lab(complete({"speed": 0, **estate})) as lab, handed_over(lab):
+    with Lab(complete({"speed": 0, **estate}), [{"times": 99, **each} for each in faults]) as lab, handed_over(lab):
         yield lab
         assert lab.trouble == []
+
+
+@contextmanager
+def unchanged(world: World) -> Iterator[None]:
+    """Check that no call within the block changes anything on a server."""
+    before = len(world.journal.entries)
+    yield
+    assert [entry["call"] for entry in world.journal.entries[before:] if entry["changes"]] == []
 
 
 def dag(members: int = 2, product: str = "2019", **ex1: Any) -> dict[str, Any]:
@@ -36,7 +45,10 @@ def dag(members: int = 2, product: str = "2019", **ex1: Any) -> dict[str, Any]:
 def session_to(lab: Lab, name: str = "ex1") -> Any:
     """Open a session to a server."""
     host = lab.world.hosts[name]
-    way = Endpoint(host.address, host.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
+    user, password = rf"{lab.world.prefix}\exadmin", lab.password("exadmin")
+    if host.role == "edge":
+        user, password = "edgeadmin", lab.world.accounts[f"{name}\\edgeadmin"].password
+    way = Endpoint(host.address, host.port, user=user, password=password)
     return WindowsSession(way, host=name, clock=SteppedClock())
 
 

@@ -87,11 +87,13 @@ def upgrade(
     session.progress(f"bringing {title} ({before['version'] or 'version not known'}) to {update['title']}")
     problems: list[dict[str, str]] = []
     service = facts()["addons"][name]["service"]
+    # A refusal has to come before the state file, because restoring its services waits for every running installer.
+    job = work.resume_or_refuse() if facts()["addons"][name].get("setup") else None
     services55.note(session, services55.entries_for_note(session.services([service])))
     exit_code: int | None = None
     try:
-        if facts()["addons"][name].get("setup"):
-            exit_code, problems = work.by_setup(method, line, hand)
+        if job is not None:
+            exit_code, problems = work.by_setup(job, method, line, hand)
         else:
             work.by_copying(service)
     finally:
@@ -148,19 +150,27 @@ class _Work:
 
     # ---- its own setup --------------------------------------------------------------------------------
 
+    def resume_or_refuse(self) -> JobState:
+        """Return the state of the setup's job. Raise Refused if it would have to start beside another installer."""
+        state = self.once.resume()
+        if state.phase in IDLE and (busy := running_on(self.session, [*CONFLICTING, *self.update["processes"]])):
+            raise Refused(
+                f"the setup of {self.table['title']} is not started: {', '.join(busy)} runs on {self.session.host}",
+                remedy="Let it end, and start again.",
+            )
+        return state
+
     def by_setup(
-        self, method: str, line: str | None, hand: OperatorOptions | None
+        self, state: JobState, method: str, line: str | None, hand: OperatorOptions | None
     ) -> tuple[int | None, list[dict[str, str]]]:
         """Run the add-on's setup, and return its exit code (None if an operator ran it) and the problems."""
         setup = f"{self.folder}\\{self.table['setup']}"
-        state = self.once.resume()
         if state.phase in IDLE:
             command_line = (
                 None
                 if method == "operator"
                 else fill_folder(line, self.folder, str(self.table["title"]), "mailops_exchange_addon_commands")
             )
-            self._refuse_if_busy()
             self._unpack(setup)
             if command_line is None:
                 self._by_person(setup, hand)
@@ -264,14 +274,6 @@ class _Work:
                 f" {self.update['title']}",
                 remedy="Unpack the whole service pack on the host and name its folder (mailops_exchange_addon_source),"
                 " or set mailops_exchange_addons to leave, and upgrade it by hand.",
-            )
-
-    def _refuse_if_busy(self) -> None:
-        busy = running_on(self.session, [*CONFLICTING, *self.update["processes"]])
-        if busy:
-            raise Refused(
-                f"the setup of {self.table['title']} is not started: {', '.join(busy)} runs on {self.session.host}",
-                remedy="Let it end, and start again.",
             )
 
 

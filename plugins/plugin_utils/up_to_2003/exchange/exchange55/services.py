@@ -179,7 +179,7 @@ def current_states(session: Session, names: Iterable[str]) -> dict[str, str]:
 def check_alone(session: Session) -> None:
     """Raise Refused on a cluster node, where the Cluster service starts and stops Exchange."""
     found = session.services(["ClusSvc"]).get("ClusSvc")
-    if found is not None and found.state in ACTIVE:
+    if found is not None and found.state != "stopped":
         raise Refused(
             f"{session.host} is a node of a cluster: the services of Exchange are its resources, and a service that is"
             " stopped or started directly counts as failed",

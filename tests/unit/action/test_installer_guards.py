@@ -1,0 +1,129 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The last checks before an installer starts on a server with Exchange 2013 or later."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORITY, write_files
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.action import directory_preparation
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import run_claim
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.directory_preparation import prepare
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import lab_of, session_to, unchanged
+
+SECURITY, CUMULATIVE = "exchange2019-cu15-kb5128896", "exchange2019-cu15"
+ACCOUNT = r"CONTOSO\exsetup"
+LINES = [r">>C:\runs.txt echo run", "ping -n 600 127.0.0.1 >nul"]
+
+
+@pytest.fixture
+def lab() -> Iterator[Lab]:
+    with lab_of(hosts={"ex1": {"product": "2019"}}) as running:
+        yield running
+
+
+def refused(lab: Lab, message: str, update: dict[str, Any], **options: Any) -> None:
+    """Check that an installation is refused with this message, and changes nothing."""
+    given = {"package": r"C:\update.msp", "account": ACCOUNT, "password": lab.password("exsetup"), **options}
+    with session_to(lab) as session, unchanged(lab.world), pytest.raises(Refused, match=message):
+        install(session, update, method="command", **given)
+
+
+def start(lab: Lab, program: str) -> None:
+    with lab.world.clock.lock:
+        lab.world.hosts["ex1"].spawn(program, "SYSTEM")
+
+
+@pytest.mark.parametrize("program", ["ExSetup.exe", "ExSetupUI.exe", "wusa.exe", "site-installer.exe"])
+def test_no_installer_starts_beside_a_running_setup(lab: Lab, program: str) -> None:
+    start(lab, program)
+    refused(lab, f"is not installed: {program} runs", {**load()[SECURITY], "processes": ["Site-Installer.exe"]})
+
+
+def test_no_installer_starts_without_a_command_line(lab: Lab) -> None:
+    refused(lab, "no command line is known", {**load()[SECURITY], "command": None})
+
+
+def test_no_installer_starts_without_its_package(lab: Lab) -> None:
+    refused(lab, "is not on the host", load()[SECURITY], package=None)
+
+
+def test_no_installer_starts_without_the_password_of_its_account(lab: Lab) -> None:
+    refused(lab, "the password of .*exsetup is missing", load()[SECURITY], password=None)
+
+
+@pytest.mark.parametrize("program", ["ExSetup.exe", "ExSetupUI.exe"])
+def test_active_directory_is_not_prepared_beside_a_running_setup(lab: Lab, program: str) -> None:
+    start(lab, program)
+    numbers = {"schema": 17003, "organization": 16762, "domain": 13243}
+    with session_to(lab) as session, unchanged(lab.world), pytest.raises(Refused, match=f"not started: {program} runs"):
+        prepare(session, load()[CUMULATIVE], lambda: numbers, account=ACCOUNT, password=lab.password("exsetup"))
+
+
+def test_active_directory_does_not_count_as_prepared_without_a_domain_controller(lab: Lab) -> None:
+    with unchanged(lab.world):
+        result = run(directory_preparation.ActionModule, {"update": CUMULATIVE}, session_to(lab))
+    assert result["failed"] and "cannot be seen without a domain controller" in result["msg"], result
+
+
+def test_active_directory_does_not_count_as_prepared_if_its_numbers_are_hidden(tmp_path: Path) -> None:
+    hidden = {"host": "dc1", "on": "answer ldap rangeUpper", "do": "missing", "times": 99}
+    with Lab(complete({"speed": 0, "hosts": {"ex1": {"product": "2019"}}}), [hidden]) as lab:
+        write_files(lab, tmp_path)
+        directory = {
+            "uri": f"ldaps://{lab.controller_address}:{lab.ldaps_port}",
+            "user": "exadmin@contoso.example",
+            "password": lab.password("exadmin"),
+            "ca_file": str(tmp_path / AUTHORITY),
+        }
+        with unchanged(lab.world):
+            options = {"update": CUMULATIVE, "directory": directory}
+            result = run(directory_preparation.ActionModule, options, session_to(lab))
+    assert result["failed"] and "is prepared cannot be seen: " in result["msg"], result
+
+
+def test_a_running_job_is_neither_started_again_nor_removed(lab: Lab) -> None:
+    with session_to(lab) as session:
+        job = Job(session, session.own("update"), "update")
+        job.start(LINES, ACCOUNT, lab.password("exsetup"))
+        with unchanged(lab.world):
+            with pytest.raises(Refused, match=r"has been started before \(running\)"):
+                job.start(LINES, ACCOUNT, lab.password("exsetup"))
+            with pytest.raises(Refused, match="is running"):
+                job.clear()
+
+
+def test_a_job_that_another_run_has_just_started_is_not_started_again(
+    lab: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with session_to(lab) as one, session_to(lab) as other:
+        first, second = (Job(session, session.own("update"), "update") for session in (one, other))
+        monkeypatch.setattr(second, "observe", iter([second.observe()]).__next__)
+        first.start(LINES, ACCOUNT, lab.password("exsetup"))
+        with pytest.raises(Refused, match="just been started by another run"):
+            second.start(LINES, ACCOUNT, lab.password("exsetup"))
+        assert first.observe().phase == "running"
+    assert lab.world.hosts["ex1"].files.read(r"C:\runs.txt").split() == [b"run"]
+
+
+def test_a_run_whose_lock_was_taken_over_does_not_go_on(lab: Lab) -> None:
+    with session_to(lab) as session:
+        assert run_claim.take(session, run_claim.Run("new"), lambda claim: False) is None
+        with unchanged(lab.world):
+            with pytest.raises(run_claim.ClaimLost, match="another run has taken over ex1"):
+                run_claim.take(session, run_claim.Run("old"), lambda claim: True, held=True)
+            with pytest.raises(run_claim.ClaimLost, match="another run has taken over ex1"):
+                run_claim.update_heartbeat(session, "old")

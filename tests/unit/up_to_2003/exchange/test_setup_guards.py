@@ -1,0 +1,115 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The last checks before services of Exchange 5.5 are stopped, or one of the further setups starts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
+    addons,
+    optimizer,
+    services,
+)
+from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.cluster.lab55 import cluster55
+
+from .support55 import SP4, account, down, lab_of, opened, staged, update_of
+from .test_connector import by_command, make, session_to, setups
+
+ADDONS = "    addons: [mailbox_manager, interorg_replication]\n"
+
+
+@pytest.fixture
+def updated(tmp_path: Path) -> Iterator[Lab]:
+    """Yield a lab whose server is due for the Performance Optimizer."""
+    with lab_of(tmp_path, service_pack=4) as lab:
+        with opened(lab) as session:
+            optimizer.mark_due(session, SP4)
+        yield lab
+
+
+def optimizer_is_refused(lab: Lab, message: str) -> None:
+    before = down(lab)
+    with opened(lab) as session, pytest.raises(Refused, match=message):
+        optimizer.run(session, **account(lab), timeout=60)
+    assert down(lab) == before and not lab.world.hosts["mbx1"].files.exists(r"C:\WINNT\System32\perfopt.log")
+
+
+def test_the_optimizer_is_not_started_twice(updated: Lab) -> None:
+    with updated.world.clock.lock:
+        updated.world.hosts["mbx1"].spawn("perfwiz.exe", "SYSTEM")
+    optimizer_is_refused(updated, "it runs on mbx1 already")
+
+
+def test_the_optimizer_is_not_started_while_the_store_is_stopped(updated: Lab) -> None:
+    with updated.world.clock.lock:
+        updated.world.hosts["mbx1"].service_manager.set_at_once("MSExchangeIS", "stopped", "command")
+    optimizer_is_refused(updated, "MSExchangeIS of mbx1 does not run")
+
+
+def test_nothing_is_stopped_for_an_optimizer_that_is_missing(updated: Lab) -> None:
+    host = updated.world.hosts["mbx1"]
+    with updated.world.clock.lock:
+        host.files.delete(rf"{host.exchange_root}\bin\perfwiz.exe")
+    optimizer_is_refused(updated, r"there is no .*perfwiz\.exe")
+
+
+@pytest.mark.parametrize("state", ["running", "start_pending", "stop_pending"])
+def test_services_of_a_cluster_node_are_not_stopped_directly(tmp_path: Path, state: str) -> None:
+    with cluster55(tmp_path, wire=False) as cluster, cluster.session("n1") as session:
+        cluster.world.hosts["n1"].services["ClusSvc"].state = state
+        with unchanged(cluster.world), pytest.raises(Refused, match="n1 is a node of a cluster"):
+            services.stop(session, 60)
+
+
+@pytest.mark.parametrize(
+    ("state", "message"),
+    [
+        ("start_pending", "the Cluster service of N1 is start_pending"),
+        ("stop_pending", "the Cluster service of N1 is stop_pending"),
+        ("running", "it is unknown whether an installer is running on N2"),
+    ],
+)
+def test_no_installer_starts_on_a_node_in_doubt(tmp_path: Path, state: str, message: str) -> None:
+    with cluster55(tmp_path, wire=False) as cluster, cluster.session("n1") as session:
+        cluster.world.hosts["n1"].services["ClusSvc"].state = state
+        with pytest.raises(Refused, match=message):
+            install(session, update_of(), method="command", package=r"C:\sp4.exe", **account(cluster.lab))
+        assert cluster.group.state == "online" and not session.mutated
+
+
+def test_an_addon_is_not_installed_beside_a_running_setup(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ADDONS) as lab, opened(lab) as session:
+        package = staged(lab)
+        with lab.world.clock.lock:
+            lab.world.hosts["mbx1"].spawn("setup.exe", "SYSTEM")
+        with pytest.raises(Refused, match=r"Mailbox Manager is not started: setup\.exe runs"):
+            options = {"method": "command", "line": r'"{folder}\setup.exe" /unattend', "package": package}
+            addons.upgrade(session, "mailbox_manager", [update_of()], **options, **account(lab))
+        assert not session.mutated
+
+
+def test_an_addon_is_not_stopped_if_its_folder_is_unknown(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(addons, "addon_programs", lambda session, names: dict.fromkeys(names))
+    with lab_of(tmp_path, ADDONS) as lab, opened(lab) as session:
+        package = staged(lab)
+        with pytest.raises(Refused, match="cannot be read from the service EXSSRV"):
+            addons.upgrade(session, "interorg_replication", [update_of()], package=package, **account(lab))
+        assert down(lab) == [] and addons.read_addons(session, 2653)["interorg_replication"]["due"]
+
+
+def test_the_connector_is_not_upgraded_beside_a_running_setup() -> None:
+    world = make()
+    with world.clock.lock:
+        world.hosts["mbx1"].spawn("setup.exe", "SYSTEM")
+    with unchanged(world), pytest.raises(Refused, match=r"Connector is not started: setup\.exe runs"):
+        by_command(session_to(world))
+    assert setups(world) == 0
