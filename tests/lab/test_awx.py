@@ -94,7 +94,11 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
         assert "Project update failed" in failed and "awx_setup_new_passwords" not in failed
         # The project was written by an earlier release.
         awx.repository, awx.lacks = True, {"maintenance.yml"}
+        # It has let operators give a limit.
+        doctor = awx.add("job_templates", name="Exchange doctor", organization=1, ask_limit_on_launch=True)
         set_up(awx, tmp_path, settings)
+        assert doctor["playbook"] == "doctor.yml"
+        assert {each["ask_limit_on_launch"] for each in awx.objects["job_templates"].values()} == {False}
         first = awx.changes
         assert "changed=0" in (again := set_up(awx, tmp_path, settings))
         assert "There is no template for maintenance.yml" in again
@@ -185,6 +189,13 @@ def test_the_surveys_ask_what_the_output_names() -> None:
     role = of_the_role()
     asked = [question["question_name"] for name in ("stated", "mail") for question in role[f"awx_setup_ask_{name}"]]
     assert asked == [statement_text.QUESTION, mail.QUESTION]
+
+
+def test_no_template_asks_for_a_limit() -> None:
+    """Ansible would print a file that is given as one. Only an explicit false turns an existing prompt off."""
+    tasks = yaml.safe_load((ROOT / "roles/awx_setup/tasks/controller.yml").read_text(encoding="utf-8"))
+    templates = [options for task in tasks for module, options in task.items() if module.endswith("job_template")]
+    assert [each["ask_limit_on_launch"] for each in templates] == [False, False]
 
 
 def test_every_playbook_of_a_template_is_in_the_project() -> None:

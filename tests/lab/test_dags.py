@@ -104,6 +104,16 @@ def test_a_database_that_does_not_move_stops_the_turn_before_the_member_leaves(t
         final(lab)
 
 
+@pytest.mark.parametrize(("named", "refused"), [("EX2", False), ("ex2, @servers.txt", True)])
+def test_the_survey_of_awx_names_the_server_in_place_of_a_limit(tmp_path: Path, named: str, refused: bool) -> None:
+    estate = {"speed": 0, "update": [], "hosts": {name: {"product": "se"} for name in ("ex1", "ex2")}}
+    with bench(complete(estate), tmp_path, extra={"maintenance_server": named, "maintenance": "entered"}) as lab:
+        run = lab.run("maintenance")
+    assert ("has @servers.txt; expected one of ex1, ex2" in problems(run)) is refused, problems(run)
+    changed = [call["call"] for call in run.calls if "Set-ServerComponentState" in call["call"] and call["changes"]]
+    assert bool(changed) is not refused and all("EX2" in call for call in changed)
+
+
 def test_a_mistyped_word_for_maintenance_changes_nothing(tmp_path: Path) -> None:
     extra = {"ansible_limit": "ex1", "maintenance": "enter"}
     with bench(complete({**ESTATE, "update": []}), tmp_path, extra=extra) as lab:

@@ -60,7 +60,7 @@ def test_maintenance_tries_the_password_of_a_credential_for_no_other_account(tmp
         user = r"CONTOSO\exsetup"
         found["all"]["children"]["exchange_servers"]["hosts"]["ex2"] = {"ansible_user": r"CONTOSO\exother"}
         lab.inventory.write_text(yaml.safe_dump(found), encoding="utf-8")
-        job = Jobs(lab, tmp_path).run("maintenance", {}, limit="ex1", credential=(user, "Zirkel-17"))
+        job = Jobs(lab, tmp_path).run("maintenance", {"maintenance_server": "ex1"}, credential=(user, "Zirkel-17"))
         assert job.status == "failed" and lab.calls == []
     said = " ".join(job.output.split())
     assert rf"the inventory names CONTOSO\exother for ex2, and AWX has the password of {user}" in said, job.output

@@ -46,7 +46,7 @@ def blank_extra_vars(extra: Mapping[str, Any]) -> list[str]:
 
 def advice_for_awx(text: str) -> str:
     """Return advice that names the template to launch instead of a command line."""
-    return _MAINTENANCE.sub(r'launch the template server_maintenance with the limit \1 and the answer "\2"', text)
+    return _MAINTENANCE.sub(r'launch the template server_maintenance with the answers \1 and "\2"', text)
 
 
 def slicing_problem(extra: Mapping[str, Any]) -> str:

@@ -112,7 +112,9 @@
     job_slice_count: 1
     allow_simultaneous: false
     timeout: 0
-    ask_limit_on_launch: "{{ item.limit | default(false) }}"
+    # Ansible reads a limit @FILE and prints the file, such as the environment with the passwords. If this line were
+    # missing, an existing template would keep its prompt.
+    ask_limit_on_launch: false
     survey_enabled: "{{ item.survey | default([]) | length > 0 }}"
     survey_spec: "{{ {'name': '', 'description': '', 'spec': item.survey} if item.survey | default([]) else omit }}"
     notification_templates_started: "{{ awx_setup_notifications.started | default(omit) }}"
@@ -143,6 +145,7 @@
     description: Gates, plan, dress rehearsal, approval of just that plan, update, verification
     organization: "{{ awx_setup_organization }}"
     allow_simultaneous: false
+    ask_limit_on_launch: false # As for the job templates.
     survey_enabled: true
     survey_spec:
       name: ""

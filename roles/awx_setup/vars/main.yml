@@ -142,6 +142,13 @@ awx_setup_ask_mishaps:
     default: 0
 # Required, so that no server is restarted by default.
 awx_setup_ask_maintenance:
+  - question_name: Server
+    question_description: Its name in the inventory. Several with commas, which are worked on one after the other.
+    variable: maintenance_server
+    type: text
+    required: true
+    min: 1
+    default: ""
   - question_name: Maintenance
     question_description: >-
       restarted: out of service, restarted and back. entered: out of service until it is left.
@@ -153,7 +160,7 @@ awx_setup_ask_maintenance:
 awx_setup_asked: "{{ awx_setup_ask_update if awx_setup_update else [] }}"
 
 awx_setup_templates:
-  - {playbook: doctor, description: Looks step by step whether a server can be worked with, limit: true}
+  - {playbook: doctor, description: Looks step by step whether a server can be worked with}
   - playbook: preflight
     description: Judges the gates; changes nothing
     survey: "{{ awx_setup_asked + awx_setup_ask_stated }}"
@@ -173,7 +180,6 @@ awx_setup_templates:
     name: server_maintenance
     optional: true
     description: Takes a server out of service, restarts it and puts it back, for work that is no update
-    limit: true
     survey: "{{ awx_setup_ask_maintenance }}"
 
 # Each one runs only after the previous one has succeeded, except after the dress rehearsal. The update gets the digest

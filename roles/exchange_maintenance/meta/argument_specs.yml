@@ -7,6 +7,7 @@ argument_specs:
         C(mailops.exchange.maintenance) calls it.
       - The role C(mailops.exchange.exchange_roll) describes the settings for Exchange's cmdlets, the time for a restart and
         the remaining copies of each database.
+      - The servers are named by C(--limit), or by the extra variable C(maintenance_server), several with commas.
     options:
       exchange_maintenance_state:
         description:

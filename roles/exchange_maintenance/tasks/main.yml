@@ -1,11 +1,26 @@
 ---
 - name: Check that the command names a server
   ansible.builtin.assert:
-    that: ansible_limit is defined
+    that: ansible_limit is defined or exchange_maintenance_named | length > 0
     quiet: true
     fail_msg: >-
-      Name the server that is worked on {{ 'as the limit of the job' if awx_job_id is defined else 'with --limit' }}, for
-      example {{ '' if awx_job_id is defined else '--limit ' }}{{ inventory_hostname }}.
+      Name the server that is worked on {{ 'in the survey (maintenance_server)' if awx_job_id is defined else 'with --limit' }},
+      for example {{ '' if awx_job_id is defined else '--limit ' }}{{ inventory_hostname }}.
+
+- name: Check the names of the servers
+  ansible.builtin.assert:
+    that: exchange_maintenance_unknown | length == 0
+    quiet: true
+    fail_msg: >-
+      maintenance_server has {{ exchange_maintenance_unknown | join(', ') }}; expected one of
+      {{ ansible_play_hosts_all | join(', ') }}. Nothing was changed.
+  when: exchange_maintenance_named | length > 0
+
+- name: Leave the other servers alone
+  ansible.builtin.meta: end_host
+  when:
+    - exchange_maintenance_named | length > 0
+    - inventory_hostname | lower not in exchange_maintenance_named
 
 - name: Check the requested maintenance
   ansible.builtin.assert:

@@ -1,4 +1,8 @@
 ---
+# AWX asks for names instead of a limit, which could be a file that Ansible prints.
+exchange_maintenance_named: "{{ (maintenance_server | default('', true) | string | lower).replace(',', ' ').split() }}"
+exchange_maintenance_unknown: "{{ exchange_maintenance_named | difference(ansible_play_hosts_all | map('lower') | list) }}"
+
 # The servers of the inventory. The one in maintenance comes last, because it loses its remote shell
 exchange_maintenance_group: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
 exchange_maintenance_others: "{{ groups[exchange_maintenance_group] | default([]) | difference([inventory_hostname]) }}"

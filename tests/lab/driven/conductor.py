@@ -71,6 +71,10 @@ class _Guarded(threading.local):
     blocks = 0
 
 
+class EndBatch(Exception):
+    """The play ends for the only host of a batch."""
+
+
 class EndPlay(Exception):
     """The play ends for all hosts, including batches that have not started."""
 
@@ -159,6 +163,8 @@ class Conductor:
                 else:
                     for together in [[host] for host in live] if free else [live]:
                         self._all_tasks(together)
+            except EndBatch:
+                self._guarded.blocks = 0
             except EndPlay:
                 self._guarded.blocks = 0
                 return True
@@ -245,12 +251,12 @@ class Conductor:
                     self._failing.setdefault(other, result)
 
     def _meta(self, host: str, node: Node, what: str, place: Place) -> None:
-        """End the play for all hosts. The condition is that of the first host."""
-        if what != "end_play":
+        """End the play for all hosts, by the condition of the first one; or for a host that has a batch of its own."""
+        if what != "end_play" and (what, self._play.get("serial")) != ("end_host", 1):
             raise Unknown(f"meta: {what}")
         scope = Scope(self, host, place, node.get("vars"))
         if self._skipped(scope, (*place.conditions, *conditions(node))) is None:
-            raise EndPlay
+            raise EndPlay if what == "end_play" else EndBatch
 
     def _perform(
         self, host: str, node: Node, word: str, arguments: Any, place: Place, receivers: Sequence[str]
