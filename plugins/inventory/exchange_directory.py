@@ -54,6 +54,9 @@ options:
     description:
       - Address of a domain controller. C(ldap://) is encrypted by the logon (Kerberos, or else NTLM), or by StartTLS if
         there is a O(ca_file). C(ldaps://) is encrypted by TLS.
+      - NTLM is not tried if Kerberos is chosen for the servers (C(mailops_exchange_transport)), in O(vars), in the
+        C(group_vars) of C(all) or C(exchange_servers) beside this file, as an extra variable, in the environment or in
+        C(ansible.cfg).
       - This option and O(user), O(password) and O(ca_file) may be templates.
     type: str
     required: true
@@ -163,12 +166,16 @@ cache_timeout: 3600
 
 from collections.abc import Mapping
 from fnmatch import fnmatchcase
+from pathlib import Path
 from typing import Any
 
-from ansible.errors import AnsibleParserError
+from ansible.errors import AnsibleError, AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
 from ansible.release import __version__ as ansible_version
+from ansible.utils.vars import load_extra_vars
+from ansible.vars.plugins import get_vars_from_path
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.folders import with_authority
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import is_kerberos_chosen, know_realm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import (
     build_of_serial,
     level,
@@ -240,18 +247,33 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
                 return known
             except KeyError:
                 self.display.vvv(f"{self.NAME}: nothing is cached for {path}")
-        found = self._read()
+        found = self._read(path)
         if wanted:
             self._cache[key] = found
         return found
 
-    def _read(self) -> dict[str, dict[str, Any]]:
+    def _read(self, path: str) -> dict[str, dict[str, Any]]:
         names = ("uri", "user", "password", "ca_file", "validate_certs", "timeout", "tls_minimum")
+        know_realm()
         try:
-            return Forest(**with_authority({name: self._option(name) for name in names})).servers_to_log_on_to()
+            options = with_authority({name: self._option(name) for name in names})
+            return Forest(**options, kerberos_only=self._is_kerberos_chosen(path)).servers_to_log_on_to()
         except HostError as error:
             remedy = f" {error.remedy}" if error.remedy else ""
             raise AnsibleParserError(printable.lines(f"{error.message}.{remedy}")) from None
+
+    def _is_kerberos_chosen(self, path: str) -> bool:
+        """Return whether the variables that all servers will have choose Kerberos."""
+        groups = [self._data.groups[name] for name in ("all", ALL)]
+        variables = {**groups[0].get_vars(), **groups[1].get_vars()}
+        try:
+            variables |= get_vars_from_path(self.loader, str(Path(path).absolute().parent), groups, "all")
+        except AnsibleError:
+            # ansible-inventory --graph needs no password for a vault there. A playbook stops at the same file.
+            self.display.warning(f"{self.NAME}: group_vars cannot be read, so a choice of Kerberos there is not seen.")
+        variables |= load_extra_vars(self.loader)
+        templar = self.templar.copy_with_new_env(available_variables=variables)
+        return is_kerberos_chosen(lambda name: variables.get(name) and templar.template(variables[name]))
 
     def _option(self, name: str) -> Any:
         """Return an option's value. The operator may have written a template."""

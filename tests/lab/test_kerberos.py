@@ -17,6 +17,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.remote_shell import Endpoint, RemoteShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.forest import Forest
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.ldap_errors import DirectoryError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
@@ -31,12 +33,13 @@ pytest.importorskip("krb5", reason="Kerberos' libraries are not there (make kerb
 pytestmark = pytest.mark.skipif(bool(kdc.missing()), reason=f"no {kdc.missing()} (Debian: krb5-kdc, krb5-admin-server)")
 
 EX1, MBX1 = "ex1.contoso.example", "mbx1.contoso.example"
+DC1 = "dc1.contoso.example"
 
 
 @pytest.fixture(scope="module")
 def realm(tmp_path_factory: pytest.TempPathFactory) -> Iterator[kdc.Realm]:
     folder = tmp_path_factory.mktemp("kdc")
-    services = [f"HTTP/{EX1}", f"HTTP/{MBX1}"]
+    services = [f"HTTP/{EX1}", f"HTTP/{MBX1}", f"ldap/{DC1}"]
     serving = kdc.realm(folder, "CONTOSO.EXAMPLE", {"exadmin": PASSWORD}, services)
     with serving as running, pytest.MonkeyPatch.context() as patch:
         for name, value in running.environment.items():
@@ -141,3 +144,16 @@ def test_a_host_takes_the_ticket_too(realm: kdc.Realm) -> None:
         way = {"user": "exadmin@CONTOSO.EXAMPLE", "password": PASSWORD, "auth": "kerberos", "kerberos_hostname": MBX1}
         with WinrmSession(Endpoint(host.address, host.port, **way)) as session:
             assert session.run("hostname", changes=False).stdout.strip().lower() == "mbx1"
+
+
+def test_the_directory_gets_a_ticket_or_no_logon(realm: kdc.Realm) -> None:
+    """The KDC has no ticket for a domain controller by another name."""
+    with make() as lab:
+        uri = f"ldap://{lab.controller_address}:{lab.ldap_port}"
+        directory = Forest(uri, "exadmin@CONTOSO.EXAMPLE", PASSWORD, kerberos_only=True)
+        directory.name = DC1
+        assert "MBX1" in directory.servers()
+        directory.name = "dc2.contoso.example"
+        with pytest.raises(DirectoryError, match="NTLM is not tried") as caught:
+            directory.servers()
+        assert "call the server by its full name" in caught.value.remedy

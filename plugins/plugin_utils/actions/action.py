@@ -11,6 +11,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any, ClassVar, TypeVar, cast
 
+from ansible.constants import LOCALHOST
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import connection_loader, filter_loader
@@ -43,10 +44,10 @@ from .arguments import drop_empty_strings, find_mistakes, secrets_written, valid
 from .awx_events import Page, split_output_into_events
 from .credential_hints import TRANSPORTS, foreign_connection, hints
 from .folders import with_authority
-from .kerberos import know_realm
+from .kerberos import is_kerberos_chosen, know_realm
 from .reachability import changed_lately, note_change, read_when_reachable
 from .restarts import wait_after_restart
-from .results import Times, failure, hide, plain, predict_step, recorded_step, sentence
+from .results import Times, after_repetition, failure, hide, plain, predict_step, recorded_step, sentence
 from .run_identity import this_run
 from .setting_defaults import apply_setting_defaults
 from .specification import specification, stand_ins
@@ -192,8 +193,27 @@ class ControlAction(ActionBase):
         for logon in self.accounts:
             complete_account_options(found, logon, own)
         if found.get("directory") and self._asks_directory():
-            found["directory"] = add_directory_reader(found["directory"], own)
+            found["directory"] = self.directory_options(found["directory"])
         return found
+
+    def directory_options(self, given: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the options of a domain controller with the account and logon of the task's host. Raises Refused.
+
+        If that is the control node, the logon of the Exchange servers counts, too.
+        """
+        found = add_directory_reader(given, self.own_account())
+        if not found.get("uri"):
+            return found
+
+        def variable(name: str) -> Any:
+            value = self._inventory.get(name)
+            return value and self._templar.template(value)
+
+        hosts = [variable]
+        if self._host_name in LOCALHOST:
+            servers = self._task_variables.get("groups", {}).get("exchange_servers", ())
+            hosts += [self._task_variables["hostvars"][server].get for server in servers]
+        return {**found, "kerberos_only": any(map(is_kerberos_chosen, hosts))}
 
     def _option(self, name: str) -> str | None:
         """Return an option of the connection, or None if it is blank or the connection has no option of that name."""
@@ -281,6 +301,8 @@ class HostAction(ControlAction):
 
     repeatable = True
     """True if the action may be performed again after a change whose response was lost."""
+    _repeated = False
+    """True if the task was begun again after it may have changed the host."""
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Observe, act and return the keys to add to the result. Every subclass implements this."""
@@ -298,6 +320,10 @@ class HostAction(ControlAction):
         if session.copies_files:
             return nullcontext(session)
         return cast("AbstractContextManager[Session]", cast("Any", self._connection).open_files(session))
+
+    def step_session(self, session: Session) -> Session | None:
+        """Return the session if the task is a part of a run that changes servers, for ``Directory.step_session``."""
+        return session if not session.read_only and (self._in_turn or self._options.get("step")) else None
 
     def job_account(self) -> str | None:
         """Return the user of the connection, or None without a password: a job cannot log on with a ticket."""
@@ -386,9 +412,11 @@ class HostAction(ControlAction):
             times = Times(session.clock)
             if options.get("step"):
                 self._announce(options["step"], session.clock)
+            self._repeated = False
             try:
                 self.settle(session, options)
                 result = self._perform_across_restarts(session, options)
+                result = after_repetition(result, options.get("step")) if self._repeated else result
             except EXPECTED as error:
                 result = self._host_failure(error, session)
             return {**result, **times.end()}
@@ -402,8 +430,9 @@ class HostAction(ControlAction):
                 result = self._perform_or_preview(session, options)
             except EXPECTED as error:
                 failed = error
-            ill = failed is not None or result.get("failed")
+            ill, changed = failed is not None or result.get("failed"), session.mutated
             if ill and self.repeatable and not session.read_only and wait_after_restart(session, self._address):
+                self._repeated |= changed
                 continue
             if failed is not None:
                 raise failed
@@ -417,6 +446,7 @@ class HostAction(ControlAction):
         try:
             return self._perform_with_retries(session, options)
         except Unreadable as error:
+            self._repeated |= session.mutated
             if "fault" not in error.details or self._installer_hangs() or not wait_for_wmi_recovery(session):
                 raise
             return self.perform(session, options)
@@ -443,13 +473,12 @@ class HostAction(ControlAction):
                 if not self.repeatable or len(lost) == _LOST:
                     raise
                 lost.append(error)
+                self._repeated = True
                 self._say(f"{sentence(error.message)} Checking what was done, then continuing.")
                 session.reconnect()
                 session.clock.sleep(_PAUSE)
-        if not lost:
-            return result
         events = [event for each in lost for event in each.details.get("events", [])] + result.get("events", [])
-        return {**result, "changed": True, **({"events": events} if events else {})}
+        return {**result, "events": events} if events else result
 
     @property
     def _address(self) -> str:
@@ -483,7 +512,7 @@ class HostAction(ControlAction):
                 return lost
             result = {**self._failure(error, changed=False), "remedy": lost["remedy"]}
             return {**result, "msg": f"The host is not reachable: {result['msg']}"}
-        result = self._failure(error, changed=session.mutated)
+        result = self._failure(error, changed=session.mutated or self._repeated)
         if isinstance(error, Unreachable | ConnectionLost):
             result["msg"] += " The host was lost after this task had begun to change it."
             result.setdefault("remedy", "Look at the host, then start the run again: it goes on from what it finds.")

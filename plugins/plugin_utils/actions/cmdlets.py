@@ -16,6 +16,7 @@ from ..cmdlets.local_shell import LocalShell
 from ..cmdlets.remote_shell import Endpoint, RemoteShell
 from ..cmdlets.runner import Runner
 from ..cmdlets.shell import ExchangeShell
+from ..files import printable
 from ..hosts.accounts import principal
 from ..hosts.errors import HostError, Refused
 from ..hosts.realms import is_realm
@@ -51,7 +52,8 @@ def exchange_shell(
     ``session``: to the task's host, unless the task runs on the control node. Raises Refused for what cannot work.
     """
     runner = _local_shell if options["cmdlets"] in (LOCAL, SNAP_IN) else _remote_shell
-    return ExchangeShell(runner(options, trace, session), read_only=read_only)
+    # The trace has texts of servers.
+    return ExchangeShell(runner(options, lambda text: trace(printable.lines(text)), session), read_only=read_only)
 
 
 def _local_shell(options: Mapping[str, Any], trace: Callable[[str], None], session: Session | None) -> Runner:
@@ -162,5 +164,7 @@ def shell_for(session: Session, options: Mapping[str, Any], trace: Callable[[str
         # Ansible would report the task's host as unreachable.
         raise HostError(error.message, remedy=error.remedy, **error.details) from None
     finally:
+        # A cmdlet changes the server, too, even if another one runs it, and its output is lost.
+        session.mutated = session.mutated or shell.mutated
         if not session.lasting:
             shell.close()

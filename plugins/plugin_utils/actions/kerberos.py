@@ -6,9 +6,12 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from ansible import constants
+from ansible.plugins.loader import connection_loader
 from ansible.utils.display import Display
 
 from ..hosts.realms import EVERYBODYS, VARIABLE, told_by_dns
@@ -19,6 +22,22 @@ ONE_ALONE = (
     "{} names one domain controller, and Kerberos asks no other while that one is away. `ansible-playbook"
     " mailops.exchange.begin`, started in its folder as the first time, writes all of them into it."
 )
+
+
+def is_kerberos_chosen(variable: Callable[[str], Any]) -> bool:
+    """Return whether the operator has chosen Kerberos as the only logon. ``variable``: returns one of a server.
+
+    As for the connection winrm, the environment and ansible.cfg count, too, and more than Ansible's own variables.
+    """
+    plugin: Any = connection_loader.get("mailops.exchange.winrm", class_only=True)
+    chosen = (
+        str(variable("mailops_exchange_transport") or "").strip()
+        or constants.config.get_config_value("transport", plugin_type="connection", plugin_name=plugin._load_name)
+        or variable("ansible_winrm_transport")
+        or variable("ansible_psrp_auth")
+    )
+    listed = chosen if isinstance(chosen, list | tuple) else [chosen]
+    return [str(each).strip().lower() for each in listed] == ["kerberos"]
 
 
 def know_realm() -> None:

@@ -119,6 +119,22 @@ class Times:
         return {"started": moment(min(self._began, now)), "ended": moment(now)}
 
 
+def after_repetition(result: Mapping[str, Any], step: Mapping[str, Any] | None) -> dict[str, Any]:
+    """Return the result of a task that was begun again after a change, from that of its last attempt.
+
+    That attempt may have found the work done. Then the planned ``step`` tells what was before.
+    """
+    found = {**result, "changed": True}
+    before, after = result.get("before"), result.get("after")
+    if isinstance(before, Mapping) and isinstance(after, Mapping) and not result.get("failed"):
+        was, will = ((step or {}).get(key) or {} for key in ("before", "after"))
+        done = [key for key in was if was[key] != will.get(key) and key in before and before[key] == after.get(key)]
+        found["before"] = {**before, **{key: was[key] for key in done}}
+    if not result.get("changed") and not result.get("failed"):
+        found["msg"] = f"{result.get('msg') or ''} An interrupted attempt of this task had made the change.".lstrip()
+    return found
+
+
 def predict_step(step: Mapping[str, Any]) -> dict[str, Any]:
     """Return the result that the plan predicts for one of its steps."""
     before, after = step.get("before") or {}, step.get("after") or {}

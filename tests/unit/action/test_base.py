@@ -190,6 +190,18 @@ def test_lost_once_the_action_looks_again_and_goes_on(stands_on: str) -> None:
     assert len(moves) == (2 if stands_on == "N1" else 1), "what had happened is not done again"
 
 
+def test_a_change_whose_response_was_lost_keeps_what_was_before() -> None:
+    def answer(line: str) -> Output:
+        if line.startswith("move"):
+            raise ConnectionLost("the connection broke")
+        return Output(0, "N2" if "move N2" in session.sent else "N1")
+
+    session = FakeSession(answer=answer)
+    result = run(Move, {"node": "N2", "step": STEP}, session)
+    assert (result["changed"], result["before"]["owner"], result["after"]["owner"]) == (True, "N1", "N2")
+    assert "had made the change" in result["msg"]
+
+
 def test_lost_in_an_action_that_must_not_be_repeated() -> None:
     class Once(Move):
         """Move that would do harm if it were repeated."""

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import socket
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -39,6 +40,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     from_ldap_error,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import PARTS, unprepared_parts
+from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, StandingClock
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER
 
 USER = "exadmin@contoso.example"
@@ -214,20 +216,37 @@ def broken(lab: Lab, *calls: int) -> None:
     )
 
 
-def test_a_connection_that_breaks_is_made_once_more(lab: Lab, ca_file: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(directory, "_PAUSE", 0)
+def test_a_connection_that_breaks_is_made_again(lab: Lab, ca_file: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(directory, "Clock", StandingClock)
     asked = Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=ca_file)
     # the bind, the root entry, the servers
     for call in (1, 2, 3):
         broken(lab, call)
         assert set(asked.servers()) == {"MBX1", "EVS1"}
-    broken(lab, 3, 4)
+    broken(lab, 3, 4, 5)
+    assert asked.servers()
+    # A password that the domain has not accepted yet is sent twice at most.
+    broken(lab, 1, 2)
     with pytest.raises(DirectoryError, match="cannot be read"):
-        asked.servers()
+        Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=ca_file).servers()
     # A logon that only checks the account is not retried.
     broken(lab, 1)
     with pytest.raises(DirectoryError, match="cannot be read"):
         asked.logon(USER, lab.password("exadmin"))
+
+
+def test_a_step_waits_for_the_directory_as_for_its_host(lab: Lab, ca_file: str) -> None:
+    asked = Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=ca_file)
+    asked.step_session = session = FakeSession()
+    broken(lab, *range(1, 9))
+    assert set(asked.servers()) == {"MBX1", "EVS1"}
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        asked.host, asked.port = closed.getsockname()
+        begun = session.clock.now()
+        with pytest.raises(DirectoryError, match="cannot be read: Connection refused"):
+            asked.servers()
+    assert session.clock.now() - begun == pytest.approx(600)
 
 
 @pytest.mark.parametrize(

@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     ConnectionBroken,
     DirectoryError,
 )
+from ansible_collections.mailops.exchange.tests.unit.action.runner import StandingClock
 
 ESTATE: dict[str, Any] = {"speed": 0, "hosts": {name: {"product": "2019"} for name in ("ex1", "ex2")}}
 #: Number of undisturbed requests between two disturbances, so that a query that starts anew can be completed.
@@ -63,7 +64,7 @@ def calm(lab: Lab) -> dict[str, Any]:
 @pytest.mark.parametrize("kind", KINDS)
 def test_nothing_is_told_otherwise(lab: Lab, calm: dict[str, Any], monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
     assert calm["servers"]["EX1"]["fqdn"] and calm["groups"][0][0]
-    monkeypatch.setattr(controller, "_PAUSE", 0)
+    monkeypatch.setattr(controller, "Clock", StandingClock)
     never = dict.fromkeys(weather._BETWEEN, (10**6, 10**6))
     monkeypatch.setattr(weather, "_BETWEEN", {**never, kind: (KINDS[kind], KINDS[kind])})
     lab.world.weather = 1 + list(KINDS).index(kind)
@@ -78,6 +79,7 @@ def test_values_that_are_not_told_are_not_taken_for_none(lab: Lab, monkeypatch: 
     account = "CONTOSO\\exsetup", lab.password("exsetup")
     whole = forest(lab).membership_of(*account)
     monkeypatch.setattr(ldap, "MOST", 2)
+    monkeypatch.setattr(controller, "Clock", StandingClock)
     assert forest(lab).membership_of(*account) == whole
     search = ldap._Connection._search
 

@@ -7,19 +7,21 @@
 from __future__ import annotations
 
 import ssl
-import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from copy import copy
+from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from ...hosts import libraries
 from ...hosts.accounts import principal
 from ...hosts.addresses import split
 from ...hosts.certificates import as_ever, is_unknown
-from ...hosts.errors import HostError
+from ...hosts.clock import Clock
+from ...hosts.errors import HostError, WaitTimeout
 from ...hosts.realms import is_realm
+from ...hosts.wait import wait_for
 from ...hosts.winrm.kerberos_errors import is_wrong_password
 from .attributes import Entry, attributes_of, raw_attributes
 from .entries import (
@@ -33,15 +35,20 @@ from .ldap_errors import (
     ConnectionBroken,
     DirectoryError,
     LdapBindRefused,
+    NoConnection,
     ServerBusy,
     TlsFailed,
     bind_refused_error,
     from_ldap_error,
+    no_ticket_error,
     raise_if_busy,
     result_text,
     without_certificate,
     wrong_password_error,
 )
+
+if TYPE_CHECKING:
+    from ...hosts.session import Session
 
 try:
     from sansldap import LDAPResultCode, SearchScope
@@ -80,8 +87,8 @@ _EXCHANGE = "CN=Microsoft Exchange,CN=Services"
 _OBJECTS = "CN=Microsoft Exchange System Objects"
 # R: Active Directory Connector creates this entry there, even if there is only Exchange 5.5.
 _CONNECTIONS = "active directory connections"
-_PAUSE = 1.0
-"""Seconds before a new connection replaces a broken one."""
+_PATIENCE, _PATIENCE_IN_STEP = 5.0, 600.0
+"""Seconds for which a domain controller that breaks off is asked again; and in a step, when mail may be offline."""
 PORTS = {"ldaps": 636, "ldap": 389}
 _TLS_VERSIONS = {
     "1.0": ssl.TLSVersion.TLSv1,
@@ -98,7 +105,7 @@ class Directory:
     ``ca_file``, the connection is turned into TLS instead (StartTLS); ``ldaps://host[:636]`` starts with TLS. Inside
     TLS the password itself is sent. ``user``: ``name@domain`` or ``DOMAIN\\name``. ``ca_file``: certificates to trust
     instead of the system's. ``tls_minimum``: lowest TLS version; Server 2003 itself has nothing newer than 1.0.
-    ``timeout``: seconds for each response.
+    ``timeout``: seconds for each response. ``kerberos_only``: whether NTLM is not tried if there is no ticket.
     """
 
     def __init__(
@@ -110,6 +117,7 @@ class Directory:
         validate_certs: bool = True,
         timeout: float = 30,
         tls_minimum: str = "1.2",
+        kerberos_only: bool = False,
     ) -> None:
         """Check the arguments; nothing is sent yet."""
         if _MISSING:
@@ -142,6 +150,9 @@ class Directory:
         self.validate_certs = validate_certs
         self.timeout = max(int(timeout), 1)
         self.tls_minimum = tls_minimum
+        self.kerberos_only = kerberos_only
+        self.step_session: Session | None = None
+        """Session of the step that reads. It waits for the domain controller, as it does for its host."""
         self._tls_error: BaseException | None = None
         self._accepted = False
         self.trying: Callable[[str, str, str], AbstractContextManager[None]] = lambda *unused: nullcontext()
@@ -267,7 +278,7 @@ class Directory:
         The right is to create the object of the first Exchange 2003 SP2. The password is tried once. Raises
         DirectoryError.
         """
-        other = copy(self)
+        other = self._copy()
         other.user, other._password = user, password
 
         def rights(connection: LdapConnection) -> dict[str, bool]:
@@ -296,22 +307,36 @@ class Directory:
 
     # ---- connections
 
-    def _with_connection(self, read: Callable[[LdapConnection], T], tries: int = 2) -> T:
-        """Call ``read`` with a new connection, and again if the connection breaks. Raises DirectoryError.
+    def _copy(self) -> Self:
+        """Return a copy for another account or domain controller, of which nothing is known yet."""
+        other = copy(self)
+        other._accepted, other.step_session = False, None
+        return other
 
-        Repeating is safe, because nothing here writes. ``tries``: most attempts with a password that may be wrong. An
-        account that was accepted may log on once more.
+    def _with_connection(self, read: Callable[[LdapConnection], T], tries: int = 2) -> T:
+        """Call ``read`` with a new connection, and wait for one that does not break. Raises DirectoryError.
+
+        Repeating is safe, because nothing here writes. ``tries``: most attempts with a password that may be wrong. In a
+        step it is not, because the preflight checks have read the directory with it.
         """
+        session, errors = self.step_session, list[Exception]()
+
+        def attempt() -> tuple[T] | None:
+            try:
+                return (self._read_once(read),)
+            except (*BROKEN, NoConnection) as error:
+                errors.append(error)
+                if session or (isinstance(error, BROKEN) and (self._accepted or len(errors) < tries)):
+                    return None
+                raise
+
+        wait = session.wait if session else partial(wait_for, clock=Clock(), interval=_PATIENCE / 5)
+        patience = _PATIENCE_IN_STEP if session else _PATIENCE
         try:
-            while True:
-                tries -= 1
-                self._accepted = False
-                try:
-                    return self._read_once(read)
-                except BROKEN:
-                    if tries < (0 if self._accepted else 1):
-                        raise
-                    time.sleep(_PAUSE)
+            try:
+                return wait(attempt, what=f"the directory at {self.uri} to respond", timeout=patience, soon=True)[0]
+            except WaitTimeout:
+                raise errors[-1] from None
         except OSError as error:
             self._tls_error = error.__cause__ if isinstance(error, TlsFailed) else None
             raise from_ldap_error(error, self.uri, self.host, self.port, ldaps=self.ldaps) from error
@@ -340,7 +365,8 @@ class Directory:
                     result = connection.log_on_by_password(self.user, self._password)
                 else:
                     account = principal(self.user, [self.name], is_realm)
-                    result = connection.log_on_sealed(self.user, account, self._password, self.name)
+                    protocol = "kerberos" if self.kerberos_only else "negotiate"
+                    result = connection.log_on_sealed(self.user, account, self._password, self.name, protocol)
                 if result.result_code != LDAPResultCode.SUCCESS:
                     raise_if_busy(result, self.uri)
                     raise bind_refused_error(self.uri, self.user, result, connection.kerberos_error)
@@ -350,6 +376,8 @@ class Directory:
             # The libraries of Kerberos and NTLM raise many kinds of exceptions before anything is sent.
             if is_wrong_password(error):
                 raise wrong_password_error(self.uri, self.user) from error
+            if self.kerberos_only and connection.kerberos_error is error:
+                raise no_ticket_error(self.uri, self.user, error) from error
             text = " ".join(str(error).split())[:300]
             raise DirectoryError(f"{self.user} cannot log on to {self.uri}: {text}", remedy=_OTHER_LOGON) from error
         self._accepted = True

@@ -12,7 +12,6 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Callable, Mapping, Sequence
-from copy import copy
 from typing import Any, TypeVar
 
 from ...updates.directory_requirements import counting
@@ -213,7 +212,7 @@ class Forest(Directory):
         That is the role group Organization Management. Unknown values are None. The account itself logs on, and must
         have been accepted before. Raises ``DirectoryError``.
         """
-        other = copy(self)
+        other = self._copy()
         other.user, other._password = user, password
         prefix, _slash, short = user.rpartition("\\")
         short, _at, suffix = short.partition("@")
@@ -291,7 +290,7 @@ class Forest(Directory):
     def _controller_at(self, name: str, addresses: Mapping[str, str | None]) -> Forest:
         """Return another domain controller, with the same account. ``name``: its full name."""
         known = {each.lower(): address for each, address in addresses.items() if address}
-        other = copy(self)
+        other = self._copy()
         other.host, other.name = known.get(name) or known.get(name.partition(".")[0]) or name, name
         other.uri = f"{'ldaps' if self.ldaps else 'ldap'}://{other.host}:{self.port}"
         return other

@@ -114,8 +114,8 @@ class LdapConnection:
         result: LDAPResult = self._exchange()[-1].result
         return result
 
-    def log_on_sealed(self, user: str, principal: str, password: str, name: str) -> LDAPResult:
-        """Log on by Kerberos, or else by NTLM, and protect all further messages. Return the server's answer.
+    def log_on_sealed(self, user: str, principal: str, password: str, name: str, protocol: str) -> LDAPResult:
+        """Log on by a protocol of ``begin_logon``, and protect all further messages. Return the server's answer.
 
         ``principal``: the account as Kerberos has it. ``name``: full name of the domain controller.
         """
@@ -129,7 +129,7 @@ class LdapConnection:
                 self.kerberos_error = error
                 raise
 
-        logon, token = begin_logon("negotiate", begin)
+        logon, token = begin_logon(protocol, begin)
         for _round in range(_ROUNDS):
             self._session.bind_sasl("GSS-SPNEGO", cred=token)
             answer = self._exchange()[-1]

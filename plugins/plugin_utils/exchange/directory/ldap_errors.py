@@ -13,7 +13,7 @@ from ...hosts import certificates, tls_probe
 from ...hosts.errors import HostError, PasswordRefused
 from ...hosts.kerberos_packages import installing_kerberos
 from ...hosts.typed_fields import NotKnown
-from ...hosts.winrm.kerberos_errors import cause
+from ...hosts.winrm.kerberos_errors import cause, is_unusable_account
 from ..catalogue.builds import load_data
 
 if TYPE_CHECKING:
@@ -159,6 +159,17 @@ def _no_ticket(error: Exception) -> str:
         return f"Kerberos was not tried, because its libraries are missing. {installing_kerberos()}."
     said, remedy = cause(error) or (" ".join(str(error).split())[:200], "see krb5.conf, DNS, and the clocks")
     return f"Kerberos gave no ticket: {said}; {remedy}."
+
+
+def no_ticket_error(uri: str, user: str, error: Exception) -> DirectoryError:
+    """Return the error for a logon that may only be made by Kerberos, which gave no ticket."""
+    refused = (LdapBindRefused if is_unusable_account(error) else DirectoryError)(
+        f"{user} cannot log on to {uri} by Kerberos, and NTLM is not tried because Kerberos is chosen",
+        remedy=_no_ticket(error),
+    )
+    if isinstance(refused, LdapBindRefused) and (found := cause(error)):
+        refused.why = found[0]
+    return refused
 
 
 def wrong_password_error(uri: str, user: str) -> WrongPassword:

@@ -141,6 +141,11 @@ class Moves:
                     MoveComment=COMMENT,
                     **skipped,
                 )
+            except WaitTimeout:
+                # Only the output may be late.
+                if self._is_mounted_on(database, to):
+                    return
+                raise
             except CmdletFailed as error:
                 if self._is_mounted_on(database, to):
                     return

@@ -47,8 +47,8 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
 
     ``name``: as the caller knows it. What the beginning and the end of a maintenance read next is prefetched.
 
-    The note of a maintenance takes precedence, so that the server can return to service even if it no longer reports
-    these.
+    The role in the state file takes precedence, so that the server can leave maintenance mode even if it no longer
+    reports one. The name there is not used: an administrator of this server could aim the cmdlets at another one.
     """
     session.ask_ahead(
         questions(session, MAINTENANCE, MAINTENANCE, MAINTENANCE),
@@ -58,7 +58,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     note: dict[str, Any] = {}
     with suppress(Unreadable):
         note = read_entry(session, MAINTENANCE) or {}
-    called = str(name or note.get("name") or computer_name(session))
+    called = str(name or computer_name(session))
     # Only the note of an Edge Transport server has a role. MAILBOX stands for all others, with databases or not.
     role = note.get("role", MAILBOX) if note else role_of(session)
     return called.partition(".")[0].upper(), role

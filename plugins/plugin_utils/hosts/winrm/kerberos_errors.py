@@ -14,6 +14,8 @@ _NO_TICKET = ("there is no ticket", "get one by kinit, or give user and password
 # name.
 _OTHER_NAME = r"write the user as whoami shows it on a server: DOMAIN\name; or as name@REALM, the domain's full name"
 _WRONG = ("the password is wrong", "correct the password; each attempt counts towards a lockout")
+_LOCKED = ("the account is locked or disabled", "have it unlocked in the directory")
+_EXPIRED = ("the password has expired", "change it")
 _CAUSES: dict[int, tuple[str, str]] = {
     _BASE + 6: ("the realm does not know the user", _OTHER_NAME),
     _BASE + 7: (
@@ -33,8 +35,8 @@ _CAUSES: dict[int, tuple[str, str]] = {
         "give the account a new password, which makes its keys for AES; see msDS-SupportedEncryptionTypes of the"
         " account and of the server, and permitted_enctypes in krb5.conf here",
     ),
-    _BASE + 18: ("the account is locked or disabled", "have it unlocked in the directory"),
-    _BASE + 23: ("the password has expired", "change it"),
+    _BASE + 18: _LOCKED,
+    _BASE + 23: _EXPIRED,
     _BASE + 24: _WRONG,
     _BASE + 31: _WRONG,
     _BASE + 37: ("the clocks differ by too much", "compare the control node's clock with the domain controller's"),
@@ -62,3 +64,8 @@ def cause(error: Exception) -> tuple[str, str] | None:
 def is_wrong_password(error: Exception) -> bool:
     """Return whether the domain itself reports a wrong password."""
     return cause(error) is _WRONG
+
+
+def is_unusable_account(error: Exception) -> bool:
+    """Return whether the domain itself reports that an account can log on nowhere, whatever its password."""
+    return cause(error) in (_LOCKED, _EXPIRED)
