@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 import contextlib
+import errno
 import os
 import re
 import shlex
-import stat
 import sys
 import textwrap
 from collections.abc import Callable, Sequence
@@ -20,7 +20,8 @@ from ansible import constants
 from ansible.utils.display import Display
 
 from ..exchange.setups.operator_call import OperatorCalled, OperatorOptions
-from ..files import atomic_files
+from ..files import atomic_files, limits
+from ..files.text import decode
 from ..hosts.errors import Refused
 from ..hosts.session import Session
 from .action import HostAction
@@ -63,12 +64,10 @@ class Terminal:
         if self._file is None:
             return None
         try:
-            with open(self._file, encoding="utf-8", errors="replace", opener=atomic_files.open_without_links) as file:
-                return file.read() if stat.S_ISREG(os.fstat(file.fileno()).st_mode) else None
-        except PermissionError:
-            return ""
-        except OSError:
-            return None
+            return decode(atomic_files.read(self._file, limits.TEXT)[0]).encode("utf-8", "replace").decode()
+        except OSError as error:
+            # The file reports a failure, even if its text cannot be read.
+            return "" if isinstance(error, PermissionError) or error.errno == errno.EFBIG else None
 
     def clear(self) -> None:
         """Remove the failure file."""

@@ -5,16 +5,13 @@
 
 from __future__ import annotations
 
-import errno
 import os
 import secrets
 import stat
 from contextlib import suppress
 from pathlib import Path
-from typing import BinaryIO
 
-_MOST = 128 << 20
-"""Most bytes of a file that is read. Others may be able to write it."""
+from . import limits
 
 
 def write(path: Path, content: str | bytes, *, private: bool = False) -> None:
@@ -37,34 +34,14 @@ def write(path: Path, content: str | bytes, *, private: bool = False) -> None:
         raise
 
 
-def read(path: Path) -> tuple[bytes, bool]:
-    """Return a file's content, and whether only this user or root can have written it. Raises OSError.
+def read(path: Path, limit: limits.Limit = limits.RECORD) -> tuple[bytes, bool]:
+    """Return a file's content, and whether only this user or root can have written it.
 
-    For a link the second value is always False.
+    Raises OSError, also for a link: its creator may have no right to read the target.
     """
-    try:
-        file = open(path, "rb", opener=open_without_links)  # noqa: SIM115  # a path opens no other way
-    except OSError as error:
-        if error.errno != errno.ELOOP:
-            raise
-        with path.open("rb") as linked:
-            return _read_all(linked), False
-    with file:
+    with limits.open_file(path, limit, links=False) as file:
         # Check the open file, because its name may belong to another one by now.
         found = os.fstat(file.fileno())
         # Where each user has a group of their own, files are often writable for that group.
         others = stat.S_IWOTH if found.st_gid == os.getegid() else stat.S_IWOTH | stat.S_IWGRP
-        ours = stat.S_ISREG(found.st_mode) and found.st_uid in (os.geteuid(), 0) and not found.st_mode & others
-        return _read_all(file), ours
-
-
-def _read_all(file: BinaryIO) -> bytes:
-    content = file.read(_MOST + 1)
-    if len(content) > _MOST:
-        raise OSError(errno.EFBIG, os.strerror(errno.EFBIG))
-    return content
-
-
-def open_without_links(path: str, flags: int) -> int:
-    """Open a file, but no link, and do not block on a pipe. To be used as ``opener`` of ``open``."""
-    return os.open(path, flags | os.O_NOFOLLOW | os.O_NONBLOCK)
+        return limits.read_all(file, limit), found.st_uid in (os.geteuid(), 0) and not found.st_mode & others

@@ -10,23 +10,21 @@ from contextlib import suppress
 from pathlib import Path
 
 from . import cabinets
+from .installer_packages import open_package, summary
 
-try:
-    import olefile
+# files/signatures.py is always called first, and reports the missing library.
+with suppress(ImportError):
     import pefile
-except ImportError:
-    pass  # files/signatures.py is always called first, and reports the missing library.
 
 _TABLE = "\u4840"
 """First character in the name of a stream that is a table of Windows Installer [V, msitools]."""
 _LARGE = 1 << 22
 """Larger streams are no texts, but files to be installed."""
-_PROPERTIES = ("title", "subject", "comments", "keywords")
 
 
 def labels(path: str | Path) -> list[str]:
     """Return all texts that may describe a file, or an empty list if there are none or the file cannot be read."""
-    with suppress(OSError, ValueError, pefile.PEFormatError):
+    with suppress(Exception):  # the parsers raise errors of any type for a damaged file
         if cabinets.is_cabinet(path):
             return list(cabinets.read(path).names)
         with Path(path).open("rb") as file:
@@ -50,11 +48,8 @@ def _of_program(path: str | Path) -> Iterator[str]:
 
 def _of_package(path: str | Path) -> Iterator[str]:
     """Yield the texts of a package's summary and tables, among them the name that Windows shows after installation."""
-    with olefile.OleFileIO(str(path)) as package:
-        summary = package.get_metadata()
-        for name in _PROPERTIES:
-            text = getattr(summary, name) or ""
-            yield text.decode("utf-8", "replace") if isinstance(text, bytes) else str(text)
+    with open_package(path) as package:
+        yield from summary(package)
         for name, *below in package.listdir():
             if not below and name.startswith(_TABLE) and package.get_size(name) < _LARGE:
                 yield package.openstream(name).read().decode("utf-8", "replace")

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -14,15 +14,18 @@ from typing import Any, BinaryIO
 
 from ..hosts import libraries
 from ..hosts.errors import Refused
+from . import limits
 from .package_inspection import IMAGE
 
 try:
     import pycdlib
-    from pycdlib.pycdlibexception import PyCdlibException
 
     PROBLEM = ""
 except ImportError as import_error:
     PROBLEM = libraries.problem("pycdlib", import_error)
+
+MOST_FILES = 200_000
+"""Most files and folders of an image. The folders of a damaged one may form a circle."""
 
 
 @dataclass(frozen=True)
@@ -43,8 +46,14 @@ def open_medium(path: str | Path) -> Iterator[dict[str, File]]:
     """
     place = Path(path)
     if place.suffix.lower() == IMAGE:
-        with _image(place) as image:
-            yield {each.path.lower(): each for each in _of_image(image)}
+        if PROBLEM:
+            raise Refused(PROBLEM, remedy=libraries.installing("pycdlib"))
+        with _open_file(place) as file:
+            image = pycdlib.PyCdlib()
+            with _as_damaged():
+                image.open_fp(file)
+                found = {each.path.lower(): each for each in _of_image(image)}
+            yield found
         return
     root = place if place.is_dir() else place.parent
     yield {
@@ -56,22 +65,24 @@ def open_medium(path: str | Path) -> Iterator[dict[str, File]]:
 
 
 def _open_file(path: Path) -> BinaryIO:
-    return path.open("rb")
+    return limits.open_file(path, limits.PACKAGE)
 
 
 @contextmanager
-def _image(path: Path) -> Iterator[Any]:
-    if PROBLEM:
-        raise Refused(PROBLEM, remedy=libraries.installing("pycdlib"))
-    image = pycdlib.PyCdlib()
+def _as_damaged() -> Iterator[None]:
+    """Raise ValueError for any error of the library, which has errors of many types for a damaged image."""
     try:
-        image.open(str(path))
-    except PyCdlibException as error:
+        yield
+    except Exception as error:
         raise ValueError(f"is no image that can be read: {error}") from None
-    try:
-        yield image
-    finally:
-        image.close()
+
+
+@contextmanager
+def _open_in_image(image: Any, place: dict[str, str]) -> Iterator[BinaryIO]:
+    with ExitStack() as opened:
+        with _as_damaged():
+            file = opened.enter_context(image.open_file_from_iso(**place))
+        yield file
 
 
 def _of_image(image: Any) -> Iterator[File]:
@@ -80,8 +91,12 @@ def _of_image(image: Any) -> Iterator[File]:
     Microsoft's images have them only in UDF, next to a text that says so [V, clalancette/pycdlib#22].
     """
     way = "udf_path" if image.has_udf() else "joliet_path" if image.has_joliet() else "iso_path"
+    count = 0
     for folder, _folders, names in image.walk(**{way: "/"}):
+        count += 1 + len(names)
+        if count > MOST_FILES:
+            raise ValueError(f"it has more than {MOST_FILES:,} files, the limit for an image")
         for name in names:
             full = f"{folder.rstrip('/')}/{name}"
             size = image.get_record(**{way: full}).get_data_length()
-            yield File(full.lstrip("/").partition(";")[0], size, partial(image.open_file_from_iso, **{way: full}))
+            yield File(full.lstrip("/").partition(";")[0], size, partial(_open_in_image, image, {way: full}))

@@ -4,27 +4,35 @@
 """Inspection of packages on the control node, with a cache whose entries are valid until the file changes.
 
 A run loads the catalogue in each of its tasks, and a package may have hundreds of megabytes.
+
+Whoever may write to the folder can exchange or change a file between two readings. So it is read once, into a private
+copy, and signature, hash and labels all come from that. Of an image only two programs are copied.
 """
 
 from __future__ import annotations
 
+import errno
 import json
 import os
 import stat
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
-from hashlib import file_digest, sha256
+from hashlib import sha256
 from pathlib import Path
-from shutil import copyfileobj
-from tempfile import TemporaryDirectory
+from shutil import disk_usage
+from tempfile import TemporaryDirectory, gettempdir
+from typing import BinaryIO
 
-from . import atomic_files
+from . import atomic_files, cabinets, limits
 
 IMAGE = ".iso"
 SETUP = "setup.exe"
 PROOF = "setup/serverroles/common/exsetup.exe"
 """Program of a medium whose version is that of the medium [V, michelderooij/Install-Exchange15]."""
+NOT_SIGNED = "is not signed, and Microsoft signs each of its packages"
+SHA1_ONLY = "is signed only with SHA-1, which is accepted only for Exchange 2003 and earlier"
+MD5_ONLY = "is signed only with MD5, which proves nothing"
 
 
 @dataclass(frozen=True)
@@ -32,6 +40,7 @@ class PackageInfo:
     """Result of an inspection."""
 
     sha256: str
+    """Empty if the file was not read."""
     unsound: str
     """Reason why the file is not as Microsoft has signed it, or empty if it is."""
     labels: tuple[str, ...]
@@ -44,18 +53,18 @@ def examine(path: Path, memory: str = "") -> PackageInfo:
     A forged cache entry is of no use to anybody, because a package must have the cached hash when it is copied to a
     server.
     """
-    return _cached_info([path], memory, _look, "all of it")
+    return _cached_info([path], memory, _look_at, "one copy of it")
 
 
 def examine_medium(path: Path, memory: str = "") -> PackageInfo | None:
     """Inspect an installation medium of Exchange by two of its programs, or return None if the file is something else.
 
-    These are Setup.exe, which is run, and ExSetup.exe, which has the medium's version; the hash and the labels are
-    those of ExSetup.exe. ``unsound`` begins with the name of the program. ``path``: an image, or the Setup.exe of an
-    unpacked one.
+    These are Setup.exe, which is run, and ExSetup.exe, which has the medium's version; the hash is that of the
+    first, the labels are those of the second. ``unsound`` begins with the name of the program. ``path``: an image, or
+    the Setup.exe of an unpacked one.
     """
     files = [path] if path.suffix.lower() == IMAGE else [path, *_below(path.parent, PROOF)]
-    found = _cached_info(files, memory, _look_into, "Setup.exe and ExSetup.exe")
+    found = _cached_info(files, memory, _look_into, "Setup.exe with its hash, and ExSetup.exe")
     return found if found.sha256 else None
 
 
@@ -87,7 +96,7 @@ def _below(folder: Path, path: str) -> list[Path]:
 
 
 def _cached_info(
-    files: Sequence[Path], memory: str, look: Callable[[Path], PackageInfo], looked_at: str
+    files: Sequence[Path], memory: str, look: Callable[[Path, str], PackageInfo], looked_at: str
 ) -> PackageInfo:
     """Return the cached result for the first of ``files``, or inspect it. The result depends on all of them."""
     # ctime is part of the key, because no user can set it back.
@@ -97,10 +106,10 @@ def _cached_info(
     key = sha256(known_as.encode("utf-8", "replace")).hexdigest()
     note = Path(memory) / f"{key}.json" if memory else None
     if note is not None:
-        with suppress(OSError, ValueError, TypeError):
-            known = json.loads(note.read_text(encoding="utf-8"))
+        with suppress(OSError, ValueError, TypeError, KeyError):
+            known = limits.parse_json(limits.read(note, limits.RECORD).decode())
             return PackageInfo(**{**known, "labels": tuple(known["labels"])})
-    found = look(files[0])
+    found = look(files[0], memory)
     if note is not None:
         with suppress(OSError):
             note.parent.mkdir(parents=True, exist_ok=True)
@@ -108,27 +117,60 @@ def _cached_info(
     return found
 
 
-def _look_into(path: Path) -> PackageInfo:
+def _look_at(path: Path, memory: str) -> PackageInfo:
+    try:
+        with limits.open_file(path, limits.PACKAGE) as source:
+            if source.read(len(cabinets.IMAGE)) == cabinets.IMAGE:
+                # It has neither a signature nor labels, so its gigabytes need no copy.
+                return PackageInfo("", cabinets.UNSIGNED, ())
+            size = source.seek(0, os.SEEK_END)
+            limits.SIGNED.check(size, path)
+            source.seek(0)
+            return _look(source, size, path, memory)
+    except OSError as error:
+        if error.errno != errno.EFBIG:
+            raise
+        # This matters only if its name is that of an update.
+        return PackageInfo("", f"cannot be read: {error.strerror}", ())
+
+
+def _look_into(path: Path, memory: str) -> PackageInfo:
     from . import media
 
-    with media.open_medium(path) as files, TemporaryDirectory() as folder:
+    with media.open_medium(path) as files:
         if not {PROOF, SETUP} <= files.keys():
             return PackageInfo("", "", ())
         found = {}
         for name, place in (("Setup.exe", SETUP), ("ExSetup.exe", PROOF)):
-            program = Path(folder) / name
-            with files[place].open() as source, program.open("wb") as copy:
-                copyfileobj(source, copy)
-            found[name] = _look(program)
+            program = (path if path.suffix.lower() == IMAGE else path.parent) / name
+            limits.PROGRAM.check(files[place].size, program)
+            with files[place].open() as source:
+                found[name] = _look(source, files[place].size, program, memory)
     reasons = [f"{name} that {each.unsound}" for name, each in found.items() if each.unsound]
-    return replace(found["ExSetup.exe"], unsound=reasons[0] if reasons else "")
+    return replace(found["ExSetup.exe"], sha256=found["Setup.exe"].sha256, unsound=reasons[0] if reasons else "")
 
 
-def _look(path: Path) -> PackageInfo:
+def _look(source: BinaryIO, size: int, path: Path, memory: str) -> PackageInfo:
+    """Inspect a private copy of the first ``size`` bytes of an open file."""
     # Their libraries are only needed if there is a folder with packages.
     from .file_metadata import labels
     from .signatures import signature_problem
 
-    reason = signature_problem(path)
-    with path.open("rb") as file:
-        return PackageInfo(file_digest(file, "sha256").hexdigest(), reason, tuple(labels(path)))
+    with TemporaryDirectory(dir=_folder_with_room(size, path, memory)) as folder:
+        copy, digest = Path(folder) / path.name, sha256()
+        with copy.open("wb") as file:
+            while piece := source.read(min(limits.MB, size - file.tell())):
+                file.write(piece)
+                digest.update(piece)
+        return PackageInfo(digest.hexdigest(), signature_problem(copy), tuple(labels(copy)))
+
+
+def _folder_with_room(size: int, path: Path, memory: str) -> str:
+    """Return the temporary folder, or that of the cache if only that has room for a copy. Raises OSError."""
+    for folder in filter(None, (gettempdir(), memory)):
+        with suppress(OSError):
+            Path(folder).mkdir(parents=True, exist_ok=True)
+            if disk_usage(folder).free > size:
+                return folder
+    needed = f"checking its signature needs {size // limits.MB + 1} MB for a copy in {gettempdir()}"
+    raise OSError(errno.ENOSPC, f"{needed}: free that space, or set TMPDIR to another folder", str(path))

@@ -6,6 +6,9 @@
 Such a signature (Authenticode) is a CMS message in the file that contains the file's hash [V, Microsoft's specification
 of the format]. The trusted authorities are in data/signers.pem. Nothing is queried online, so a revoked certificate is
 not recognised. An expired certificate remains valid for files that were signed before.
+
+A signature that depends on SHA-1 or MD5, for the file or for one of its certificates, is verified and then reported as
+such. Microsoft signs with SHA-2 only since May 2021 [V, KB5003341].
 """
 
 from __future__ import annotations
@@ -21,6 +24,8 @@ from typing import Any
 from ..hosts import libraries
 from ..hosts.errors import Refused
 from . import cabinets
+from .installer_packages import open_package
+from .package_inspection import MD5_ONLY, NOT_SIGNED, SHA1_ONLY
 
 NEEDED = ("asn1crypto", "olefile", "pefile")
 
@@ -54,6 +59,12 @@ _CERTIFICATES = 4
 _PIECE = 1 << 20
 Read = Callable[[str | Path], bytes]
 _BROKEN = "is incomplete, or was changed after it was signed"
+_LARGEST = 1 << 20
+"""Most bytes of all signatures of a file. Those of Microsoft have some thousand."""
+_MOST_CERTIFICATES = 32
+_WEAK_LINKS = {"1.2.840.113549.1.1.5": "sha1", "1.3.14.3.2.29": "sha1", "1.2.840.113549.1.1.4": "md5"}
+"""Algorithms of certificates that cryptography does not verify -> their hash. The second is an older identifier of
+SHA-1 with RSA, which some of Microsoft's certificates have [V, the test files of activescott/lessmsi]."""
 
 
 def signature_problem(path: str | Path) -> str:
@@ -66,12 +77,12 @@ def signature_problem(path: str | Path) -> str:
         reasons = [_wrong(path, signed) for signed in _signatures(path)]
     except OSError as error:
         return f"cannot be read: {error.strerror}" if error.errno else _BROKEN
-    except (ValueError, TypeError, KeyError, IndexError, pefile.PEFormatError):
+    except Exception:  # the parsers raise errors of any type for a damaged file
         return _BROKEN
     if not reasons:
-        return "is not signed, and Microsoft signs each of its packages"
-    # Next to Microsoft's signature there may be those of others.
-    return "" if "" in reasons else _BROKEN if _BROKEN in reasons else reasons[0]
+        return NOT_SIGNED
+    # Next to Microsoft's signature there may be an older one, and those of others.
+    return next((each for each in ("", _BROKEN, SHA1_ONLY, MD5_ONLY) if each in reasons), reasons[0])
 
 
 def _signatures(path: str | Path) -> Iterator[Any]:
@@ -81,6 +92,8 @@ def _signatures(path: str | Path) -> Iterator[Any]:
         data = every.pop(0)
         if not data:
             continue
+        if len(data) > _LARGEST:
+            raise ValueError("its signature is too large")
         content = cms.ContentInfo.load(data)
         if content["content_type"].native != "signed_data":
             raise ValueError("its signature is none")
@@ -108,7 +121,7 @@ def _of_cabinet(path: str | Path) -> bytes:
     found = cabinets.read(path)
     with Path(path).open("rb") as file:
         file.seek(found.begin)
-        return file.read(found.size)
+        return file.read(min(found.size, _LARGEST + 1))
 
 
 def _of_program(path: str | Path) -> bytes:
@@ -119,7 +132,7 @@ def _of_program(path: str | Path) -> bytes:
             return b""
         with Path(path).open("rb") as file:
             file.seek(place.VirtualAddress)
-            table = file.read(place.Size + 1)
+            table = file.read(min(place.Size, _LARGEST) + 1)
     if len(table) != place.Size:
         raise ValueError("its table of certificates is not the end of it")
     return _signature_only(table[8:])
@@ -138,7 +151,7 @@ def _signature_only(data: bytes) -> bytes:
 
 
 def _of_package(path: str | Path) -> bytes:
-    with olefile.OleFileIO(str(path)) as package:
+    with open_package(path) as package:
         return bytes(package.openstream(_SIGNATURE).read()) if package.exists(_SIGNATURE) else b""
 
 
@@ -149,14 +162,16 @@ def _wrong(path: str | Path, signed: Any) -> str:
     certificates = [x509.load_der_x509_certificate(each.dump()) for each in signed["certificates"]]
     number = signer["sid"].chosen["serial_number"].native
     own = next((each for each in certificates if each.serial_number == number), None)
-    if own is None:
+    if own is None or len(certificates) > _MOST_CERTIFICATES:
         return _BROKEN
     subject = _common_name(own.subject)
     if subject not in MICROSOFT:
         return f"is signed by {subject or 'somebody'}, and not by Microsoft"
     if not _is_for_programs(own):
         return "is signed by a certificate of Microsoft's that is not for programs"
-    if not _is_vouched_for(own, certificates):
+    # The chain with the strongest hashes counts.
+    weak = next((each for each in ((), ("sha1",), ("sha1", "md5")) if _is_vouched_for(own, certificates, each)), None)
+    if weak is None:
         return "is signed in Microsoft's name by somebody else"
     # SpcIndirectDataContent: type of the signed data, then its hash after the algorithm [V, the specification].
     content = _parts(_parts(signed["encap_content_info"].dump())[1])[0]
@@ -167,7 +182,9 @@ def _wrong(path: str | Path, signed: Any) -> str:
     # The signature covers the attributes as a SET, without their tag in the message.
     if not _holds(own, signer["signature"].native, signer["signed_attrs"].untag().dump(), name):
         return _BROKEN
-    return "" if digest == _hash(path, name) else _BROKEN
+    if digest != _hash(path, name):
+        return _BROKEN
+    return MD5_ONLY if "md5" in (name, *weak) else SHA1_ONLY if "sha1" in (name, *weak) else ""
 
 
 def _parts(data: bytes) -> list[bytes]:
@@ -218,7 +235,7 @@ def _hash_of_parts(path: str | Path, name: str, parts: Iterable[tuple[int, int]]
 def _hash_of_package(path: str | Path, name: str) -> bytes:
     """Return the hash of a package: of its streams by name, with the class ID of each storage after them."""
     made = hashlib.new(name)
-    with olefile.OleFileIO(str(path)) as package:
+    with open_package(path) as package:
 
         def add(storage: Any, within: list[str]) -> None:
             for entry in _signed_entries(storage):
@@ -292,21 +309,32 @@ def _is_for_programs(certificate: Any) -> bool:
     return ExtendedKeyUsageOID.CODE_SIGNING in uses
 
 
-def _is_vouched_for(certificate: Any, others: list[Any]) -> bool:
-    """Return whether a chain of certificates leads from this one to an authority of Microsoft."""
+def _is_vouched_for(certificate: Any, others: list[Any], weak: tuple[str, ...]) -> bool:
+    """Return whether a chain of certificates leads from this one to an authority of Microsoft.
+
+    ``weak``: the weak hashes on which the chain may depend.
+    """
     for unused in range(len(others) + 1):
-        if any(_is_issued_by(certificate, authority) for authority in _authorities()):
+        if any(_is_issued_by(certificate, authority, weak) for authority in _authorities()):
             return True
-        above = next((each for each in others if each != certificate and _is_issued_by(certificate, each)), None)
+        above = next((each for each in others if each != certificate and _is_issued_by(certificate, each, weak)), None)
         if above is None:
             return False
         certificate = above
     return False
 
 
-def _is_issued_by(certificate: Any, authority: Any) -> bool:
+def _is_issued_by(certificate: Any, authority: Any, weak: tuple[str, ...]) -> bool:
+    name = _WEAK_LINKS.get(certificate.signature_algorithm_oid.dotted_string)
     try:
-        certificate.verify_directly_issued_by(authority)
+        if name is None:
+            certificate.verify_directly_issued_by(authority)
+        elif (
+            name not in weak
+            or certificate.issuer != authority.subject
+            or not _holds(authority, certificate.signature, certificate.tbs_certificate_bytes, name)
+        ):
+            return False
         return bool(authority.extensions.get_extension_for_class(x509.BasicConstraints).value.ca)
     except (ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm):
         return False

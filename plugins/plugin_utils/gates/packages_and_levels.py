@@ -181,7 +181,8 @@ def _wrong_source(view: View, host: str, found: Mapping[str, Any], update: Mappi
     if found.get("staged") or not seen:
         return None
     if seen.get("problem"):
-        return f"{path} cannot be read from {host}: {seen['problem']}", str(seen["remedy"])
+        where = "on the control node" if path.startswith("/") else f"from {host}"
+        return f"{path} cannot be read {where}: {seen['problem']}", str(seen["remedy"])
     if seen.get("open"):
         return (
             f"everybody on the control node can change {seen['open']}, and setup runs any file there",

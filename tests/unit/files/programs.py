@@ -14,15 +14,20 @@ from pathlib import Path
 
 import pycdlib
 import pytest
+from asn1crypto import x509 as asn1
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import rsa
+from cryptography.hazmat.primitives.asymmetric import padding, rsa
 
 #: Both are programs of third parties, which prove that signatures and packages are valid.
 needs_osslsigncode = pytest.mark.skipif(shutil.which("osslsigncode") is None, reason="osslsigncode signs the files")
 needs_msibuild = pytest.mark.skipif(shutil.which("msibuild") is None, reason="msibuild (msitools) makes the packages")
 CODE = x509.ExtendedKeyUsageOID.CODE_SIGNING
+SHA1, OLDER_SHA1, MD5 = "1.2.840.113549.1.1.5", "1.3.14.3.2.29", "1.2.840.113549.1.1.4"
+"""Identifiers of RSA with these hashes."""
 _ALIGNMENT = 0x200
+_BITS = 1024
+"""Size of the keys. Larger ones take much longer to find."""
 
 
 def _entry(key: str, value: bytes = b"", kind: int = 0, below: bytes = b"") -> bytes:
@@ -103,33 +108,56 @@ def medium(build: tuple[int, int, int, int], image: Path, setup: bytes = b"") ->
 class Authority:
     """Authority, and a signer with its certificate."""
 
-    def __init__(self, folder: Path, signer: str = "Microsoft Corporation", use: x509.ObjectIdentifier = CODE) -> None:
-        """Create both, with their keys in a folder. ``use`` is the purpose of the signer's certificate."""
-        now, root, own = datetime.now(UTC), *(rsa.generate_private_key(65537, 2048) for unused in range(2))
-        issuer = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "A root")])
-        subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, signer)])
+    def __init__(
+        self,
+        folder: Path,
+        signer: str = "Microsoft Corporation",
+        use: x509.ObjectIdentifier = CODE,
+        links: tuple[str, ...] = ("",),
+    ) -> None:
+        """Create both, with their keys in a folder. ``use`` is the purpose of the signer's certificate.
 
-        def made(name: x509.Name, key: rsa.RSAPrivateKey, *, ca: bool) -> x509.Certificate:
-            builder = x509.CertificateBuilder(issuer, name, key.public_key(), x509.random_serial_number())
+        ``links``: the algorithm of each certificate below the root, the signer's last. Empty stands for SHA-256.
+        """
+        now, own = datetime.now(UTC), rsa.generate_private_key(65537, _BITS)
+        above = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "A root")])
+
+        def made(name: x509.Name, key: rsa.RSAPrivateKey, by: rsa.RSAPrivateKey, *, ca: bool) -> x509.Certificate:
+            builder = x509.CertificateBuilder(above, name, key.public_key(), x509.random_serial_number())
             builder = builder.not_valid_before(now - timedelta(1)).not_valid_after(now + timedelta(1))
             builder = builder.add_extension(x509.BasicConstraints(ca, None), critical=True)
             if not ca:
                 builder = builder.add_extension(x509.ExtendedKeyUsage([use]), critical=False)
-            return builder.sign(root, hashes.SHA256())
+            return builder.sign(by, hashes.SHA256())
 
-        self.certificate = made(issuer, root, ca=True)
+        self.certificate = made(above, own, own, ca=True)
+        chain = [self.certificate]
+        for number, link in enumerate(links, 1):
+            ca, by, own = number < len(links), own, rsa.generate_private_key(65537, _BITS)
+            name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, f"Authority {number}" if ca else signer)])
+            certificate = made(name, own, by, ca=ca)
+            chain.insert(0, _signed_with(link, certificate, by) if link else certificate)
+            above = name
         self._certificates, self._key = folder / "signer.pem", folder / "signer.key"
-        chain = (made(subject, own, ca=False), self.certificate)
         self._certificates.write_bytes(b"".join(each.public_bytes(serialization.Encoding.PEM) for each in chain))
         plain = serialization.PrivateFormat.TraditionalOpenSSL, serialization.NoEncryption()
         self._key.write_bytes(own.private_bytes(serialization.Encoding.PEM, *plain))
 
-    def sign(self, path: Path, *options: str) -> Path:
+    def sign(self, path: Path, *options: str, digest: str = "sha256") -> Path:
         """Sign a file in place."""
         signed = path.with_suffix(".signed")
-        keys = "-certs", str(self._certificates), "-key", str(self._key), "-h", "sha256"
+        keys = "-certs", str(self._certificates), "-key", str(self._key), "-h", digest
         _run("osslsigncode", "sign", *keys, *options, "-in", str(path), "-out", str(signed))
         return signed.replace(path)
+
+
+def _signed_with(algorithm: str, certificate: x509.Certificate, key: rsa.RSAPrivateKey) -> x509.Certificate:
+    """Sign a certificate again, with an algorithm that cryptography no longer offers for certificates."""
+    found = asn1.Certificate.load(certificate.public_bytes(serialization.Encoding.DER))
+    found["tbs_certificate"]["signature"] = found["signature_algorithm"] = {"algorithm": algorithm}
+    digest = hashes.MD5() if algorithm == MD5 else hashes.SHA1()
+    found["signature_value"] = key.sign(found["tbs_certificate"].dump(force=True), padding.PKCS1v15(), digest)
+    return x509.load_der_x509_certificate(found.dump(force=True))
 
 
 def _run(*command: str) -> None:

@@ -49,9 +49,7 @@ def test_whose_a_file_is(tmp_path: Path) -> None:
         mine.chmod(mode)
         found.append(atomic_files.read(mine))
     assert found == [(b"a", True), (b"a", True), (b"a", True), (b"a", False)]
-    assert atomic_files.read(link) == (b"a", False)
     os.mkfifo(tmp_path / "nobody writes")
-    assert atomic_files.read(tmp_path / "nobody writes") == (b"", False)
-    for none in (tmp_path / "none", tmp_path):
+    for none in (link, tmp_path / "nobody writes", tmp_path / "none", tmp_path):
         with pytest.raises(OSError):
             atomic_files.read(none)

@@ -6,6 +6,9 @@
 Microsoft documents no format for that. Therefore all metadata is searched: first for a build, which is unique to a
 package, then for the number of the article, and for the cumulative update if one article has several packages. Files
 that are not for Exchange are ignored. A package that is newer than the catalogue is identified by its build.
+
+A package of Exchange that cannot be used is an error, and is never skipped: the run would choose an older update, and
+report success.
 """
 
 from __future__ import annotations
@@ -17,9 +20,10 @@ from shlex import quote
 from typing import Any
 
 from ...files import cabinets
-from ...files.package_inspection import examine, examine_medium
+from ...files.package_inspection import MD5_ONLY, NOT_SIGNED, SHA1_ONLY, PackageInfo, examine, examine_medium
 from ...files.yaml_text import Content
 from ...updates.kinds import kind_of, tells_build
+from ...updates.procedures import procedure_for
 from ...updates.security import parts
 from . import cumulative_updates
 from .catalogue_file import CatalogueFile
@@ -67,23 +71,56 @@ def read_folder(path: str, known: Mapping[str, Mapping[str, Any]], memory: str =
             key, entry = tell(file, found.labels, known)
             if not key:
                 continue
-            unproved = found.unsound == cabinets.UNSIGNED
-            if found.unsound and not unproved:
-                raise PackageError(
-                    file, found.unsound, "Download it from Microsoft again, or remove it from the folder."
-                )
-            # A package without its own proof needs one from the operator: the gate asks for its hash.
-            digest = None if unproved else found.sha256
-            package = {"path": str(file.absolute()), "file": None, "sha256": digest, "verify": "sha256"}
+            digest = _proved_hash(file, found, legacy=_is_legacy(key, known))
+            package: dict[str, Any] = {"path": str(file.absolute()), "file": None, "verify": "sha256"}
+            package |= {"sha256": digest} if digest else {}
             entries[key] = {**entry, "package": package}
         _check_cabinets(Path(path), files)
         for medium in _media(Path(path)):
-            key, entry = _cumulative(medium, known, memory)
-            if key:
-                entries[key] = {**entry, "package": {"path": str(medium.absolute()), "file": None}}
+            if programs := _examine_medium(medium, memory):
+                key, entry = _cumulative(medium, programs, known)
+                # The medium is read again for each server. By the hash, its copy has the Setup.exe that was checked.
+                package = {"path": str(medium.absolute()), "file": None, "sha256": programs.sha256}
+                entries[key] = {**entry, "package": package}
     except OSError as error:
         raise CatalogueError(str(error.filename or path), WHOLE_FILE, f"cannot be read: {error.strerror}") from error
     return CatalogueFile(path, Content(), entries)
+
+
+def _is_legacy(key: str, known: Mapping[str, Mapping[str, Any]]) -> bool:
+    """Return whether an update is for Exchange 2003 or earlier, or is a hotfix of Windows that such an update needs."""
+    return any(
+        key == other or any(isinstance(need, Mapping) and need.get("update") == key for need in _requires(entry))
+        for other, entry in known.items()
+        if procedure_for(entry).legacy
+    )
+
+
+def _requires(entry: Mapping[str, Any]) -> list[Any]:
+    found = entry.get("requires")
+    return found if isinstance(found, list) else []
+
+
+def _proved_hash(file: Path, found: PackageInfo, *, legacy: bool) -> str:
+    """Return the hash of a package that Microsoft has signed. Raises PackageError.
+
+    The result is empty for a package that cannot prove itself: a preflight check then asks the operator for its hash.
+    ``legacy``: the package is older than Microsoft's signatures with SHA-2.
+    """
+    if not found.unsound or (legacy and found.unsound == SHA1_ONLY):
+        return found.sha256
+    if found.unsound == cabinets.UNSIGNED or (legacy and found.unsound in (MD5_ONLY, NOT_SIGNED)):
+        return ""
+    raise PackageError(file, found.unsound, _remedy(found))
+
+
+def _remedy(found: PackageInfo) -> str:
+    if found.unsound.endswith((SHA1_ONLY, MD5_ONLY)):
+        return (
+            "Download it from Microsoft again. If it stays so, move it out of the folder, and specify it in a catalogue"
+            " file (package.path and package.sha256)."
+        )
+    return "Download it from Microsoft again, or remove it from the folder."
 
 
 def _check_cabinets(folder: Path, packages: Iterable[Path]) -> None:
@@ -102,27 +139,30 @@ def _check_cabinets(folder: Path, packages: Iterable[Path]) -> None:
 def _media(folder: Path) -> Iterator[Path]:
     """Yield possible media of cumulative updates: images, and Setup.exe of unpacked ones."""
     for each in sorted(folder.iterdir()):
-        if each.is_dir():
+        # A folder that is a file system of its own has a lost+found, which only root can read.
+        if each.is_dir() and each.name != "lost+found":
             yield from (file for file in each.iterdir() if file.name.lower() == _SETUP)
         elif each.suffix.lower() == _IMAGE:
             yield each
 
 
-def _cumulative(medium: Path, known: Mapping[str, Mapping[str, Any]], memory: str) -> tuple[str, dict[str, Any]]:
-    """Return the key of the update on a medium, or "" without Exchange, and the fields that the catalogue lacks.
-
-    A new update is named after its file, or the folder into which it was unpacked (CU2), otherwise after its build.
-    Raises PackageError.
-    """
+def _examine_medium(medium: Path, memory: str) -> PackageInfo | None:
+    """Return what the programs of a medium say, or None if it is not one of Exchange. Raises PackageError."""
     try:
         found = examine_medium(medium, memory)
     except ValueError as error:
         raise PackageError(medium, str(error), "Get it again, or remove it from the folder.") from None
-    if found is None:
-        return "", {}
-    if found.unsound:
-        reason = f"has a program {found.unsound}"
-        raise PackageError(medium, reason, "Download it from Microsoft again, or remove it from the folder.")
+    if found and found.unsound:
+        raise PackageError(medium, f"has a program {found.unsound}", _remedy(found))
+    return found
+
+
+def _cumulative(medium: Path, found: PackageInfo, known: Mapping[str, Mapping[str, Any]]) -> tuple[str, dict[str, Any]]:
+    """Return the key of the update on a medium, and the fields that the catalogue lacks.
+
+    A new update is named after its file, or the folder into which it was unpacked (CU2), otherwise after its build.
+    Raises PackageError.
+    """
     builds = sorted({f"15.{one}.{two}.{three}" for one, two, three in _BUILD.findall("\n".join(found.labels))})
     for key, entry in known.items():
         # The last number is that of security updates. The medium itself is more reliable than any table.

@@ -6,10 +6,12 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
+from ...files import limits
 from ...files.paths import normalise_path
 from ...hosts.console.channel_defaults import ControlNodeShare
 from ...hosts.console.commands import Raw, command, quote
@@ -235,7 +237,8 @@ def _send(session: Session, files: Session, update: Mapping[str, Any], origin: s
             remedy="Set via to smb, use the connection mailops.exchange.rpc, or name the file on a share.",
         )
     try:
-        size = Path(origin).stat().st_size
+        with limits.open_file(origin, limits.PACKAGE) as file:
+            size = file.seek(0, os.SEEK_END)
     except OSError as error:
         raise CommandFailed(
             f"the package {origin} of the control node cannot be read: {error.strerror or error}",

@@ -14,6 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ...files import limits
 from ...files.package_inspection import open_to_all
 from ...hosts.session import RegistryReading, Session
 from ...updates.kinds import kind_of
@@ -72,12 +73,13 @@ def of_control_node(updates: Iterable[Mapping[str, Any]]) -> Files:
                     found[origin.casefold()]["open"] = str(is_open)
             continue
         try:
-            with Path(origin).open("rb") as file:
+            with limits.open_file(origin, limits.PACKAGE) as file:
                 digest = hashlib.file_digest(file, "sha256").hexdigest()
                 found[origin.casefold()] = {"size": file.tell(), "sha256": digest}
-        except OSError:
-            # The file is missing or unreadable, and copying it would show the same.
+        except FileNotFoundError:
             continue
+        except OSError as error:
+            found[origin.casefold()] |= {"problem": error.strerror, "remedy": "Correct the file, or package.path."}
     return found
 
 

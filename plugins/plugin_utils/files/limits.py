@@ -1,0 +1,102 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Limits of the files that are read on the control node. Every such file is opened here.
+
+A file may be the wrong one, or somebody else's. docs/security.md has the same limits as a table.
+"""
+
+from __future__ import annotations
+
+import errno
+import json
+import os
+import stat
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, BinaryIO
+
+MB, GB = 1 << 20, 1 << 30
+
+
+@dataclass(frozen=True)
+class Limit:
+    """Largest size of a kind of file, in bytes. ``what``: the kind, as messages name it."""
+
+    what: str
+    size: int
+
+    def check(self, size: int, path: str | Path) -> None:
+        """Raise OSError if a file of this size is too large."""
+        if size > self.size:
+            most = f"{self.size // GB} GB" if self.size >= GB else f"{self.size // MB} MB"
+            raise OSError(errno.EFBIG, f"it is larger than {most}, the limit for {self.what}", str(path))
+
+
+TEXT = Limit("a text file", 4 * MB)
+"""For what people write: catalogue, inventory, custom tasks, hashes, certificates, configuration."""
+RECORD = Limit("a plan or change record", 64 * MB)
+PROGRAM = Limit("a setup program", 64 * MB)
+SIGNED = Limit("a signed package", 4 * GB)
+"""Programs and cabinets give the position of their signature in 32 bits."""
+PACKAGE = Limit("a package or installation media", 16 * GB)
+
+DEPTH = 64
+"""Most levels of YAML and JSON. Python's own functions fail at some hundred."""
+JSON_PARTS, YAML_PARTS = 2_000_000, 250_000
+"""Most keys and values. In memory each takes a hundred times as much as in the file."""
+TOO_DEEP = f"nested too deeply: the limit is {DEPTH} levels"
+
+
+def open_file(path: str | Path, limit: Limit, *, links: bool = True) -> BinaryIO:
+    """Open a file. Raises OSError, also for a pipe, a device, a file that is too large, and a link unless ``links``."""
+    # Without O_NONBLOCK, opening a pipe waits for a writer.
+    more = os.O_NONBLOCK | os.O_NOCTTY | (0 if links else os.O_NOFOLLOW)
+    try:
+        file = open(path, "rb", opener=lambda name, flags: os.open(name, flags | more))  # noqa: SIM115  # returned
+    except OSError as error:
+        if error.errno == errno.ELOOP and not links:
+            raise OSError(errno.ELOOP, "it is a link, where a file is expected", str(path)) from None
+        raise
+    try:
+        found = os.fstat(file.fileno())
+        if not stat.S_ISREG(found.st_mode) and str(path) != os.devnull:
+            raise OSError(errno.EINVAL, "it is a pipe or a device, where a file is expected", str(path))
+        limit.check(found.st_size, path)
+    except OSError:
+        file.close()
+        raise
+    return file
+
+
+def read_all(file: BinaryIO, limit: Limit) -> bytes:
+    """Return the content of an open file. Raises OSError if it has grown beyond the limit."""
+    content = bytearray()
+    while piece := file.read(MB):
+        content += piece
+        limit.check(len(content), file.name)
+    return bytes(content)
+
+
+def read(path: str | Path, limit: Limit = TEXT) -> bytes:
+    """Return the content of a file. Raises OSError like ``open_file``."""
+    with open_file(path, limit) as file:
+        return read_all(file, limit)
+
+
+def parse_json(text: str) -> Any:
+    """Parse JSON. Raises ValueError, also if it has too many parts or levels."""
+    # One of these characters comes before each key and value. They are counted before anything takes memory.
+    if sum(map(text.count, "[{,:")) > JSON_PARTS:
+        raise ValueError(f"it has more than {JSON_PARTS:,} keys and values, the limit for JSON")
+    try:
+        found = json.loads(text)
+    except RecursionError:
+        raise ValueError(f"it is {TOO_DEEP}") from None
+    level = [found]
+    for unused in range(DEPTH + 1):
+        parts = (each.values() if isinstance(each, dict) else each for each in level if isinstance(each, dict | list))
+        level = [part for each in parts for part in each]
+    if level:
+        raise ValueError(f"it is {TOO_DEEP}")
+    return found
