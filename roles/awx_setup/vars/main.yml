@@ -116,7 +116,7 @@ awx_setup_ask_plan:
 awx_setup_ask_stated:
   - question_name: What you have seen to
     question_description: >-
-      What no server can prove, with your name, as the job that was refused shows it: A. Rossi: release_notes
+      What no server can prove, with your name, as the job that was refused shows it: YOUR NAME: release_notes
       backup_system_state
     variable: stated
     type: text
