@@ -14,7 +14,7 @@ report success.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from shlex import quote
 from typing import Any
@@ -45,6 +45,10 @@ _STACK = re.compile(r"SSU-(\d{4,5})\.", re.IGNORECASE)
 _PRODUCT = re.compile(
     r"Exchange(?:[\s_-]*Server)?[\s_-]*(2013|2016|2019|SE\b|Subscription[\s_-]*Edition)", re.IGNORECASE
 )
+_SERVER = re.compile(r"Exchange[\s_-]*Server", re.IGNORECASE)
+_OLDER = re.compile(r"Exchange(?:[\s_-]*Server)?[\s_-]*(?:5\.?5|200[037]|2010)", re.IGNORECASE)
+_UPDATE = re.compile(r"(?:Security|Hotfix) Update for Exchange|^Exchange.{0,200}\.msp$", re.IGNORECASE | re.MULTILINE)
+"""Title or file name of an update without a KB article. Tools and agents for Exchange have neither."""
 
 
 class PackageError(CatalogueError):
@@ -74,8 +78,10 @@ def read_folder(path: str, known: Mapping[str, Mapping[str, Any]], memory: str =
             digest = _proved_hash(file, found, legacy=_is_legacy(key, known))
             package: dict[str, Any] = {"path": str(file.absolute()), "file": None, "verify": "sha256"}
             package |= {"sha256": digest} if digest else {}
-            entries[key] = {**entry, "package": package}
-        _check_cabinets(Path(path), files)
+            # An update that is released again may keep its KB article, and so its key.
+            if _build_of(entry, known.get(key)) >= _build_of(entries.get(key), known.get(key)):
+                entries[key] = {**entry, "package": package}
+        _check_cabinets(Path(path), files, [*known.values(), *entries.values()])
         for medium in _media(Path(path)):
             if programs := _examine_medium(medium, memory):
                 key, entry = _cumulative(medium, programs, known)
@@ -123,12 +129,23 @@ def _remedy(found: PackageInfo) -> str:
     return "Download it from Microsoft again, or remove it from the folder."
 
 
-def _check_cabinets(folder: Path, packages: Iterable[Path]) -> None:
-    """Raise PackageError for a packed .cab of Exchange, the form in which the Update Catalog offers patches."""
-    if any(each.suffix.lower() == ".msp" for each in packages):
-        return
+def _build_of(entry: Mapping[str, Any] | None, known: Mapping[str, Any] | None) -> tuple[int, ...]:
+    """Return the build of a package in the folder, which is that of the known update unless it has its own."""
+    result = {} if entry is None else entry.get("result") or (known or {}).get("result") or {}
+    return parts(result.get("build"))
+
+
+def _check_cabinets(folder: Path, packages: Sequence[Path], updates: Iterable[Mapping[str, Any]]) -> None:
+    """Raise PackageError for a packed .cab of Exchange, the form in which the Update Catalog offers patches.
+
+    Next to an .msp it may be left over, unless none of ``updates`` has its KB article: then nothing would miss it.
+    """
+    unpacked = any(each.suffix.lower() == ".msp" for each in packages)
+    articles = {entry.get("kb") for entry in updates}
+    articles |= {f"KB{number}" for each in packages for number in _ARTICLE.findall(each.name)}
     for each in sorted(folder.iterdir()):
-        if each.suffix.lower() == ".cab" and "exchange" in each.name.lower():
+        new = any(f"KB{number}" not in articles for number in _ARTICLE.findall(each.name))
+        if each.suffix.lower() == ".cab" and "exchange" in each.name.lower() and (new or not unpacked):
             raise PackageError(
                 each,
                 "is a cabinet: the update is a file inside",
@@ -202,10 +219,12 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
         return older[0], {}
     builds = [f"15.{one}.{two}.{three}" for one, two, three in _BUILD.findall(f"{said} {name}")]
     of_build = {str(entry["result"]["build"]): key for key, entry in known.items() if _is_security_update(entry)}
-    for build in builds:
-        if build in of_build:
-            return of_build[build], {}
     articles = [f"KB{number}" for number in (*_ARTICLE.findall(said), *_ARTICLE.findall(name))]
+    for build in filter(of_build.__contains__, builds):
+        # A newer package also names the build on which it is based, and the catalogue may have that one.
+        later = any(parts(each)[:3] == parts(build)[:3] and parts(each) > parts(build) for each in builds)
+        if not later or known[of_build[build]].get("kb") in articles:
+            return of_build[build], {}
     of_exchange = _PRODUCT.search(f"{said} {name}")
     own = [build for build in builds if level(build)[1] or (of_exchange and cumulative_updates.is_new(build))]
     if new := [build for build in own if not _is_cumulative(build, known)]:
@@ -231,11 +250,15 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
             f"does not say for which cumulative update it is: {articles[0]} has packages for {made}",
             "Add that to the file's name, for example CU15, as on the page from which it was downloaded.",
         )
-    if not fitting and articles and _PRODUCT.search(f"{said} {name}"):
+    text = f"{said}\n{name}"
+    modern = of_exchange or (_SERVER.search(text) and not _OLDER.search(text))
+    if not fitting and modern and (articles or _UPDATE.search(text)):
+        which = f" ({articles[0]})" if articles else ""
         raise PackageError(
             file,
-            f"is an update for Exchange ({articles[0]}) that the catalogue does not know, and does not say its build",
-            "Describe it in a catalogue file: kb, result.build (the build that it brings) and package.path.",
+            f"is an update for Exchange{which} that the catalogue does not know, and does not say its build",
+            f"Rename it to BUILD-{name}, with its build from Microsoft's table of build numbers (four numbers, the"
+            " first is 15), or remove it from the folder.",
         )
     return (fitting[0], {}) if fitting else ("", {})
 

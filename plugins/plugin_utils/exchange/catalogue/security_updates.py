@@ -97,7 +97,7 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
         "cumulative_update": for_what,
     }
     # A custom command may write its log to {log}.
-    started = {} if "command" in entry else _started(names, every["log"])
+    started = {} if "command" in entry else _command_and_log(names, every["log"])
     return {**every, **derived, **started, **entry}
 
 
@@ -106,10 +106,10 @@ def for_file(update: Mapping[str, Any], path: str) -> dict[str, Any]:
     usual = load_data("security_updates.yml")["every"]["commands"].values()
     if update["command"] not in usual or not path.lower().endswith((".exe", ".msp")):
         return dict(update)
-    return {**update, **_started([path], update["log"])}
+    return {**update, **_command_and_log([path], update["log"])}
 
 
-def _started(names: Sequence[str], log: Mapping[str, Any]) -> dict[str, Any]:
+def _command_and_log(names: Sequence[str], log: Mapping[str, Any]) -> dict[str, Any]:
     """Return ``command`` and ``log`` for the form of a package, which its names show."""
     every = load_data("security_updates.yml")["every"]
     form = "exe" if any(name.lower().endswith(".exe") for name in names) else "msp"

@@ -61,7 +61,7 @@ class Installer:
 
     @property
     def log_to_read(self) -> str | None:
-        """Where a person finds the installer's log: its path, or its folder if the installer chooses the name."""
+        """The installer's log for messages: its path, or its folder if the installer chooses the name."""
         folder = self.update["log"].get("folder")
         return f"the newest file in {folder}" if folder else self.log
 
