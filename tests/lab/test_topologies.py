@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, SIDE_BY_SIDE, extra
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK, SIDE_BY_SIDE
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 
 
@@ -17,7 +17,11 @@ from ansible_collections.mailops.exchange.tests.lab.support import rehearse
     "name", [pytest.param(name, marks=() if name in SIDE_BY_SIDE else pytest.mark.integration) for name in ESTATES]
 )
 def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str) -> None:
-    run = rehearse(tmp_path, {"speed": 0, "settings": extra(name), **ESTATES[name]})
+    estate = {"speed": 0, "settings": QUICK, **ESTATES[name]}
+    if "clusters" in estate:
+        # The lab's operator upgrades the virtual server.
+        del estate["operator"]
+    run = rehearse(tmp_path, estate)
     assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
     assert run.referee["violations"] == run.referee["not_back"] == []
     planned = {step["host"] for step in run.record["plan"]["steps"] if step["step"] == "install_update"}
