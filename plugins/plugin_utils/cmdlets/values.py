@@ -35,10 +35,10 @@ def properties(thing: Any) -> dict[str, Any]:
 
 def _properties(thing: Any, above: tuple[int, ...]) -> dict[str, Any]:
     within = (*above, id(thing))
-    return {each.name: plain(each.get_value(thing), within) for each in _named(thing)}
+    return {each.name: plain(each.get_value(thing), within) for each in _property_list(thing)}
 
 
-def _named(thing: Any) -> list[Any]:
+def _property_list(thing: Any) -> list[Any]:
     meta = getattr(thing, "PSObject", None)
     named = [*meta.adapted_properties, *meta.extended_properties] if meta is not None else []
     return [each for each in named if each.name not in _BESIDE]
@@ -75,7 +75,7 @@ def _compound(value: Any, above: tuple[int, ...]) -> Any:
     if text is None:
         return _properties(value, above) or None
     # The result of Test-ReplicationHealth wraps an enumeration value. Its text is translated, the value's name is not.
-    if [each.name for each in _named(value)] == ["Value"]:
+    if [each.name for each in _property_list(value)] == ["Value"]:
         name = _properties(value, above)["Value"]
         return name if isinstance(name, str) else text
     return text

@@ -32,7 +32,8 @@ def unchanged(world: World) -> Iterator[None]:
     """Check that no call within the block changes anything on a server."""
     before = len(world.journal.entries)
     yield
-    assert [entry["call"] for entry in world.journal.entries[before:] if entry["changes"]] == []
+    changes = [entry["call"] for entry in world.journal.entries[before:] if entry["changes"]]
+    assert not changes, changes
 
 
 def dag(members: int = 2, product: str = "2019", **ex1: Any) -> dict[str, Any]:

@@ -36,7 +36,7 @@ def read(session: Session, since: float, started: float | None = None, *, until:
         for log in LOGS:
             found += session.events(log, since=started, until=until, limit=_MOST, errors=True)
     # The services are only read if an entry may name one in another language.
-    unsure = any("service" in known for event in found if not _usual(event, {}) for known in _known(event))
+    unsure = any("service" in known for event in found if not _usual(event, {}) for known in _usual_errors_like(event))
     services = session.all_services().values() if unsure else ()
     return kinds(found, {each.name.casefold(): each.display_name for each in services if each.display_name})
 
@@ -57,14 +57,14 @@ def kinds(events: Iterable[Event], display_names: Mapping[str, str]) -> dict[str
 
 
 def _usual(event: Event, display_names: Mapping[str, str]) -> bool:
-    for known in _known(event):
+    for known in _usual_errors_like(event):
         about = known.get("about", "")
         if about in event.text or display_names.get(known.get("service", "").casefold(), about) in event.text:
             return True
     return False
 
 
-def _known(event: Event) -> list[dict[str, Any]]:
+def _usual_errors_like(event: Event) -> list[dict[str, Any]]:
     """Return the usual errors with the source and number of an entry."""
     return [
         known
