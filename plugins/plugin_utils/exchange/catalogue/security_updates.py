@@ -90,7 +90,7 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     names = [str(package.get(key) or "") for key in ("file", "path")] if isinstance(package, Mapping) else []
     product, for_what = level(entry["result"]["build"])[0], made_for(entry["result"]["build"])
     title = f"{words_of_release(str(entry.get('release') or 'security update'))} for {for_what}"
-    derived = {
+    derived: dict[str, Any] = {
         "title": title[0].upper() + title[1:],
         "product": product,
         "from": [],
