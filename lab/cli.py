@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import argparse
-import json
 import signal
 import sys
 from collections.abc import Sequence
@@ -14,6 +13,7 @@ from functools import partial
 from pathlib import Path
 
 from .errors import EstateError
+from .estate.file_limits import read_object
 from .rehearsal.background_lab import InUse, claimed, running, serve, serve_detached, stop
 from .rehearsal.isolation import close_network, may_close
 from .rehearsal.nights import nights, play
@@ -132,7 +132,7 @@ def _nights(options: argparse.Namespace) -> int:
                 every,
                 seed=options.seed,
                 past=options.past,
-                hooks=json.loads(options.hooks.read_text(encoding="utf-8")) if options.hooks else {},
+                hooks=read_object(options.hooks) if options.hooks else {},
                 sealed=sealed,
                 say=say,
             )

@@ -10,6 +10,8 @@ from contextlib import suppress
 
 import yaml
 
+from . import file_limits
+
 #: First bytes of a file -> its encoding. Notepad calls UTF-16 "Unicode", and Windows PowerShell writes it with `>`.
 SIGNATURES = {
     b"\xff\xfe\x00\x00": "utf-32",
@@ -64,7 +66,8 @@ def _without_tabs(text: str) -> str:
     readings: dict[str, str] = {}
     for width in (2, 4, 8):
         expanded = text.expandtabs(width)
-        with suppress(yaml.YAMLError, RecursionError):
+        with suppress(yaml.YAMLError):
+            file_limits.measure(expanded, yaml.BaseLoader, file_limits.ESTATE)
             readings.setdefault(repr(yaml.load(expanded, Loader=yaml.BaseLoader)), expanded)
     if len(readings) > 1:
         number = next(number for number, line in enumerate(text.split("\n"), 1) if "\t" in line)

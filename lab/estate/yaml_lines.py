@@ -20,7 +20,7 @@ from jsonschema import Draft202012Validator
 from jsonschema.exceptions import ValidationError
 
 from .. import errors
-from . import yaml_cleanup
+from . import file_limits, yaml_cleanup
 
 Place = tuple[str | int, ...]
 
@@ -83,23 +83,24 @@ def dotted(place: Place) -> str:
 def read_yaml(path: Path) -> Document:
     """Read a YAML file.
 
-    Raises EstateError if the file cannot be read, is not valid YAML, has more than one document, repeats a key of a
-    mapping, contains itself, or has a number that is not finite (.nan, .inf), which no limit of a schema refuses.
+    Raises EstateError if the file cannot be read, exceeds the limits, is not valid YAML, has more than one document,
+    repeats a key, contains itself, or has a number that is not finite (.nan, .inf), which no limit of a schema refuses.
     """
     try:
-        text = yaml_cleanup.text_of(path.read_bytes())
+        text = yaml_cleanup.text_of(file_limits.read_bytes(path, file_limits.ESTATE))
     except OSError as error:
         raise EstateError([f"{path}: cannot be read: {error.strerror}"]) from error
-    except yaml_cleanup.YamlMistake as error:
+    except (yaml_cleanup.YamlMistake, file_limits.OverLimit) as error:
         raise EstateError([f"{path}:{error.line}: {error}"]) from error
     document = Document(path, None)
     problems: list[str] = []
     loader = None
     try:
+        file_limits.measure(text, _Loader, file_limits.ESTATE)
         loader = _Loader(text)
         node = loader.get_single_node()
         if node is not None:
-            _walk(node, (), document, problems, ())
+            _walk(node, (), document, problems)
             if not problems:
                 document.data = loader.construct_document(node)
                 _endless(document.data, (), document, problems)
@@ -108,8 +109,11 @@ def read_yaml(path: Path) -> Document:
         raise EstateError([f"{path}:{line}: {words}"]) from error
     except yaml.YAMLError as error:
         raise EstateError([f"{path}: is not valid YAML: {' '.join(str(error).split())}"]) from error
-    except RecursionError as error:
-        raise EstateError([f"{path}: is nested too deeply; expected a few levels"]) from error
+    except file_limits.OverLimit as error:
+        raise EstateError([f"{path}:{error.line}: {error}"]) from error
+    except (ValueError, LookupError, AttributeError) as error:
+        # PyYAML raises these for a value that does not fit its type, such as the date 2026-13-01.
+        raise EstateError([f"{path}: a value cannot be read: {error}"]) from error
     finally:
         if loader is not None:
             loader.dispose()
@@ -118,19 +122,15 @@ def read_yaml(path: Path) -> Document:
     return document
 
 
-def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str], above: tuple[int, ...]) -> None:
-    """Record the line of each part, make keys texts, and report repeated keys and circular structures."""
+def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str]) -> None:
+    """Record the line of each part, make keys texts, and report repeated keys."""
     document.lines.setdefault(place, node.start_mark.line + 1)
-    if id(node) in above:
-        problems.append(document.problem(place, "contains itself; expected a structure without a circle of aliases"))
-        return
-    above = (*above, id(node))
     slip = yaml_cleanup.find_mistake(node) if isinstance(node, yaml.ScalarNode) else None
     if slip:
         problems.append(document.problem(place, slip))
     if isinstance(node, yaml.SequenceNode):
         for index, item in enumerate(node.value):
-            _walk(item, (*place, index), document, problems, above)
+            _walk(item, (*place, index), document, problems)
     elif isinstance(node, yaml.MappingNode):
         seen: dict[str, int] = {}
         for key, value in node.value:
@@ -139,7 +139,7 @@ def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str]
                 problems.append(f"{document.path}:{line}: {dotted(place)}: a key must be a text")
                 continue
             if key.tag == "tag:yaml.org,2002:merge":
-                _walk(value, place, document, problems, above)
+                _walk(value, place, document, problems)
                 continue
             key.tag = "tag:yaml.org,2002:str"
             here = (*place, key.value)
@@ -148,7 +148,7 @@ def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str]
                 problems.append(f"{document.path}:{line}: {dotted(here)}: {text}")
             seen[key.value] = line
             document.lines[here] = line
-            _walk(value, here, document, problems, above)
+            _walk(value, here, document, problems)
 
 
 def _endless(value: Any, place: Place, document: Document, problems: list[str]) -> None:

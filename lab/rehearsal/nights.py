@@ -21,6 +21,7 @@ from typing import Any
 
 import yaml
 
+from ..estate.file_limits import read_object
 from ..estate.mishaps import Fault, draw, words
 from .hooks import read_notes
 from .run import BROKEN, GOOD, RECORD, REFEREE, STOPPED, VIOLATION, Request, Say, load, rehearse
@@ -120,10 +121,9 @@ def _ended(row: dict[str, Any]) -> str:
 
 def _read(path: Path) -> dict[str, Any]:
     try:
-        found = json.loads(path.read_text(encoding="utf-8"))
-    except (OSError, ValueError):
+        return read_object(path)
+    except OSError:
         return {}
-    return found if isinstance(found, dict) else {}
 
 
 @contextmanager

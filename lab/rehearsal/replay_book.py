@@ -14,6 +14,7 @@ from typing import Any
 import yaml
 
 from ..errors import EstateError
+from ..estate import file_limits
 
 Entry = dict[str, Any]
 
@@ -156,10 +157,17 @@ def read(path: Path) -> Book:
     """Read a capture from a file. Raises EstateError."""
     loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
     try:
-        return Book(yaml.load(path.read_text(encoding="utf-8"), loader))
+        text = file_limits.read_bytes(path, file_limits.CAPTURE).decode("utf-8")
+        # The loader that is written in C crashes on deep nesting. Its parser alone does not.
+        file_limits.measure(text, loader, file_limits.CAPTURE)
+        return Book(yaml.load(text, loader))
+    except file_limits.OverLimit as error:
+        raise EstateError(f"{path}:{error.line}: {error}") from error
     except OSError as error:
         raise EstateError(f"{path}: {error.strerror}; expected a file that the doctor has written") from error
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise EstateError(f"{path}: {' '.join(str(error).split())}; expected YAML") from error
     except ValueError as error:
         raise EstateError(f"{path}: {error}") from error
+    except (TypeError, LookupError, AttributeError) as error:
+        raise EstateError(f"{path}: a value has the wrong type; expected a file that the doctor has written") from error

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import EstateError
+from ..estate.file_limits import read_object
 from ..estate.loader import load_estate, load_faults
 from ..estate.resolved_gates import resolve_gates
 from ..judgement.disclosure import find_secrets
@@ -162,10 +163,9 @@ def _run(request: Request, lab: Lab, playbook: Playbook, out: Path, say: Say) ->
 def read_outcome(out: Path) -> str | None:
     """Return the outcome in the change record, or None if there is no readable record."""
     try:
-        record = json.loads((out / RECORD).read_text(encoding="utf-8"))
-    except (OSError, ValueError):
+        outcome = read_object(out / RECORD).get("outcome")
+    except OSError:
         return None
-    outcome = record.get("outcome") if isinstance(record, dict) else None
     return outcome if isinstance(outcome, str) else None
 
 

@@ -113,8 +113,10 @@ def check(path: Path) -> None:
     if not str(path).strip() or path.is_dir() or not path.absolute().parent.is_dir():
         raise Refused(f"the capture cannot be written to {str(path)!r}: there is no such folder", remedy=remedy)
     try:
-        if path.exists() and path.stat().st_size and not path.read_bytes().startswith(FIRST.encode()):
-            raise Refused(f"{path} exists and is no capture, so it is not overwritten", remedy=remedy)
+        if path.exists() and path.stat().st_size:
+            with path.open("rb") as file:
+                if file.read(len(FIRST.encode())) != FIRST.encode():
+                    raise Refused(f"{path} exists and is no capture, so it is not overwritten", remedy=remedy)
     except OSError as error:
         raise Refused(f"{path} cannot be read: {error.strerror}", remedy=remedy) from None
     if not os.access(path if path.exists() else path.absolute().parent, os.W_OK):

@@ -19,6 +19,7 @@ from typing import Any
 
 from ansible.plugins.inventory import expand_hostname_range
 
+from ..files import limits
 from ..hosts.errors import Refused
 
 TRANSPORTS = "mailops.exchange."
@@ -49,7 +50,6 @@ _LOST = (
     (re.compile("#"), "what follows the #"),
     (re.compile("[\"']"), "a quotation mark"),
 )
-_LARGE = 4 << 20
 
 
 def foreign_connection(transport: str) -> Refused:
@@ -124,7 +124,7 @@ def _host_lines(variables: Mapping[str, Any], host: str) -> Iterator[tuple[Path,
     for path in _inventories(variables.get("ansible_inventory_sources") or ()):
         with suppress(OSError, UnicodeDecodeError):
             hosts = True
-            for number, line in enumerate(path.read_text(encoding="utf-8-sig").splitlines(), 1):
+            for number, line in enumerate(limits.read(path).decode("utf-8-sig").splitlines(), 1):
                 if line.lstrip().startswith("["):
                     hosts = ":" not in line.partition("]")[0]
                 elif hosts and _names(line, host):
@@ -146,5 +146,5 @@ def _inventories(sources: Sequence[Any]) -> Iterator[Path]:
     for source in map(Path, map(str, sources)):
         with suppress(OSError):
             for path in sorted(source.iterdir()) if source.is_dir() else [source]:
-                if path.is_file() and path.suffix not in (".yml", ".yaml", ".json") and path.stat().st_size < _LARGE:
+                if path.is_file() and path.suffix not in (".yml", ".yaml", ".json"):
                     yield path

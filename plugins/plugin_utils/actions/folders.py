@@ -22,7 +22,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import callback_loader
 from ansible.utils.vars import load_extra_vars
 
-from ..files import atomic_files
+from ..files import atomic_files, limits
 from ..files.paths import Folders, find
 from ..files.text import decode, read_text
 from ..hosts.certificates import as_pem
@@ -63,7 +63,7 @@ def authorities(path: str, setting: str) -> str:
     if found.is_dir():
         return str(found)
     try:
-        data = found.read_bytes()
+        data = limits.read(found)
     except OSError as error:
         raise Refused(f"{setting} names {found}, which cannot be read: {error.strerror or error}") from None
     pem = as_pem(data) or as_pem(decode(data).encode("utf-8", "replace"))

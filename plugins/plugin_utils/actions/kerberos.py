@@ -14,6 +14,9 @@ from ansible import constants
 from ansible.plugins.loader import connection_loader
 from ansible.utils.display import Display
 
+from ..files import limits
+from ..files.text import decode
+from ..hosts.errors import Refused
 from ..hosts.realms import EVERYBODYS, VARIABLE, told_by_dns
 from ..settings import kerberos_file
 from .folders import folders
@@ -49,7 +52,10 @@ def know_realm() -> None:
 
 def _upgrade_configuration(path: Path) -> Path:
     """Return the file, or a corrected copy of one from an earlier release, which named a single domain controller."""
-    domain = kerberos_file.domain_of_earlier(path.read_text(encoding="utf-8", errors="replace"))
+    try:
+        domain = kerberos_file.domain_of_earlier(decode(limits.read(path)))
+    except OSError as error:
+        raise Refused(f"{path} cannot be read: {error.strerror}") from None
     if domain is None:
         return path
     better = kerberos_file.text({domain: []}, [domain]) if told_by_dns(domain) else None

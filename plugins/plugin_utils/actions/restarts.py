@@ -16,6 +16,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
+from ..files import limits
 from ..files.atomic_files import write
 from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
 from ..hosts.jobs import boot_epoch, has_boot_time_changed
@@ -121,7 +122,7 @@ def _starts(address: str) -> list[str]:
     path = _path(address)
     with suppress(OSError, UnicodeDecodeError, Unreadable):
         if abs(time.time() - path.stat().st_mtime) < _SOON:
-            found = path.read_text(encoding="utf-8").split()
+            found = limits.read(path).decode().split()
             return [each for each in found if boot_epoch(each)]
     return []
 

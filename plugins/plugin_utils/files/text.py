@@ -15,6 +15,7 @@ import re
 from pathlib import Path
 
 from ..hosts.errors import Refused
+from . import limits
 
 # The longer marks come first, because that of UTF-32 begins with that of UTF-16.
 _MARKS = (
@@ -32,7 +33,7 @@ _END_OF_DOS = "\x1a"
 
 def read_text(path: str | Path) -> str:
     """Return the text of a file. Raises OSError, and Refused with the line if its code page is unknown."""
-    text = decode(Path(path).read_bytes())
+    text = decode(limits.read(path))
     found = UNKNOWN.search(text)
     if found:
         line = text.count("\n", 0, found.start()) + 1

@@ -15,12 +15,16 @@ from typing import Any
 
 import yaml
 
+from .limits import DEPTH, TOO_DEEP, YAML_PARTS
 from .text import SAVE_AS_UTF8, UNKNOWN, unknown
 
 _BACKSLASH = "a backslash in double quotes means another character to YAML: write the path in single quotes:"
 _WIDTHS = (2, 4, 8)
 """Columns that a tab may stand for."""
 _LONGEST_NUMBER = 18
+_LONGEST_PLACE = 1000
+_PART = 100
+"""Characters of a text that count as one more part."""
 _NO_BREAK = "\u00a0\u2007\u202f"
 _MARKS = "\u201c\u201d\u201e\u201f\u00ab\u00bb\u2018\u2019\u201a\u201b\u2039\u203a"
 _TYPOGRAPHIC = re.compile(rf"""[{_MARKS}](.*)[{_MARKS}"']|["'](.*)[{_MARKS}]""", re.DOTALL)
@@ -28,6 +32,7 @@ _BLANKS = re.compile(rf"""'(?:[^'\n]|'')*'|"(?:\\.|[^"\\\n])*"|[\t{_NO_BREAK}]+"
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029]")
 # Source of a text in double quotes: one pattern finds a Windows path, the other an escape that cannot be part of one.
 _PATH = re.compile(r"""(?<![A-Za-z])[A-Za-z]:\\|^["'\\ ]*\\\\\w|\}\\""")
+_REST_OF_PATH = re.compile(r" +#\S*\\.*")
 _ESCAPE = re.compile(r"""\\[^\\"/u\n]""")
 
 
@@ -114,7 +119,46 @@ def _with_blanks(text: str, width: int) -> str:
     return "\n".join(lines)
 
 
-class _Loader(yaml.SafeLoader):
+class LimitedLoader(yaml.SafeLoader):
+    """Loader that refuses too many parts or levels. An alias counts as all that it stands for."""
+
+    def __init__(self, text: str) -> None:
+        """Prepare to read a text."""
+        super().__init__(text)
+        self._parts = 0
+        self._level = 0
+        self._deepest = 0
+        self._measured: dict[int, tuple[int, int]] = {}
+        """Node -> its parts, and its levels."""
+
+    def compose_node(self, parent: yaml.Node | None, index: Any) -> yaml.Node | None:
+        """Read a part with all below it. Raises MarkedYAMLError at the limits."""
+        event = self.peek_event()  # type: ignore[no-untyped-call]
+        before, deepest = self._parts, self._deepest
+        if isinstance(event, yaml.AliasEvent):
+            parts, levels = self._measured.get(id(self.anchors.get(event.anchor)), (1, 0))
+        else:
+            parts, levels = 1 + len(getattr(event, "value", "")) // _PART, 0
+        self._parts, self._deepest = before + parts, self._level + levels
+        if self._parts > YAML_PARTS:
+            problem = f"there are more than {YAML_PARTS:,} keys and values, with all that aliases stand for"
+            raise _OverLimit(problem=f"{problem}, the limit for YAML", problem_mark=event.start_mark)
+        if self._deepest > DEPTH:
+            raise _OverLimit(problem=f"this is {TOO_DEEP}", problem_mark=event.start_mark)
+        self._level += 1
+        node = super().compose_node(parent, index)
+        self._level -= 1
+        if event.anchor and not isinstance(event, yaml.AliasEvent):
+            self._measured[id(node)] = self._parts - before, self._deepest - self._level
+        self._deepest = max(deepest, self._deepest)
+        return node
+
+
+class _OverLimit(yaml.MarkedYAMLError):
+    """The text is YAML, but too much of it."""
+
+
+class _Loader(LimitedLoader):
     """Loader that accepts bytes of an unknown code page, because they are harmless in a comment."""
 
     def check_printable(self, data: str) -> None:
@@ -148,9 +192,8 @@ def _parse(text: str) -> Content:
         return content
     except yaml.YAMLError as error:
         raise _describe_error(error, text) from None
-    except RecursionError:
-        raise YamlMistake(None, "", "this is nested too deeply") from None
-    except ValueError as error:
+    except (ValueError, LookupError, AttributeError) as error:
+        # PyYAML raises these for a value that does not fit its tag, such as !!bool maybe.
         raise YamlMistake(None, "", f"a value cannot be read: {error}") from None
     finally:
         if loader is not None:
@@ -163,6 +206,8 @@ def _walk(node: yaml.Node, place: str, text: str, content: Content, above: tuple
     content.lines.setdefault(plain_name(place), line)
     if id(node) in above:
         raise YamlMistake(line, place, "this part contains itself")
+    if len(place) > _LONGEST_PLACE:
+        raise YamlMistake(line, "", f"the keys that lead here are longer than {_LONGEST_PLACE} characters")
     above = (*above, id(node))
     if isinstance(node, yaml.ScalarNode):
         _check_text(node, place, text)
@@ -200,9 +245,8 @@ def _check_text(node: yaml.ScalarNode, place: str, text: str) -> None:
         if marked:
             shown = _single(marked[1] or marked[2] or "")
             raise YamlMistake(line, place, f"typographic quotation marks mean nothing here: write {shown}")
-        rest = text[node.end_mark.index :].partition("\n")[0]
-        if "\\" in value and re.match(r" +#\S*\\", rest):
-            shown = _single(value + rest)
+        if "\\" in value and (rest := _REST_OF_PATH.match(text, node.end_mark.index)):
+            shown = _single(value + rest[0])
             raise YamlMistake(line, place, f"a comment begins at the #: write the path in single quotes: {shown}")
 
 
@@ -226,6 +270,8 @@ def _describe_error(error: yaml.YAMLError, text: str) -> YamlMistake:
 def _remedy(error: yaml.MarkedYAMLError, written: str, *, quoted: bool) -> str:
     """Return what to write instead of an unreadable line. ``quoted``: the error is in a quoted text begun there."""
     problem = str(error.problem or error.context)
+    if isinstance(error, _OverLimit):
+        return problem
     value = re.search(r"""(?:^|[\s:,\[{-])"(.*?)"?\s*[\]}]*(?: #.*)?$""", written)
     if quoted and value and "\\" in value[1]:
         return f"{_BACKSLASH} {_single(value[1])}"
@@ -242,4 +288,4 @@ def _remedy(error: yaml.MarkedYAMLError, written: str, *, quoted: bool) -> str:
     return f"YAML is expected: {problem}"
 
 
-__all__ = ["Content", "YamlMistake", "parse", "plain_name"]
+__all__ = ["Content", "LimitedLoader", "YamlMistake", "parse", "plain_name"]

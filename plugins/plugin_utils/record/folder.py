@@ -18,10 +18,11 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from ..files import atomic_files
+from ..files import atomic_files, limits
 from ..files.paths import is_of_windows
 from ..files.text import decode
 from ..rolling.digest import verified_digests
+from .gate_summary import summarise_gates, verdict_words
 from .times import iso, moment
 
 RECORD, PAGE, PLAN = "record.json", "record.html", "plan.json"
@@ -31,6 +32,10 @@ LOOK_BACK = 20
 PATIENCE = 5.0
 """Seconds to wait while another run uses the folder. It only writes a few files."""
 _PAUSE = 0.02
+WRONG_FORM = (LookupError, TypeError, ValueError, AttributeError, ArithmeticError)
+"""Errors of code that uses a file whose fields are missing, or of another type."""
+_LISTS = {"steps": dict, "nights": dict, "earlier_digests": str}
+"""Lists in the files of this folder -> type of their items."""
 
 
 class RecordFolder:
@@ -154,7 +159,8 @@ class RecordFolder:
         found, ours = read_believed(self.path / PLAN)
         if ours or not found:
             return found
-        return {**found, "digest": found.get("digest") if verified_digests(found) else None, "earlier_digests": []}
+        unproved = {} if verified_digests(found) else {"digest": None, "scope_digest": None}
+        return {**found, **unproved, "earlier_digests": []}
 
     def left_out(self) -> dict[str, str]:
         """Return the servers that the last run in this folder has left out of service, and since when."""
@@ -172,8 +178,13 @@ class RecordFolder:
         for file in sorted(files, key=_modification_time, reverse=True)[:LOOK_BACK]:
             record, ours = read_believed(file)
             gates = record.get("gates")
-            if ours and gates and record.get("update") == update and set(hosts) <= {row.get("host") for row in gates}:
-                return gates, record.get("ended") or record.get("started")
+            if not (ours and gates and record.get("update") == update):
+                continue
+            with contextlib.suppress(*WRONG_FORM):
+                if set(hosts) <= {row.get("host") for row in gates}:
+                    at = record.get("ended") or record.get("started")
+                    verdict_words(summarise_gates(gates, at))  # raises an error unless they can be shown
+                    return gates, at
         return [], None
 
     def describe_location(self) -> str:
@@ -208,10 +219,19 @@ def read_believed(file: Path) -> tuple[dict[str, Any], bool]:
     """Return the same, and whether no other user can have written the file."""
     try:
         content, ours = atomic_files.read(file)
-        found = json.loads(decode(content))
+        found = limits.parse_json(decode(content))
     except (OSError, ValueError):
         return {}, False
-    return (found, ours) if isinstance(found, dict) else ({}, False)
+    return (found, ours) if isinstance(found, dict) and _has_lists(found) else ({}, False)
+
+
+def _has_lists(found: Mapping[str, Any]) -> bool:
+    """Return whether the lists of a file are lists, with items of the right type."""
+    return all(
+        isinstance(found[key], list) and all(isinstance(each, kind) for each in found[key])
+        for key, kind in _LISTS.items()
+        if key in found
+    )
 
 
 def has_changed(record: Mapping[str, Any]) -> bool:
@@ -281,8 +301,8 @@ def _free(directory: Path, name: str, suffixes: Sequence[str], time: datetime) -
 
 def _time(text: Any, default: datetime) -> datetime:
     try:
-        return moment(str(text))
-    except ValueError:
+        return moment(str(text)).astimezone(UTC)
+    except (ValueError, OverflowError):
         return default
 
 

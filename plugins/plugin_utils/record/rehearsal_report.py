@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ..rolling.approval import plan_differences
-from .folder import read_believed
+from .folder import WRONG_FORM, read_believed
 from .times import date_words
 
 Plan = Mapping[str, Any]
@@ -119,7 +119,13 @@ def last_of(folder: Path, digest: str, *, shared: bool = False) -> dict[str, Any
     found, ours = read_believed(file_of(folder, digest))
     if found.get("digest") != digest:
         return {}
-    return found if ours and not shared else {"unproved": str(file_of(folder, digest))}
+    if shared or not ours:
+        return {"unproved": str(file_of(folder, digest))}
+    try:
+        in_words(found)
+    except WRONG_FORM:
+        return {}
+    return found
 
 
 def in_words(found: Mapping[str, Any]) -> str:

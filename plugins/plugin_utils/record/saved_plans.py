@@ -6,14 +6,17 @@
 
 from __future__ import annotations
 
+import zlib
+from base64 import b64decode
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
+from ..files import limits
 from ..rolling.digest import verified_digests
 from .expected_outages import format_estimate
-from .folder import PLAN, read_believed
+from .folder import PLAN, WRONG_FORM, read_believed
 from .runbook import runbook
 from .scrub import scrub
 from .times import moment
@@ -25,6 +28,17 @@ REMEMBERED = timedelta(hours=4)
 def plan_files(folder: Path) -> list[Path]:
     """Return the files with plans, the newest first."""
     return [folder / PLAN, *sorted(folder.glob("plan-*.json"), reverse=True)]
+
+
+def unpack(text: str) -> Mapping[str, Any]:
+    """Return the plan from a text of ``plan_text.pack``. Empty if the text has none, or one beyond the limits."""
+    packed = zlib.decompressobj()
+    try:
+        plan = limits.parse_json(packed.decompress(b64decode(text, validate=True), limits.RECORD.size).decode("ascii"))
+    except (ValueError, zlib.error):
+        return {}
+    # A text without its end may still contain a whole plan, but without the checksum.
+    return plan if packed.eof and isinstance(plan, Mapping) else {}
 
 
 def approved_by(plan: Mapping[str, Any], *, believed: bool) -> set[str]:
@@ -52,7 +66,7 @@ def same(plan: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     """Return whether two plans are the same, even in the number of each step. Digests do not cover copied packages."""
 
     def steps(each: Mapping[str, Any]) -> list[tuple[Any, ...]]:
-        return [(step["host"], step["step"], step["object"]) for step in each.get("steps") or []]
+        return [(step.get("host"), step.get("step"), step.get("object")) for step in each.get("steps") or []]
 
     return plan.get("digest") == other.get("digest") and steps(plan) == steps(other)
 
@@ -68,7 +82,7 @@ def shown_before(folder: Path, plan: Mapping[str, Any], schedule: Mapping[str, A
     try:
         shown = moment(str(known["made"]))
         alike = runbook(known, known["schedule"]) == runbook(scrub(dict(plan)), schedule)
-    except (KeyError, TypeError, ValueError):
+    except WRONG_FORM:
         # The file is from another release.
         return ""
     if not alike or not timedelta() <= moment(now) - shown < REMEMBERED:

@@ -4,18 +4,16 @@
 """Packs a plan into one text for the next jobs of a workflow, because jobs of AWX do not share files.
 
 The text is encoded, because AWX has Ansible evaluate texts again. That would turn a hotfix or a build into a number.
+``record/saved_plans.py`` reads it.
 """
 
 from __future__ import annotations
 
 import json
 import zlib
-from base64 import b64decode, b64encode
+from base64 import b64encode
 from collections.abc import Mapping
 from typing import Any
-
-_LARGEST = 32 << 20
-"""Largest size of a plan in bytes. With thousands of servers it has some ten million."""
 
 
 def pack(plan: Mapping[str, Any]) -> str:
@@ -28,14 +26,3 @@ def _native(value: Any) -> Any:
     if isinstance(value, Mapping):
         return {key: _native(each) for key, each in value.items()}
     return [_native(each) for each in value] if isinstance(value, list | tuple) else value
-
-
-def unpack(text: str) -> Mapping[str, Any]:
-    """Return the plan from a text. Empty if the text has none."""
-    packed = zlib.decompressobj()
-    try:
-        plan = json.loads(packed.decompress(b64decode(text, validate=True), _LARGEST))
-    except (ValueError, zlib.error, RecursionError):
-        return {}
-    # A text without its end may still contain a whole plan, but without the checksum.
-    return plan if packed.eof and isinstance(plan, Mapping) else {}

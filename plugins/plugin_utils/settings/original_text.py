@@ -14,11 +14,11 @@ import os
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cache
-from pathlib import Path
 from typing import Any
 
 import yaml
 
+from ..files import limits
 from .spec import Setting
 
 _TEXTS = ("str", "path")
@@ -58,7 +58,7 @@ def _is_read_as(text: str, value: Any) -> bool:
 def _text_at(path: str, line: int, column: int) -> str:
     """Return the scalar at a position of a YAML file, or "" if it cannot be read."""
     with suppress(OSError, UnicodeDecodeError, IndexError, yaml.YAMLError):
-        rest = Path(path).read_text(encoding="utf-8").splitlines()[line - 1][column - 1 :]
+        rest = limits.read(path).decode().splitlines()[line - 1][column - 1 :]
         # Between brackets, a comma ends a text. Numbers and dates contain none.
         for token in yaml.scan(f"[{rest}"):
             if isinstance(token, yaml.ScalarToken):

@@ -11,6 +11,7 @@ import stat
 from collections.abc import Iterable
 from pathlib import Path
 
+from ..files import limits
 from ..files.text import SAVE_AS_UTF8, decode
 from ..files.yaml_text import YamlMistake, parse
 from .suggestions import nearest
@@ -48,7 +49,10 @@ def hint(group: str, groups: Iterable[str], sources: Iterable[str], folder: Path
 
 def _wrong(path: Path) -> str:
     """Return what prevents Ansible from reading a file that this collection can read."""
-    data = path.read_bytes()
+    try:
+        data = limits.read(path)
+    except OSError as error:
+        return f"{path} cannot be read: {error.strerror}."
     text = decode(data)
     if b"\0" in data:
         return f"{path} is written in UTF-16, which Ansible does not read. {SAVE_AS_UTF8}"

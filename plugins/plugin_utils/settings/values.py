@@ -16,6 +16,7 @@ from typing import Any
 import yaml
 
 from ..files.paths import normalise_path, server_path
+from ..files.yaml_text import LimitedLoader
 from ..hosts.errors import Refused
 from . import dates
 from .spec import PREFIX, Setting
@@ -241,7 +242,7 @@ def _from_text(text: str) -> Any:
     if not re.match(r"\s*([\[{]|- |[\w-]+:\s)", text):
         return text
     try:
-        return yaml.safe_load(text)
+        return yaml.load(text, LimitedLoader)
     except yaml.YAMLError as error:
         # Leave out the text itself, which may contain a password.
         why = getattr(error, "problem", None) or "it is no YAML"

@@ -13,7 +13,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rehearsal_report import file_of
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack, unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import World, two_nodes
 

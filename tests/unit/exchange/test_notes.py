@@ -19,7 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.no
     write_json,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack, unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.notes.owners import (
     NOTE,
     check_note,

@@ -83,7 +83,7 @@ def test_typographic_quotation_marks_inside_a_text_are_text() -> None:
         ("a: 1\n---\nb: 1\n", 2, "another document"),
         ("a: \0\n", 1, "no text"),
         ("a: 1\nb: 2026-13-45\n", 2, "month"),
-        ("[" * 5000, None, "too deeply"),
+        ("[" * 5000, 1, "too deeply"),
     ],
 )
 def test_a_mistake_has_its_line_and_the_remedy(text: str, line: int | None, words: str) -> None:

@@ -423,7 +423,7 @@ def test_a_file_that_is_not_there_or_no_text(tmp_path: Path) -> None:
         load_estate(tmp_path / "bytes.yml")
     assert mistakes(tmp_path, "") == ["my.yml: is empty; expected an estate with at least one entry under hosts"]
     assert "is not valid YAML: unacceptable character #x0000" in mistakes(tmp_path, "hosts: {a: \0}")[0]
-    assert mistakes(tmp_path, "hosts: " + "[" * 5000) == ["my.yml: is nested too deeply; expected a few levels"]
+    assert mistakes(tmp_path, "hosts: " + "[" * 5000) == ["my.yml:1: is nested too deeply; expected at most 64 levels"]
 
 
 @given(

@@ -17,6 +17,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
+from ...files import limits
 from ...files.hashes import read_hash
 from ...files.paths import Folders, exists, find, is_of_windows, normalise_path
 from ...files.text import decode, read_text
@@ -77,7 +78,7 @@ def read(path: str, known: Iterable[str] = ()) -> CatalogueFile:
 @lru_cache(maxsize=32)
 def _read(path: str, known: tuple[str, ...], changed: int, size: int) -> CatalogueFile:
     try:
-        content = parse(decode(Path(path).read_bytes()))
+        content = parse(decode(limits.read(path)))
     except YamlMistake as error:
         raise CatalogueError(path, error.place or WHOLE_FILE, error.text, error.line) from error
     return normalise_content(path, content, known)
@@ -158,6 +159,8 @@ def _convert(file: CatalogueFile, place: str, read_value: Callable[[Any], Any], 
         return read_value(value)
     except Refused as error:
         raise file.mistake(place, f"{error.message}. {error.remedy}".rstrip(" .")) from None
+    except OSError as error:
+        raise file.mistake(place, f"{error.filename} cannot be read: {error.strerror}") from None
     except ValueError as error:
         raise file.mistake(place, str(error)) from None
 

@@ -19,6 +19,8 @@ from ...hosts.errors import Unreadable
 from ...hosts.legacy_folder import ROOT
 from ...hosts.session import Session
 
+LARGEST, DEPTH = 4 << 20, 64
+"""Most characters and levels of a note."""
 _FOLDER = "roll"
 """Folder for notes of a whole run, not of one of its updates."""
 _FOLLOWED = {
@@ -54,16 +56,27 @@ def parse_json(session: Session, name: str, text: str | None) -> dict[str, Any] 
         text, path = session.earlier.text(rf"{_FOLDER}\{name}"), rf"{ROOT}\{_FOLDER}\{name}"
     if text is None:
         return None
-    try:
-        found = json.loads(text)
-    except ValueError:
-        found = None
-    if not isinstance(found, dict):
+    found = object_in(text)
+    if found is None:
         raise Unreadable(
             f"{path} of {session.host} does not hold what a run of this collection writes there",
             remedy="Look at the file on the host, and delete it if it is not needed",
         )
     return found
+
+
+def object_in(text: str) -> dict[str, Any] | None:
+    """Return the JSON object in the text of a note, or None if it has none, or one beyond the limits."""
+    try:
+        found = json.loads(text) if len(text) <= LARGEST else None
+        return found if isinstance(found, dict) and _is_flat(found, DEPTH) else None
+    except (ValueError, RecursionError):
+        return None
+
+
+def _is_flat(value: Any, levels: int) -> bool:
+    parts = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
+    return all(levels and _is_flat(part, levels - 1) for part in parts)
 
 
 def has_earlier(session: Session, name: str) -> bool:

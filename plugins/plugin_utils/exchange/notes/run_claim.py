@@ -11,7 +11,6 @@ is known to have ended.
 
 from __future__ import annotations
 
-import json
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, fields, replace
@@ -19,7 +18,7 @@ from typing import Any
 
 from ...hosts.errors import HostError
 from ...hosts.session import Session
-from .note_files import note_lines, path_of, write_json
+from .note_files import note_lines, object_in, path_of, write_json
 
 NOTE = "run.json"
 QUIET, RENEWED = 1200.0, 300.0
@@ -139,12 +138,8 @@ def _claim(session: Session) -> Claim | None:
     text = session.read_text(path_of(session, NOTE))
     if text is None:
         return None
-    try:
-        note = json.loads(text)
-    except ValueError:
-        note = None
     # Notes are written atomically, so an invalid one belongs to no living run.
-    return Claim.read(note if isinstance(note, dict) else {})
+    return Claim.read(object_in(text) or {})
 
 
 def read(session: Session) -> ObservedClaim | None:

@@ -38,6 +38,24 @@ MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP, ROTATION = FIRST_FORMAT
 
 Entries = dict[str, dict[str, Any]]
 
+_TEXT, _FLAG, _NUMBER, _NAMES = (str,), (bool,), (int, float), [(str,)]
+_MEMBER = {
+    **{"group": _TEXT, "policy": _TEXT, "paused": _FLAG},
+    **dict.fromkeys(("active", "not_ready", "lagged", "indexed"), _NAMES),
+}
+_FORMS: dict[str, Any] = {
+    MAINTENANCE: {
+        **{"name": _TEXT, "role": _TEXT, "since": _NUMBER, "components": {"*": {"*": _TEXT}}, "member": _MEMBER},
+        **dict.fromkeys(("transport", "drained", "offline", "apart"), _FLAG),
+        **dict.fromkeys(("mounted", "saving"), _NAMES),
+    },
+    GROUP: {"dag": _TEXT, "databases": {"*": _TEXT}, "moves_home_every": _NUMBER},
+    MISSING: {"services": _NAMES, "databases": _NAMES, "before": {}, "member": _MEMBER},
+    SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
+    OTHER_SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
+}
+"""Entry -> its form: a tuple of types, a list with the form of its items, or the forms of fields (``*``: of all)."""
+
 
 def questions(session: Session, *entries: str) -> list[str]:
     """Return the command lines that read these entries one after the other, to prefetch them."""
@@ -100,7 +118,22 @@ def _read(session: Session) -> tuple[Entries, list[str]]:
             f"{path_of(session, NOTE)} of {session.host} is not in the format of this release",
             remedy="If a newer release has written it, use that one. If not, delete it if nothing in it is needed",
         )
+    for name, entry in record.items():
+        if not _has_form(entry, _FORMS.get(name, {})):
+            raise invalid_entry(session, name, "restore by hand what this entry describes")
     return record, files
+
+
+def _has_form(value: Any, form: Any) -> bool:
+    """Return whether a value has a form of ``_FORMS``. Fields may be missing or null, and there may be others."""
+    if isinstance(form, tuple):
+        return isinstance(value, form)
+    if isinstance(form, list):
+        return isinstance(value, list) and all(_has_form(each, form[0]) for each in value)
+    return isinstance(value, dict) and all(
+        each is None or (own := form.get(key, form.get("*"))) is None or _has_form(each, own)
+        for key, each in value.items()
+    )
 
 
 def _read_first_format(session: Session, texts: Mapping[str, str | None]) -> Entries:

@@ -116,6 +116,9 @@ def read_setup_log(lines: Iterable[str]) -> SetupRun | None:
                 _read_aside(run, text)
         elif told := _ASIDE.search(line):
             _add(run.aside, told[1].rstrip('". '))
+    for found in (run.rules, run.required, run.errors, run.warnings, run.evaluated, run.aside, run.unable):
+        # Setup repeats many lines.
+        found[:] = dict.fromkeys(found)
     return run if run.last else None
 
 
@@ -224,5 +227,5 @@ def _build(text: str) -> str:
 
 
 def _add(known: list[str], more: str) -> None:
-    if more and more not in known:
+    if more:
         known.append(more)

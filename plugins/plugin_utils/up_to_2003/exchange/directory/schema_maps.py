@@ -23,6 +23,7 @@ from typing import Any
 from ....exchange.catalogue.builds import load_data
 from ....exchange.directory.controller import Directory
 from ....exchange.directory.ldap_errors import DirectoryError
+from ....files.limits import parse_json
 from ....hosts.errors import Refused
 
 FORMAT = 1
@@ -67,7 +68,7 @@ def export_text(host: str, policy: str, maps: Maps, at: str) -> str:
 def parse_export(text: str, path: str) -> tuple[str, Maps]:
     """Return the policy's name and the maps in the text of ``export_text``. Raises Refused for any other text."""
     try:
-        content = json.loads(text)
+        content = parse_json(text)
         maps = {
             str(name): [base64.b64decode(value, validate=True) for value in values]
             for name, values in content["maps"].items()

@@ -13,6 +13,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
+from ....files.limits import parse_json
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
 from .server import facts
@@ -44,7 +45,7 @@ def export_text(host: str, values: Values, written: str) -> str:
 def parse_export(text: str, place: str) -> Values:
     """Return the values in the text of ``export_text``. Raises Unreadable for any other text; ``place``: its file."""
     try:
-        values = json.loads(text)["values"]
+        values = parse_json(text)["values"]
     except (ValueError, TypeError, KeyError):
         values = None
     if not is_values(values):

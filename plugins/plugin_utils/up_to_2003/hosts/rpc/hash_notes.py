@@ -38,7 +38,7 @@ def read_hash(session: Connected, path: str) -> str | None:
     try:
         found = json.loads(text)
         digest, state = str(found["sha256"]), (found["size"], found["written"])
-    except (ValueError, TypeError, KeyError):
+    except (ValueError, TypeError, KeyError, RecursionError):
         # The note is truncated, or is somebody else's file. The file has to be read.
         return None
     good = re.fullmatch("[0-9a-f]{64}", digest) is not None

@@ -1,0 +1,245 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Files beyond the limits, and files that are something else than expected: a message, never a crash or a wait."""
+
+from __future__ import annotations
+
+import importlib
+import json
+import os
+import time
+import tracemalloc
+import zlib
+from base64 import b64encode
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate import file_limits as lab_limits
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import capture, folders
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import note_files, server_record
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_log import read_setup_log
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limits, media
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files.yaml_text import YamlMistake, parse
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record import rehearsal_report
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder, read_json
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import find_approved, same, unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
+
+PLAN = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.rolling_plan")
+ALIASES = "a0: &a0 {x: y}\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 9}]\n" for n in range(9))
+
+
+def nested(levels: int) -> str:
+    return '{"a": ' + "[" * levels + "]" * levels + "}"
+
+
+def image(path: Path) -> None:
+    path.touch()
+    os.truncate(path, 3 * limits.GB)
+
+
+def with_hash_in(path: Path) -> None:
+    site = path.with_name("site.yml")
+    site.write_text(f"exchange2003-sp2: {{package: {{sha256: '{path}'}}}}")
+    load([str(site)])
+
+
+READERS: dict[str, Callable[[Path], object]] = {
+    "catalogue": lambda path: load([str(path)]),
+    "hash": with_hash_in,
+    "certificate": lambda path: folders.authorities(str(path), "ca_file"),
+    "answers": lambda path: folders.site_settings({"answer_file": str(path)}),
+    "record": lambda path: PLAN._records([str(path)]),
+}
+
+
+@pytest.mark.parametrize("reader", READERS)
+@pytest.mark.parametrize(("make", "said"), [(image, r"larger than \d+ MB, the limit for"), (os.mkfifo, "a pipe")])
+def test_an_image_or_a_pipe_is_refused(tmp_path: Path, reader: str, make: Callable[[Path], None], said: str) -> None:
+    make(tmp_path / "wrong.txt")
+    with pytest.raises((Refused, CatalogueError), match=rf"wrong\.txt.*cannot be read.*: it is {said}"):
+        READERS[reader](tmp_path / "wrong.txt")
+
+
+def test_an_image_is_neither_an_inventory_nor_a_capture(tmp_path: Path) -> None:
+    image(file := tmp_path / "hosts.yml")
+    assert "larger than 4 MB" in hint("exchange", [], [str(file)], tmp_path)
+
+    def check() -> None:
+        with pytest.raises(Refused, match="is no capture"):
+            capture.check(file)
+
+    assert peak(check) < limits.MB
+
+
+def peak(work: Callable[[], object]) -> int:
+    """Return the most memory that some work takes."""
+    tracemalloc.start()
+    try:
+        work()
+        return tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
+
+
+def test_a_file_of_the_largest_size_is_read_unless_it_grows(tmp_path: Path) -> None:
+    (file := tmp_path / "file").touch()
+    os.truncate(file, limits.TEXT.size)
+    assert len(limits.read(file)) == limits.TEXT.size
+    with limits.open_file(file, limits.TEXT) as opened:
+        os.truncate(file, limits.GB)
+        with pytest.raises(OSError, match="larger than 4 MB"):
+            limits.read_all(opened, limits.TEXT)
+    assert load([os.devnull]) == load()
+
+
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        (ALIASES, "more than 250,000 keys and values"),
+        (ALIASES.replace("[", "{<<: [").replace("]", "]}"), "more than 250,000 keys and values"),
+        (f"a: &a {'x' * 50_000}\nb: [{'*a, ' * 600}]", "more than 250,000 keys and values"),
+        (nested(100), "nested too deeply: the limit is 64 levels"),
+        ("a0: &a0 []\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}]\n" for n in range(70)), "nested too deeply"),
+        (f"? {'k' * 2000}\n: [1]", "longer than 1000 characters"),
+        ("a: !!bool maybe", "a value cannot be read"),
+    ],
+    ids=["aliases", "merges", "long text", "nesting", "nesting by aliases", "long key", "wrong tag"],
+)
+def test_yaml_beyond_the_limits(text: str, said: str) -> None:
+    with pytest.raises(YamlMistake, match=said):
+        parse(text)
+
+
+def test_ordinary_aliases_and_the_deepest_nesting_are_read() -> None:
+    assert parse("a: &a {b: [1]}\nc: {<<: *a, d: *a}").data["c"] == {"b": [1], "d": {"b": [1]}}
+    assert parse(nested(limits.DEPTH)).data == limits.parse_json(nested(limits.DEPTH))
+    with pytest.raises(ValueError, match="nested too deeply"):
+        limits.parse_json(nested(limits.DEPTH + 1))
+
+
+def link_to_pipe(path: Path) -> None:
+    os.mkfifo(path.with_name("pipe"))
+    path.symlink_to("pipe")
+
+
+@pytest.mark.parametrize(
+    "make",
+    [
+        link_to_pipe,
+        os.mkfifo,
+        image,
+        lambda path: path.write_text(nested(100_000)),
+        lambda path: path.write_text(nested(500)),
+        lambda path: path.write_text(f'{{"a": [{"[]," * 1_000_000}0]}}'),
+        lambda path: path.write_text('{"steps": 5}'),
+    ],
+    ids=["link", "pipe", "image", "very deep", "deep", "many values", "number"],
+)
+def test_the_record_is_written_whatever_has_its_name(tmp_path: Path, make: Callable[[Path], None]) -> None:
+    make(tmp_path / "record.json")
+    assert read_json(tmp_path / "record.json") == {}
+    RecordFolder(str(tmp_path)).write({"record.json": '{"run_id": "new"}'})
+    assert read_json(tmp_path / "record.json") == {"run_id": "new"}
+
+
+def test_an_open_pipe_and_an_impossible_date_do_not_stop_the_record(tmp_path: Path) -> None:
+    os.mkfifo(tmp_path / "plan.json")
+    (tmp_path / "record.json").write_text('{"started": "0001-01-01T00:00:00+10:00"}')
+    with (tmp_path / "plan.json").open("r+b", buffering=0):
+        (folder := RecordFolder(str(tmp_path))).write({"record.json": "{}", "plan.json": "{}"}, another_plan=True)
+    assert folder.complete
+
+
+@pytest.mark.parametrize("wrong", [5, [5], [{}], {"a": 5}, "text"])
+@pytest.mark.parametrize("field", ["steps", "gates", "earlier_digests", "nights", "ended", "out_of_service"])
+def test_fields_of_another_type_are_passed_over(tmp_path: Path, field: str, wrong: Any) -> None:
+    good = {"digest": "d", "update": "u", "ended": "2026-12-01T00:00:00Z", "outcome": "complete", "steps": []}
+    for name in ("plan.json", "record.json", "rehearsal-d.json"):
+        (tmp_path / name).write_text(json.dumps({**good, field: wrong}))
+    folder = RecordFolder(str(tmp_path))
+    assert not same(folder.plan(), {"digest": "d", "steps": [{"host": "a", "step": "b", "object": "c"}]})
+    assert folder.gates("u", ["mbx1"]) == ([], None)
+    assert find_approved([tmp_path / "plan.json"], "another") == {}
+    assert "rehearsal" in rehearsal_report.in_words(rehearsal_report.last_of(tmp_path, "d"))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [nested(100_000), '{"steps": [5]}', '{"steps": [{"changed": true, "status": "ok", "started": 1, "ended": 2}]}'],
+    ids=["deep", "number", "no times"],
+)
+def test_a_specified_record_that_is_none_is_refused(tmp_path: Path, text: str) -> None:
+    (tmp_path / "record.json").write_text(text)
+    with pytest.raises(Refused, match=r"record\.json (cannot be read as a|is no) change record"):
+        PLAN._records([str(tmp_path)])
+
+
+def test_a_small_packed_plan_cannot_fill_the_memory() -> None:
+    packed = b64encode(zlib.compress(b'{"a": [' + b"[]," * 2_000_000 + b"0]}")).decode()
+    assert peak(lambda: unpack(packed)) < 32 * limits.MB
+    assert unpack(packed) == {}
+
+
+class Server:
+    """Server with nothing but a state file."""
+
+    host, is_legacy, earlier = "mbx1", False, None
+
+    def __init__(self, text: str) -> None:
+        self.text = text
+
+    def own(self, name: str) -> str:
+        return name
+
+    def read_texts(self, paths: list[str]) -> list[str | None]:
+        return [self.text if path.endswith("server.json") else None for path in paths]
+
+
+@pytest.mark.parametrize(
+    "entries",
+    [
+        f'"other": {nested(100_000)}',
+        f'"other": {nested(500)}',
+        f'"other": {{"a": "{"x" * note_files.LARGEST}"}}',
+        '"maintenance": {"member": 5}',
+        '"maintenance": {"member": {"active": 5}}',
+        '"maintenance": {"components": {"HubTransport": 5}}',
+        '"group": {"databases": 5}',
+        '"missing": {"services": 5}',
+        '"services": {"W3SVC": {"start_type": []}}',
+    ],
+    ids=lambda text: text[:45],
+)
+def test_a_state_file_that_no_run_has_written_is_refused(entries: str) -> None:
+    server: Any = Server(f'{{"format": 2, {entries}}}')
+    with pytest.raises(Unreadable, match=r"server\.json of mbx1 does not hold what a run of this collection writes"):
+        server_record.read_record(server)
+
+
+def test_a_setup_log_with_many_different_warnings_is_parsed_quickly() -> None:
+    lines = [f"[12/01/2026 10:00:00.0000] [1] [WARNING] Warning {number:06}" for number in range(30_000)]
+    begun = time.process_time()
+    run = read_setup_log([*lines, lines[0]])
+    assert time.process_time() - begun < 2
+    assert run is not None
+    assert run.warnings == [line.partition("[WARNING] ")[2] for line in lines]
+
+
+def test_the_manual_has_each_limit() -> None:
+    page = (Path(__file__).parents[3] / "docs/security.md").read_text(encoding="utf-8")
+    table = page.partition("## How large may a file be?")[2].partition("\n## ")[0]
+    sizes = [each.size for each in vars(limits).values() if isinstance(each, limits.Limit)] + [note_files.LARGEST]
+    of_lab = [each for each in vars(lab_limits).values() if isinstance(each, lab_limits.Limit)]
+    sizes += [each.megabytes * limits.MB for each in of_lab]
+    numbers = [limits.JSON_PARTS, limits.YAML_PARTS, media.MOST_FILES, *(each.parts for each in of_lab)]
+    wanted = [f" {size // limits.GB} GB" if size >= limits.GB else f" {size // limits.MB} MB" for size in sizes]
+    wanted += [f"{number:,}" for number in numbers]
+    wanted += [f"{levels} levels" for levels in (limits.DEPTH, note_files.DEPTH, lab_limits.LEVELS)]
+    assert [each for each in wanted if each not in table] == []
