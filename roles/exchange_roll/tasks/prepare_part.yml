@@ -6,7 +6,7 @@
 # prepared if its interrupted update has to be finished, and Active Directory is never prepared.
 
 - name: Run this preparation, unless the maintenance window has ended
-  ansible.builtin.include_tasks: "{{ 'too_late.yml' if exchange_roll_too_late | bool else exchange_roll_part.file }}"
+  ansible.builtin.include_tasks: "{{ 'too_late.yml' if exchange_roll_too_late else exchange_roll_part.file }}"
   vars:
     exchange_roll_too_late: >-
       {{ exchange_roll_window_closed if exchange_roll_part.word == 'prepare_directory' else exchange_roll_closed_for_it }}
