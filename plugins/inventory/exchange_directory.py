@@ -167,7 +167,7 @@ cache_timeout: 3600
 from collections.abc import Mapping
 from fnmatch import fnmatchcase
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 from ansible.errors import AnsibleError, AnsibleParserError
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
@@ -271,7 +271,7 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
         except AnsibleError:
             # ansible-inventory --graph needs no password for a vault there. A playbook stops at the same file.
             self.display.warning(f"{self.NAME}: group_vars cannot be read, so a choice of Kerberos there is not seen.")
-        variables |= load_extra_vars(self.loader)
+        variables |= load_extra_vars(cast("Any", self.loader))
         templar = self.templar.copy_with_new_env(available_variables=variables)
         return is_kerberos_chosen(lambda name: variables.get(name) and templar.template(variables[name]))
 

@@ -23,5 +23,8 @@ def test_the_state_file_does_not_choose_the_server(tmp_path: Path) -> None:
         with opened(lab, WindowsSession) as session:
             write_entries(session, {MAINTENANCE: {"name": "EX2", "offline": True}})
             assert identify_server(session)[0] == "N1"
+            # A name that the inventory confirms needs no registry.
+            session.host = "ex2.contoso.example"
+            assert identify_server(session)[0] == "EX2"
     finally:
         lab.stop()

@@ -16,7 +16,7 @@ from ...cmdlets.shell import ExchangeShell
 from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
-from ..catalogue.modern_exchange import INSTALLED_KEYS, MAILBOX, REPLICATION, role_of
+from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, MAILBOX, REPLICATION, role_of
 from ..notes.server_record import MAINTENANCE, questions, read_entry
 from .components import Components
 from .dag_member import Membership
@@ -47,8 +47,8 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
 
     ``name``: as the caller knows it. What the beginning and the end of a maintenance read next is prefetched.
 
-    The role in the state file takes precedence, so that the server can leave maintenance mode even if it no longer
-    reports one. The name there is not used: an administrator of this server could aim the cmdlets at another one.
+    The state file takes precedence, so that the server can leave maintenance mode even if it no longer reports these.
+    A name there must be that of the inventory, or it could aim the cmdlets at another server. Edge Transport uses none.
     """
     session.ask_ahead(
         questions(session, MAINTENANCE, MAINTENANCE, MAINTENANCE),
@@ -58,7 +58,9 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     note: dict[str, Any] = {}
     with suppress(Unreadable):
         note = read_entry(session, MAINTENANCE) or {}
-    called = str(name or computer_name(session))
+    saved = str(note.get("name") or "")
+    believed = saved.upper() == session.host.partition(".")[0].upper() or note.get("role") == EDGE
+    called = name or (saved if believed else "") or computer_name(session)
     # Only the note of an Edge Transport server has a role. MAILBOX stands for all others, with databases or not.
     role = note.get("role", MAILBOX) if note else role_of(session)
     return called.partition(".")[0].upper(), role

@@ -65,6 +65,20 @@ def test_a_level_has_the_suites_words_for_its_pack_alone() -> None:
     assert suite == {**LEVEL, "hotfixes": []}
 
 
+@pytest.mark.parametrize("step", [None, {"step": "verify_virtual_server"}])
+def test_only_a_step_of_a_plan_waits_long_for_the_directory(monkeypatch: pytest.MonkeyPatch, step: Any) -> None:
+    action, waits = module("virtual_server"), []
+
+    def verify(session: Any, group: str, update: Any, directory: Any, **options: Any) -> dict[str, Any]:
+        waits.append(directory.step_session is session)
+        return {"owner": "N2", "state": "online"}
+
+    monkeypatch.setattr(action, "verify", verify)
+    arguments = {"group": "EVS1", "update": "exchange2000-sp3", "state": "verified", "directory": DIRECTORY}
+    run(action.ActionModule, {**arguments, "step": step})
+    assert waits == [step is not None]
+
+
 def test_a_virtual_server_is_verified(monkeypatch: pytest.MonkeyPatch) -> None:
     action = module("virtual_server")
     given: dict[str, Any] = {}
