@@ -17,16 +17,18 @@ def out_of_order(record: Mapping[str, Any]) -> list[str]:
     """Return a sentence for each step that ran before one that precedes it in the plan.
 
     The record lists steps in the order of the plan, so only their times show the real order. A repeated step counts
-    with its first attempt.
+    with its first attempt. A run may have several plans, which ``of``, their number of steps, tells apart.
     """
-    first: dict[tuple[str, int], Mapping[str, Any]] = {}
+    first: dict[tuple[str, int, int], Mapping[str, Any]] = {}
     for step in sorted(record.get("steps", ()), key=lambda step: step["started"]):
         if step.get("index") is not None:
-            first.setdefault((step["host"], step["index"]), step)
+            first.setdefault((step["host"], step.get("of", 0), step["index"]), step)
     return [
         f"{one['host']}: {_named(other)} ran before {_named(one)}"
         for one, other in combinations((first[key] for key in sorted(first)), 2)
-        if one["host"] == other["host"] and other["started"] < one["started"] and other["ended"] <= one["started"]
+        if (one["host"], one.get("of")) == (other["host"], other.get("of"))
+        and other["started"] < one["started"]
+        and other["ended"] <= one["started"]
     ]
 
 
