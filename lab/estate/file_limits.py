@@ -28,7 +28,7 @@ class Limit:
 
 ESTATE = Limit("an estate or a list of faults", 4, 250_000)
 CAPTURE = Limit("a capture", 32, 1_000_000)
-RESULT = Limit("a JSON file", 64, 2_000_000)
+RESULT = Limit("a JSON file", 64, 4_000_000)
 
 
 class OverLimit(Exception):

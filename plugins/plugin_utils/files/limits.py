@@ -13,6 +13,7 @@ import json
 import os
 import stat
 from dataclasses import dataclass
+from io import BufferedReader
 from pathlib import Path
 from typing import Any, BinaryIO
 
@@ -43,12 +44,15 @@ PACKAGE = Limit("a package or installation media", 16 * GB)
 
 DEPTH = 64
 """Most levels of YAML and JSON. Python's own functions fail at some hundred."""
-JSON_PARTS, YAML_PARTS = 2_000_000, 250_000
-"""Most keys and values. In memory each takes a hundred times as much as in the file."""
+JSON_PARTS, YAML_PARTS = 4_000_000, 250_000
+"""Most keys and values. Each takes a hundred bytes of memory, or more. A plan has some 3,000 for a server with ten
+databases."""
+UNPACKED = 200
+"""A packed plan may grow to so many times its size."""
 TOO_DEEP = f"nested too deeply: the limit is {DEPTH} levels"
 
 
-def open_file(path: str | Path, limit: Limit, *, links: bool = True) -> BinaryIO:
+def open_file(path: str | Path, limit: Limit, *, links: bool = True) -> BufferedReader:
     """Open a file. Raises OSError, also for a pipe, a device, a file that is too large, and a link unless ``links``."""
     # Without O_NONBLOCK, opening a pipe waits for a writer.
     more = os.O_NONBLOCK | os.O_NOCTTY | (0 if links else os.O_NOFOLLOW)

@@ -133,7 +133,7 @@ class LimitedLoader(yaml.SafeLoader):
 
     def compose_node(self, parent: yaml.Node | None, index: Any) -> yaml.Node | None:
         """Read a part with all below it. Raises MarkedYAMLError at the limits."""
-        event = self.peek_event()  # type: ignore[no-untyped-call]
+        event = self.peek_event()
         before, deepest = self._parts, self._deepest
         if isinstance(event, yaml.AliasEvent):
             parts, levels = self._measured.get(id(self.anchors.get(event.anchor)), (1, 0))

@@ -33,8 +33,9 @@ def plan_files(folder: Path) -> list[Path]:
 def unpack(text: str) -> Mapping[str, Any]:
     """Return the plan from a text of ``plan_text.pack``. Empty if the text has none, or one beyond the limits."""
     packed = zlib.decompressobj()
+    most = min(limits.RECORD.size, limits.UNPACKED * len(text))
     try:
-        plan = limits.parse_json(packed.decompress(b64decode(text, validate=True), limits.RECORD.size).decode("ascii"))
+        plan = limits.parse_json(packed.decompress(b64decode(text, validate=True), most).decode("ascii"))
     except (ValueError, zlib.error):
         return {}
     # A text without its end may still contain a whole plan, but without the checksum.

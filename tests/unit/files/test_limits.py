@@ -29,9 +29,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record import rehearsal_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder, read_json
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import find_approved, same, unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import values
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
+from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
 PLAN = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.rolling_plan")
+SETTINGS = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.settings")
 ALIASES = "a0: &a0 {x: y}\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 9}]\n" for n in range(9))
 
 
@@ -137,7 +140,7 @@ def link_to_pipe(path: Path) -> None:
         image,
         lambda path: path.write_text(nested(100_000)),
         lambda path: path.write_text(nested(500)),
-        lambda path: path.write_text(f'{{"a": [{"[]," * 1_000_000}0]}}'),
+        lambda path: path.write_text(f'{{"a": [{"[]," * 2_000_000}0]}}'),
         lambda path: path.write_text('{"steps": 5}'),
     ],
     ids=["link", "pipe", "image", "very deep", "deep", "many values", "number"],
@@ -182,9 +185,32 @@ def test_a_specified_record_that_is_none_is_refused(tmp_path: Path, text: str) -
 
 
 def test_a_small_packed_plan_cannot_fill_the_memory() -> None:
-    packed = b64encode(zlib.compress(b'{"a": [' + b"[]," * 2_000_000 + b"0]}")).decode()
+    packed = b64encode(zlib.compress(b'{"a": [' + b"[]," * 1_000_000 + b"0]}")).decode()
     assert peak(lambda: unpack(packed)) < 32 * limits.MB
     assert unpack(packed) == {}
+
+
+def test_a_link_counts_as_approved_file_only_if_the_operator_specifies_it(tmp_path: Path) -> None:
+    plan = two_groups().plan()
+    (tmp_path / "kept.json").write_text(json.dumps({**plan, "earlier_digests": ["claimed"]}))
+    (link := tmp_path / "plan.json").symlink_to("kept.json")
+    assert find_approved([link], plan["digest"]) == {}
+    given = {"approved_file": str(link), "approved_plan": None, "approved_packed": []}
+    assert (
+        PLAN._find_approved_plan({**given, "approved_digest": plan["digest"]}, shared=False)["steps"] == plan["steps"]
+    )
+    assert PLAN._find_approved_plan({**given, "approved_digest": "claimed"}, shared=False) == {}
+
+
+def test_an_image_is_no_file_with_custom_tasks(tmp_path: Path) -> None:
+    image(tmp_path / "tasks.yml")
+    with pytest.raises(Refused, match="it is larger than 4 MB"):
+        SETTINGS.ActionModule._check_task_file(None, str(tmp_path / "tasks.yml"), "hooks")
+
+
+def test_a_setting_that_is_given_as_yaml_has_the_same_limits() -> None:
+    with pytest.raises(Exception, match="more than 250,000 keys and values"):
+        values._from_text(ALIASES)
 
 
 class Server:

@@ -17,6 +17,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package_sources import of_control_node
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import media, package_inspection, signatures
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files.installer_packages import open_package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.limits import GB
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import examine, examine_medium
 from ansible_collections.mailops.exchange.tests.unit.files.programs import (
@@ -257,4 +258,5 @@ def test_a_package_that_claims_more_than_it_has_is_damaged(folder: Path, claimed
     else:
         struct.pack_into("<I", data, data.index("\x05SummaryInformation".encode("utf-16-le")) + 120, 1 << 30)
     (folder / "update.msp").write_bytes(data)
-    assert examine(folder / "update.msp").unsound == "is incomplete, or was changed after it was signed"
+    with pytest.raises(ValueError, match=claimed), open_package(folder / "update.msp"):
+        pass

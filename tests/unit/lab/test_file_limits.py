@@ -62,6 +62,6 @@ def test_a_number_in_place_of_a_field_of_a_capture(tmp_path: Path, field: str) -
 
 
 def test_a_record_beyond_the_limits_has_no_outcome(tmp_path: Path) -> None:
-    for more in ("[" * 100_000 + "]" * 100_000, f"[{'0,' * 2_000_000}0]"):
+    for more in ("[" * 100_000 + "]" * 100_000, f"[{'0,' * 4_000_000}0]"):
         (tmp_path / RECORD).write_text(f'{{"outcome": "complete", "more": {more}}}')
         assert read_outcome(tmp_path) is None

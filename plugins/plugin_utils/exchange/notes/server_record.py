@@ -49,7 +49,7 @@ _FORMS: dict[str, Any] = {
         **dict.fromkeys(("transport", "drained", "offline", "apart"), _FLAG),
         **dict.fromkeys(("mounted", "saving"), _NAMES),
     },
-    GROUP: {"dag": _TEXT, "databases": {"*": _TEXT}, "moves_home_every": _NUMBER},
+    GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER},
     MISSING: {"services": _NAMES, "databases": _NAMES, "before": {}, "member": _MEMBER},
     SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
     OTHER_SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
