@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check the settings that keywords of a play read: they hold for a whole run, and ``hosts`` cannot see the inventory."""
+"""Check the settings that keywords of a play read. They hold for a whole run, and ``hosts`` sees no inventory."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ HOSTS = f"{PREFIX}hosts"
 FOR_THE_RUN = (f"{PREFIX}controllers", f"{PREFIX}rehearsal")
 """Settings that count in the inventory, if all servers have the same value."""
 WHERE_HOSTS_COUNTS = (
-    f"Ansible chooses the servers before it reads the inventory's variables, so give {HOSTS} as an extra variable (-e, or"
-    " the variables of a job template in AWX), or put the servers into the group exchange_servers."
+    f"Ansible chooses the servers before it reads the inventory's variables, so give {HOSTS} as an extra variable"
+    " (-e, or the variables of a job template in AWX), or put the servers into the group exchange_servers."
 )
 
 
