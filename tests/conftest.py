@@ -67,10 +67,12 @@ sys.dont_write_bytecode, sys.pycache_prefix = False, os.environ["PYTHONPYCACHEPR
 ROOT = Path(__file__).parents[1]
 LEGACY = "/up_to_2003"
 """Marks the folders of tests for Exchange 2003 and earlier."""
-SINGLE_ACTIONS = tuple(
-    f"tests/lab/{folder}/" for folder in ("actions", "exchange", "hosts", "up_to_2003/exchange", "up_to_2003/hosts")
+SINGLE_ACTIONS = (
+    *(f"tests/lab/{folder}/" for folder in ("actions", "exchange", "hosts", "up_to_2003/exchange", "up_to_2003/hosts")),
+    *(f"tests/lab/test_{name}.py" for name in ("jobs_cut_off", "kept_configuration")),
+    *(f"tests/lab/up_to_2003/test_{name}.py" for name in ("command_processor", "install55", "optimizer_client")),
 )
-"""All tests in these folders have the marker ``integration``."""
+"""All tests in these folders and files have the marker ``integration``."""
 MODERN = (
     *("changelogs/", "docs/", "lab/endpoint/", "playbooks/"),
     *(f"plugins/plugin_utils/{name}/" for name in ("capture", "cluster", "cmdlets", "dag", "modelled", "rolling/dags")),

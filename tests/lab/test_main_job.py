@@ -70,6 +70,7 @@ def installed(tmp_path: Path) -> Iterator[Path]:
         shutil.rmtree(Path(sys.pycache_prefix, *path.parts[1:]), ignore_errors=True)
 
 
+@pytest.mark.integration
 @needs_osslsigncode
 def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path) -> None:
     folder = tmp_path / "exchange"

@@ -9,12 +9,15 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK, SIDE_BY_SIDE
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
+
+#: For each change, test_main_job.py has a DAG, and test_step_order.py has the front-ends of Exchange 2003.
+ONLY_NIGHTLY = ("availability group", "members at once", "2003 front ends")
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=() if name in SIDE_BY_SIDE else pytest.mark.integration) for name in ESTATES]
+    "name", [pytest.param(name, marks=() if name in ONLY_NIGHTLY else pytest.mark.integration) for name in ESTATES]
 )
 def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str) -> None:
     estate = {"speed": 0, "settings": QUICK, **ESTATES[name]}
@@ -24,5 +27,4 @@ def test_the_topology_is_updated_as_planned(tmp_path: Path, name: str) -> None:
     run = rehearse(tmp_path, estate)
     assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
     assert run.referee["violations"] == run.referee["not_back"] == []
-    planned = {step["host"] for step in run.record["plan"]["steps"] if step["step"] == "install_update"}
-    assert planned and planned == set(run.referee["installations"])
+    assert set(run.referee["installations"]) == {host for wave in run.record["plan"]["waves"] for host in wave} != set()

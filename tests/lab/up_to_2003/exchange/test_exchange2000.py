@@ -138,7 +138,7 @@ def test_a_conferencing_server_by_its_services() -> None:
 
 def test_a_store_that_upgrades_its_databases_is_waited_for() -> None:
     said: list[str] = []
-    with lab_of({"mbx1": {"database_minutes": 40}}) as lab, opened(lab, "mbx1", said) as session:
+    with lab_of({"mbx1": {"database_minutes": 150}}) as lab, opened(lab, "mbx1", said) as session:
         assert Setup(lab).install("mbx1", SP3) == 0
         found = read_exchange(session)
         # Setup has succeeded, but the store is still starting.
