@@ -114,6 +114,14 @@ def test_the_survey_of_awx_names_the_server_in_place_of_a_limit(tmp_path: Path, 
     assert bool(changed) is not refused and all("EX2" in call for call in changed)
 
 
+def test_maintenance_does_not_take_the_setting_rehearsal_for_check_mode(tmp_path: Path) -> None:
+    extra = {"ansible_limit": "ex1", "maintenance": "restarted", "mailops_exchange_rehearsal": True}
+    with bench(complete({**ESTATE, "update": []}), tmp_path, extra=extra) as lab:
+        run = lab.run("maintenance", limit=["ex1"])
+    assert "has check mode only with --check" in problems(run)
+    assert not any(call["changes"] for call in run.calls)
+
+
 def test_a_mistyped_word_for_maintenance_changes_nothing(tmp_path: Path) -> None:
     extra = {"ansible_limit": "ex1", "maintenance": "enter"}
     with bench(complete({**ESTATE, "update": []}), tmp_path, extra=extra) as lab:
