@@ -175,8 +175,8 @@ def test_a_host_that_crashes_in_its_update_does_not_come_back_before_users(tmp_p
     ("settings", "words"),
     [
         (["mailops_exchange_rotation=hook"], "hook needs"),
-        (["mailops_exchange_rotation=sometimes"], "it must be auto, nlb, none, or hook"),
-        (["mailops_exchange_set_failure=go_on"], "it must be hold or serve_with_updated"),
+        (["mailops_exchange_rotation=sometimes"], "It must be auto, nlb, none, or hook"),
+        (["mailops_exchange_set_failure=go_on"], "It must be hold or serve_with_updated"),
     ],
 )
 def test_settings_that_make_no_sense_are_refused_before_anything_changes(
