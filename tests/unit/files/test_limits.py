@@ -267,5 +267,5 @@ def test_the_manual_has_each_limit() -> None:
     numbers = [limits.JSON_PARTS, limits.YAML_PARTS, media.MOST_FILES, *(each.parts for each in of_lab)]
     wanted = [f" {size // limits.GB} GB" if size >= limits.GB else f" {size // limits.MB} MB" for size in sizes]
     wanted += [f"{number:,}" for number in numbers]
-    wanted += [f"{levels} levels" for levels in (limits.DEPTH, lab_limits.LEVELS)]
+    wanted += [f"{levels} levels" for levels in (limits.DEPTH, note_files.DEPTH, lab_limits.LEVELS)]
     assert [each for each in wanted if each not in table] == []

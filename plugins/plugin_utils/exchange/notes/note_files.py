@@ -14,14 +14,13 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...files import limits
 from ...hosts.console.files import read_line
 from ...hosts.errors import Unreadable
 from ...hosts.legacy_folder import ROOT
 from ...hosts.session import Session
 
-LARGEST = 4 * limits.MB
-"""Most characters of a note."""
+LARGEST, DEPTH = 4 << 20, 64
+"""Most characters and levels of a note."""
 _FOLDER = "roll"
 """Folder for notes of a whole run, not of one of its updates."""
 _FOLLOWED = {
@@ -69,10 +68,15 @@ def parse_json(session: Session, name: str, text: str | None) -> dict[str, Any] 
 def object_in(text: str) -> dict[str, Any] | None:
     """Return the JSON object in the text of a note, or None if it has none, or one beyond the limits."""
     try:
-        found = limits.parse_json(text) if len(text) <= LARGEST else None
-    except ValueError:
+        found = json.loads(text) if len(text) <= LARGEST else None
+        return found if isinstance(found, dict) and _is_flat(found, DEPTH) else None
+    except (ValueError, RecursionError):
         return None
-    return found if isinstance(found, dict) else None
+
+
+def _is_flat(value: Any, levels: int) -> bool:
+    parts = value.values() if isinstance(value, dict) else value if isinstance(value, list) else ()
+    return all(levels and _is_flat(part, levels - 1) for part in parts)
 
 
 def has_earlier(session: Session, name: str) -> bool:
