@@ -198,8 +198,9 @@ docs: .venv/dev.ready ## The documentation of the plugins and the changelog (ant
 # Random estates, faults and weather follow from this number. A failure is repeated with the same one: NIGHT=20812.
 NIGHT := $(or $(NIGHT),$(shell echo $$(($$(date +%s) / 86400))))
 
+# pylint and import share a copy of the tree, so they are in the same lane.
 nightly: night .venv/dev.ready ## Everything that .ci/run leaves out; it takes hours (NIGHT=number repeats a night)
-	@NIGHT=$(NIGHT) .ci/targets "molecule pylint" \
+	@NIGHT=$(NIGHT) .ci/targets "molecule pylint import" \
 		"all-rehearsals legacy-rehearsals new-estates new-faults new-weather ansible-versions python-3.11 python-3.12 python-3.13 python-3.14"
 
 # Without one of them its tests would be skipped, and the night would pass.

@@ -26,6 +26,7 @@ jobs:
         target:
           - molecule
           - pylint
+          - import
           - all-rehearsals
           - legacy-rehearsals
           - new-estates
