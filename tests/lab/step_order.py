@@ -12,6 +12,9 @@ from itertools import combinations
 from pathlib import Path
 from typing import Any
 
+#: These steps only read Active Directory. They are dated by the real clock, which is behind that of the lab.
+ON_CONTROL_NODE = ("export_schema_maps", "compare_schema_maps")
+
 
 def out_of_order(record: Mapping[str, Any]) -> list[str]:
     """Return a sentence for each step that ran before one that precedes it in the plan.
@@ -21,7 +24,7 @@ def out_of_order(record: Mapping[str, Any]) -> list[str]:
     """
     first: dict[tuple[str, int, int], Mapping[str, Any]] = {}
     for step in sorted(record.get("steps", ()), key=lambda step: step["started"]):
-        if step.get("index") is not None:
+        if step.get("index") is not None and step["step"] not in ON_CONTROL_NODE:
             first.setdefault((step["host"], step.get("of", 0), step["index"]), step)
     return [
         f"{one['host']}: {_named(other)} ran before {_named(one)}"
