@@ -53,9 +53,12 @@ from_conda_forge() {
   version=$("$folder/venv/bin/python" -c 'import sys; print("%d.%d" % sys.version_info[:2])')
   echo "Getting the libraries for Kerberos from conda-forge ..." >&2
   rm -rf "$prefix"
-  "$conda" create --yes --quiet --prefix "$prefix" --channel conda-forge --override-channels \
-    "python=$version" python-gssapi pykrb5 >/dev/null &&
-    echo "$prefix/lib/python$version/site-packages" >"$folder/venv/lib/python$version/site-packages/kerberos.pth"
+  if ! "$conda" create --yes --quiet --prefix "$prefix" --channel conda-forge --override-channels \
+    "python=$version" python-gssapi pykrb5 >/dev/null; then
+    echo "conda-forge does not have them for Python $version, or cannot be reached. They have to be compiled." >&2
+    return 1
+  fi
+  echo "$prefix/lib/python$version/site-packages" >"$folder/venv/lib/python$version/site-packages/kerberos.pth"
 }
 has_kerberos() { "$folder/venv/bin/python" -c 'import gssapi, krb5' 2>/dev/null; }
 if [ "${KERBEROS:-}" != no ] && ! has_kerberos && ! { [ -n "$conda" ] && from_conda_forge && has_kerberos; }; then
