@@ -314,6 +314,8 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
     first, second = next(iter(plan["turns"].values()))["steps"][:2]
     plays[0]["tasks"] = [plays[0]["tasks"][0], say(step=first), waits]
     command, environment = prepared(site, plays, "-e", "my_password=hunter2")
+    # The tests may have been started by nohup, or in the background of a script.
+    command = ["env", "--default-signal=HUP,INT", *command]
     with subprocess.Popen(command, cwd=site, env=environment, stdout=subprocess.PIPE, text=True) as process:
         deadline = time.monotonic() + 60
         while not (site / "waits").exists():

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import os
 import re
+import signal
 import subprocess
+import time
 from pathlib import Path
 from typing import Any
 
@@ -85,3 +87,15 @@ def test_one_failed_target_fails_the_check_and_the_others_still_run(tmp_path: Pa
     assert (done.returncode, done.stdout.splitlines()[-1]) == (1, "2 passed, 1 failed")
     assert ("No rule to make target" if "missing" in lanes else "the reason") in done.stdout
     assert sorted(path.stem for path in tmp_path.glob("*.ran")) == ["better", "good"]
+
+
+def test_an_interrupted_check_ends_its_targets(tmp_path: Path) -> None:
+    (tmp_path / "Makefile").write_text("long:\n\ttrap 'touch ended' TERM; touch begun; sleep 60 & wait\n")
+
+    def appears(name: str) -> bool:
+        return any((tmp_path / name).exists() or time.sleep(0.05) for unused in range(400))
+
+    with subprocess.Popen([str(ROOT / ".ci/targets"), "long"], cwd=tmp_path, env={"PATH": os.environ["PATH"]}) as check:
+        assert appears("begun")
+        check.send_signal(signal.SIGTERM)
+    assert check.returncode == 130 and appears("ended")
