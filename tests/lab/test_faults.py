@@ -59,7 +59,13 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 
 def for_a_person(run: Ended) -> bool:
-    """Return whether the run asks an operator to complete an interrupted setup of Exchange 2000 or 2003."""
+    """Return whether the run asks an operator for what only a person may do after a crash.
+
+    That is to complete an interrupted setup of Exchange 2003 or earlier, or to move a group of Exchange 5.5 back that
+    has failed over to a node without the service pack.
+    """
+    if any(each.get("rule") == "newer-node" and "/moveto:" in each["remedy"] for each in run.record["problems"]):
+        return run.outcome == "refused"
     closed = [gate for gate in run.record["gates"] if gate["result"] == "failed"]
     return [gate["id"] for gate in closed] == ["version_path"] and "setup once more by hand" in closed[0]["remedy"]
 
