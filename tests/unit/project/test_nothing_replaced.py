@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[3]
 # It needs its own process, because this one has already imported the collection.
 COMPARE = r"""
 import sys
-from concurrent.futures import ProcessPoolExecutor
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor  # The module adds each at its first use.
 from contextlib import suppress
 from importlib import import_module
 from multiprocessing import get_context
