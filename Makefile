@@ -165,12 +165,13 @@ sanity: copy ## ansible-test sanity, in a copy
 
 # ansible-test's rules are for plugins. ruff looks at the lab and the tests.
 PLUGINS_ONLY := --exclude lab/ --exclude tests/
+SLOW_SANITY := pylint import
 
-quick-sanity: ## ansible-test sanity without pylint
-	@$(MAKE) sanity ARGS="--skip-test pylint $(PLUGINS_ONLY)"
+quick-sanity: ## ansible-test sanity without its slow tests
+	@$(MAKE) sanity ARGS="$(SLOW_SANITY:%=--skip-test %) $(PLUGINS_ONLY)"
 
-pylint: ## The sanity test pylint, which takes five minutes
-	@$(MAKE) sanity ARGS="--test pylint $(PLUGINS_ONLY)"
+slow-sanity: ## The sanity tests pylint and import, which take minutes each
+	@$(MAKE) sanity ARGS="$(SLOW_SANITY:%=--test %) $(PLUGINS_ONLY)"
 
 molecule: .venv/dev.ready ## Every molecule scenario (ARGS="-s exchange2003_cluster" for one)
 	@$(KEPT) molecule test $(or $(ARGS),--all)
@@ -198,9 +199,9 @@ docs: .venv/dev.ready ## The documentation of the plugins and the changelog (ant
 # Random estates, faults and weather follow from this number. A failure is repeated with the same one: NIGHT=20812.
 NIGHT := $(or $(NIGHT),$(shell echo $$(($$(date +%s) / 86400))))
 
-# pylint and import share a copy of the tree, so they are in the same lane.
+# slow-sanity and import share a copy of the tree, so they are in the same lane.
 nightly: night .venv/dev.ready ## Everything that .ci/run leaves out; it takes hours (NIGHT=number repeats a night)
-	@NIGHT=$(NIGHT) .ci/targets "molecule pylint import" \
+	@NIGHT=$(NIGHT) .ci/targets "molecule slow-sanity import" \
 		"all-rehearsals legacy-rehearsals new-estates new-faults new-weather ansible-versions python-3.11 python-3.12 python-3.13 python-3.14"
 
 # Without one of them its tests would be skipped, and the night would pass.
@@ -232,5 +233,5 @@ clean: ## Remove everything that make has made
 	@find . -name __pycache__ -type d -prune -exec rm -rf {} +
 
 .PHONY: FORCE help setup kerberos install powershell lock rehearse lab picture test integration rehearsals ansible-versions
-.PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity pylint molecule build import docs nightly night peers
+.PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity slow-sanity molecule build import docs nightly night peers
 .PHONY: all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean

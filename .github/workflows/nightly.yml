@@ -25,7 +25,7 @@ jobs:
       matrix:
         target:
           - molecule
-          - pylint
+          - slow-sanity
           - import
           - all-rehearsals
           - legacy-rehearsals
