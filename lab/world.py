@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from .exchange.human_operator import HumanOperator
     from .exchange.installer import Packages
     from .exchange.servers import Directory
-    from .judgement.referee import Referee
+    from .invariants.referee import Referee
     from .shell.run import Result
     from .windows.cluster import Cluster
     from .windows.failover import FailoverCluster
@@ -85,7 +85,7 @@ class World:
         self.generation = 0
         self.sessions = 0
         self.weather: int | None = None
-        """Seed of the weather (`wire/weather.py`), or None if it is calm."""
+        """Seed of the weather (`protocols/weather.py`), or None if it is calm."""
         self.befell: Counter[str] = Counter()
         """Number of weather events of each kind."""
         self.faults = Faults(self)

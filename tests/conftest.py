@@ -74,8 +74,11 @@ SINGLE_ACTIONS = (
 )
 """All tests in these folders and files have the marker ``integration``."""
 MODERN = (
-    *("changelogs/", "docs/", "lab/endpoint/", "playbooks/"),
-    *(f"plugins/plugin_utils/{name}/" for name in ("capture", "cluster", "cmdlets", "dag", "modelled", "rolling/dags")),
+    *("changelogs/", "docs/", "lab/powershell/", "playbooks/"),
+    *(
+        f"plugins/plugin_utils/{name}/"
+        for name in ("capture", "cluster", "cmdlets", "dag", "scenario_export", "rolling/dags")
+    ),
 )
 """Nothing that these versions depend on is in these folders."""
 

@@ -9,9 +9,9 @@ import re
 from typing import Any
 
 from ..exchange.modern_exchange import TOOLS, service_rows
+from ..protocols.wmi import changing_methods
 from ..tables import table
 from ..windows.service_list import rows_of_today
-from ..wire.wmi import changing_methods
 from .answer_fault_rules import check_answer
 from .dags import copies_of, databases_of
 from .fault_chances import Chances

@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..endpoint.organization import CALLS, COMPONENTS
 from ..exchange.configuration import files_of
 from ..exchange.modern_exchange import TOOLS, products, service_rows
 from ..exchange.preparation import levels
+from ..powershell.organization import CALLS, COMPONENTS
 from .custom_packages import packages_of, releases_of
 from .dags import check_dags
 from .initial_files import check_files

@@ -1,6 +1,6 @@
 ---
 # Front-ends behind a hardware balancer: Windows knows nothing of it, so task files of the operator switch it. The lab
-# stands in for it with a small HTTP interface (GET and PUT on /sets/SET/members/HOST, see lab/wire/balancer.py); the
+# stands in for it with a small HTTP interface (GET and PUT on /sets/SET/members/HOST, see lab/protocols/balancer.py); the
 # inventory names the three task files in lab/hooks and gives the address in lab_balancer.
 update: exchange2003-sp2
 speed: 600

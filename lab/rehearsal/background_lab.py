@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from ..errors import EstateError
-from ..wire.weather import chosen
+from ..protocols.weather import chosen
 from .inventory import INVENTORY, PASSWORD, write_files
 from .run import BROKEN, GOOD, JOURNAL, STOPPED, clean, load, write_judgement
 from .running_tasks import RunningTasks

@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import EstateError, Win32Error
-from ..wire.connections import EXCHANGE_PORT, LDAP_PORT, LDAPS_PORT, SMB_PORT, WINRM_PORT, Loopback
-from ..wire.ntlm import Accounts
-from ..wire.tls import Authority
+from ..protocols.connections import EXCHANGE_PORT, LDAP_PORT, LDAPS_PORT, SMB_PORT, WINRM_PORT, Loopback
+from ..protocols.ntlm import Accounts
+from ..protocols.tls import Authority
 from .background_lab import InUse, claimed, detach, running
 from .inventory import AUTHORITY, CATALOGUE, INVENTORY, as_text
 from .replay_book import Book, read

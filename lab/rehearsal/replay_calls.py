@@ -14,10 +14,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from ..errors import Win32Error
+from ..protocols.ntlm import Accounts
+from ..protocols.smb_server import SmbServer
 from ..shell.run import Result
 from ..windows.scratch import SERVICES, is_scratch
-from ..wire.ntlm import Accounts
-from ..wire.smb_server import SmbServer
 from ..world import Context
 from . import replay_console
 from .replay_book import Book

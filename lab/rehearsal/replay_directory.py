@@ -16,9 +16,9 @@ from sansldap import LDAPResultCode as Code
 from sansldap import SearchScope
 
 from ..directory import Found, NoSuchObject
-from ..wire.ldap import LdapServer, _Connection
-from ..wire.ntlm import Accounts
-from ..wire.weather import Weather
+from ..protocols.ldap import LdapServer, _Connection
+from ..protocols.ntlm import Accounts
+from ..protocols.weather import Weather
 from .replay_book import Book
 
 _SCOPES = {SearchScope.BASE: "base", SearchScope.ONE_LEVEL: "one", SearchScope.SUBTREE: "subtree"}

@@ -10,14 +10,14 @@ from datetime import datetime, timedelta
 from typing import Any, cast
 from uuid import UUID
 
-from ..endpoint.common import Cmdlet
-from ..endpoint.error_records import Problem
-from ..endpoint.objects import Many, Thing, Word
-from ..endpoint.organization import Organization, Server
-from ..endpoint.pools import Pool
-from ..endpoint.server import Endpoint
-from ..endpoint.typed_parameters import pair_up
-from ..wire.ntlm import Accounts
+from ..powershell.common import Cmdlet
+from ..powershell.error_records import Problem
+from ..powershell.objects import Many, Thing, Word
+from ..powershell.organization import Organization, Server
+from ..powershell.pools import Pool
+from ..powershell.server import Endpoint
+from ..powershell.typed_parameters import pair_up
+from ..protocols.ntlm import Accounts
 from .replay_book import Book
 from .replay_windows import Moments
 

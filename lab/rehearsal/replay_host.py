@@ -15,6 +15,7 @@ from .. import programs
 from ..errors import Win32Error
 from ..exchange.installer import Packages
 from ..exchange.optional_features import Additions
+from ..protocols.rpc_winreg import TYPES
 from ..windows import identities
 from ..windows.clock import Clock
 from ..windows.files import Volume
@@ -22,7 +23,6 @@ from ..windows.host import Event, Host, Process
 from ..windows.registry import ROOTS, Registry, Tree, split_key
 from ..windows.rights import FULL, TO_FILES, TO_FOLDERS, Ace, Rights
 from ..windows.services import Service, ServiceManager
-from ..wire.rpc_winreg import TYPES
 from ..world import Account, World
 from .replay_book import Book, Entry
 

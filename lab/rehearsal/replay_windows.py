@@ -14,11 +14,11 @@ from datetime import UTC, datetime
 from typing import Any
 from xml.sax.saxutils import escape
 
-from ..wire import soap
-from ..wire.ntlm import Accounts
-from ..wire.soap import ENUMERATION, SHELL, TRANSFER, Message
-from ..wire.winrm import HttpConnection, Service
-from ..wire.wmi import RESOURCES
+from ..protocols import soap
+from ..protocols.ntlm import Accounts
+from ..protocols.soap import ENUMERATION, SHELL, TRANSFER, Message
+from ..protocols.winrm import HttpConnection, Service
+from ..protocols.wmi import RESOURCES
 from . import replay_console
 from .replay_book import Book
 

@@ -16,9 +16,9 @@ from ..errors import EstateError
 from ..estate.file_limits import read_object
 from ..estate.loader import load_estate, load_faults
 from ..estate.resolved_gates import resolve_gates
-from ..judgement.disclosure import find_secrets
-from ..judgement.service_loss import lost_services, without_mail
-from ..wire.weather import chosen, told
+from ..invariants.disclosure import find_secrets
+from ..invariants.service_loss import lost_services, without_mail
+from ..protocols.weather import chosen, told
 from .hooks import SETTING, write_hooks
 from .inventory import FILES, INVENTORY, PASSWORD, typed, write_files
 from .playbook import CONFIGURATION, KERBEROS, NoAnsible, Playbook

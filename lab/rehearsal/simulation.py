@@ -13,15 +13,12 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ..endpoint.organization import Organization
 from ..exchange.mail import receivers
 from ..exchange.modern_exchange import products
+from ..powershell.organization import Organization
 from ..programs import install
-from ..tables import table
-from ..windows.balancing import HARDWARE
-from ..windows.host import Host
-from ..wire.balancer import BalancerServer
-from ..wire.connections import (
+from ..protocols.balancer import BalancerServer
+from ..protocols.connections import (
     EXCHANGE_PORT,
     HTTPS_PORT,
     LDAP_PORT,
@@ -32,12 +29,15 @@ from ..wire.connections import (
     WINRM_PORT,
     Loopback,
 )
-from ..wire.ldap import LdapServer
-from ..wire.ntlm import Accounts
-from ..wire.smb_server import SmbServer
-from ..wire.smtp import SmtpServer
-from ..wire.tls import Authority
-from ..wire.winrm import Service, WinrmServer
+from ..protocols.ldap import LdapServer
+from ..protocols.ntlm import Accounts
+from ..protocols.smb_server import SmbServer
+from ..protocols.smtp import SmtpServer
+from ..protocols.tls import Authority
+from ..protocols.winrm import Service, WinrmServer
+from ..tables import table
+from ..windows.balancing import HARDWARE
+from ..windows.host import Host
 from .world_factory import make_world
 
 # Numbers of addresses: domain controllers from 1 (the schema allows 20), 200 hosts from 21, and further hosts in the
@@ -221,7 +221,7 @@ class Lab:
 
     def _serve_exchange(self) -> None:
         # Imported here, because the library for its protocol loads slowly and legacy servers do not need it.
-        from ..endpoint.estate import endpoint, organizations
+        from ..powershell.estate import endpoint, organizations
 
         self.organizations = organizations(self.world)
         self.world.referee.today.begin(self.organizations.values())
@@ -248,7 +248,7 @@ class Lab:
                 address.private["Address"] = self._loopback.address(number)
             self._loopback.listen(number, self.smtp_port, SmtpServer(receiver, self._note).serve)
         if self.organizations:
-            from ..endpoint.mail import TodayReceiver
+            from ..powershell.mail import TodayReceiver
 
             for name, host in self.world.hosts.items():
                 for organization in self.organizations.values():

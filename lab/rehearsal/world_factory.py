@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ..estate.build import build_world
-from ..judgement.referee import Referee
+from ..invariants.referee import Referee
 from ..windows.unprivileged_user import UnprivilegedUser
 from ..world import World
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any, ClassVar
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import approved_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import approved_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 
 

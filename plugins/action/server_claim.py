@@ -10,10 +10,10 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_identity import is_abandoned, other_run
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import run_claim
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.maintenance_base import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_base import (
     read_maintenance_note,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import run_claim
 
 _GIVES_WAY = "gives way to another run"
 

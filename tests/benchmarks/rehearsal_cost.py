@@ -44,11 +44,11 @@ sys.path.insert(0, os.environ.get(TREE) or str(ROOT / ".cache" / "tree"))
 
 import yaml
 
+from ansible_collections.mailops.exchange.lab.protocols.ntlm import Accounts
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import INVENTORY, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.playbook import environment, find_ansible
 from ansible_collections.mailops.exchange.lab.rehearsal.run import JOURNAL, load
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire.ntlm import Accounts
 
 # Nobody who updates servers has Python told to throw away what it has compiled.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -96,7 +96,7 @@ def groups(hosts: int) -> dict[str, Any]:
 
 KINDS = {"pairs": pairs, "dag": groups}
 # Weather costs exchanges by chance; earlier states of the lab have none.
-CALM = {"weather": "calm"} if find_spec("ansible_collections.mailops.exchange.lab.wire.weather") else {}
+CALM = {"weather": "calm"} if find_spec("ansible_collections.mailops.exchange.lab.protocols.weather") else {}
 
 
 class Watch(threading.Thread):

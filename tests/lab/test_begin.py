@@ -15,8 +15,8 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.lab.protocols.connections import LDAP_PORT, LDAPS_PORT
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORITY
-from ansible_collections.mailops.exchange.lab.wire.connections import LDAP_PORT, LDAPS_PORT
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import AT_FIRST, CONFIGURED
 
 from ..unit.hosts.name_server import name_server

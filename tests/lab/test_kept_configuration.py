@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import configuration_backup
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import configuration_backup
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.lab.wire.winrm import WinrmServer
+from ansible_collections.mailops.exchange.lab.protocols.winrm import WinrmServer
 from ansible_collections.mailops.exchange.lab.world import Call, World
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra

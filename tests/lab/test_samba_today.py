@@ -18,7 +18,7 @@ import pytest
 
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package import stage
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import stage
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import media
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     NOT_LET_IN,

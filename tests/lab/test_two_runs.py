@@ -19,7 +19,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import run_claim
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import run_claim
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.driven.relay import Relay
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import BY_TOOL, ESTATES, QUICK, WEB, WINDOWS_2000

@@ -19,10 +19,10 @@ from ansible.utils.display import Display
 
 from ..exchange.catalogue import load as catalogue
 from ..exchange.catalogue.load import CatalogueError
-from ..exchange.notes import run_claim
-from ..exchange.serving.edge import is_edge
-from ..exchange.setups.shares import SHARE, share_is_readable
-from ..exchange.setups.wmi_recovery import wait_for_wmi_recovery
+from ..exchange.installer.shares import SHARE, share_is_readable
+from ..exchange.installer.wmi_recovery import wait_for_wmi_recovery
+from ..exchange.maintenance.edge import is_edge
+from ..exchange.state_files import run_claim
 from ..hosts import recording
 from ..hosts.accounts import domain_of
 from ..hosts.clock import Clock

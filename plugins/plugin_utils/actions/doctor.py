@@ -15,9 +15,9 @@ from typing import Any
 from ..dag.names import wrap_keeping_names
 from ..exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ..exchange.directory.controller import Directory
+from ..exchange.installer.package import WHOSE_PATH, missing_here
+from ..exchange.installer.shares import share_is_readable
 from ..exchange.servers.cmdlet_rights import lacking
-from ..exchange.setups.package import WHOSE_PATH, missing_here
-from ..exchange.setups.shares import share_is_readable
 from ..gates.update_requirements import OBJECT, RIGHT, asked_by
 from ..hosts.diagnosis import Finding, of_error
 from ..hosts.errors import HostError, NotTried, ReadOnlyViolation
@@ -172,7 +172,7 @@ def _try_cmdlets(name: str, options: Mapping[str, Any], trace: Callable[[str], N
 def setup_job(session: Session, found: Mapping[str, Any], trial: Callable[[], Mapping[str, Any] | None]) -> Finding:
     """Check that the setup account can work on the host, with a job that does nothing.
 
-    ``trial`` starts that job and returns the result of ``exchange/setups/trial.py``, or None without an account and
+    ``trial`` starts that job and returns the result of ``exchange/installer/trial.py``, or None without an account and
     password.
     """
     title = _TITLES["setup_account"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from .. import door
+from .. import legacy_loader
 from ..exchange.catalogue import load as catalogue
 from ..hosts.errors import HostError
 from ..settings.update_keys import update_keys
@@ -44,6 +44,6 @@ def _are_legacy_updates(update: str) -> set[bool]:
     """
     known = catalogue.load()
     try:
-        return {door.is_legacy_update(known[key]) for key in update_keys(update, known)}
+        return {legacy_loader.is_legacy_update(known[key]) for key in update_keys(update, known)}
     except (HostError, KeyError):
         return set()

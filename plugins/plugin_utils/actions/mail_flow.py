@@ -21,7 +21,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ..cmdlets.shell import ExchangeShell
-from ..door import legacy_for_host
 from ..exchange.servers.exchange_info import SETUP_KEY
 from ..exchange.servers.message_tracking import Trail
 from ..exchange.servers.smtp import MessageRefused, message, submit_message
@@ -30,6 +29,7 @@ from ..hosts.computer import computer_name
 from ..hosts.errors import HostError, WaitTimeout
 from ..hosts.session import Session
 from ..hosts.wait import duration
+from ..legacy_loader import legacy_for_host
 
 INTERNET_MAIL, DIRECTORY_55 = "MSExchangeIMC", "MSExchangeDS"
 TRANSPORT = "MSExchangeTransport"

@@ -19,7 +19,7 @@ from typing import Any, NoReturn
 from ansible import constants
 from ansible.utils.display import Display
 
-from ..exchange.setups.operator_call import OperatorCalled, OperatorOptions
+from ..exchange.installer.operator_call import OperatorCalled, OperatorOptions
 from ..files import atomic_files, limits
 from ..files.text import decode
 from ..hosts.errors import Refused

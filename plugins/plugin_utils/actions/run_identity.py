@@ -12,7 +12,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from ..exchange.notes.run_claim import ObservedClaim, Run
+from ..exchange.state_files.run_claim import ObservedClaim, Run
 from .awx import RELAUNCH, awx_variable
 from .user import user
 

@@ -52,7 +52,7 @@ def certificates(view: View) -> Iterator[tuple[str, Mapping[str, Any]]]:
 def setup_account(view: View, host: str) -> Finding:
     """Judge the account for the setup on an Edge Transport server, where no domain account can log on.
 
-    See ``exchange/setups/edge_setup.py``.
+    See ``exchange/installer/edge_setup.py``.
     """
     if not all(kind_of(update).by_system for update in view.chain(host)):
         tried = view.trial_result(host).get("account") or {}

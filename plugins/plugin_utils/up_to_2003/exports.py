@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Exports of the legacy code for the other folders: the name for ``door`` -> ``module:name``, or a module."""
+"""Exports of the legacy code for the other folders: the name for ``legacy_loader`` -> ``module:name``, or a module."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ EXPORTS = {
     # additional data of legacy hosts
     "read_cluster": "cluster.state_reader:read_cluster",
     "read_cluster_at_rest": "exchange.servers.databases:read_cluster_at_rest",
-    "read_owners": "exchange.notes.owners:read_note",
+    "read_owners": "exchange.state_files.owners:read_note",
     "observe55": "exchange.exchange55.server:observe55",
     "services_note": "exchange.exchange55.server:SERVICES_NOTE",
     "read_services_note": "exchange.exchange55.server:read_services_note",
-    "state_of": "exchange.serving.offline_resources:state_of",
+    "state_of": "exchange.maintenance.offline_resources:state_of",
     "connector": "exchange.servers.connector",
     "optimizer_by_hand": "exchange.exchange55.optimizer_by_hand",
     "virtual_servers": "actions.mail_flow:virtual_servers",
@@ -28,9 +28,9 @@ EXPORTS = {
     "cluster_seen": "rolling.clusters.reading:read_cluster",
     "optimizer_on_node": "rolling.exchange55.server:optimizer_on_node",
     # installers
-    "check_may_install": "exchange.setups.cluster55:check_may_install",
-    "install_on_node": "exchange.setups.exchange55_outage:install_on_node",
-    "read_node": "exchange.setups.cluster55:read_node",
+    "check_may_install": "exchange.installer.cluster55:check_may_install",
+    "install_on_node": "exchange.installer.exchange55_outage:install_on_node",
+    "read_node": "exchange.installer.cluster55:read_node",
     # settings
     "optimizer_answers": "exchange.exchange55.optimizer:answers",
     "check_hashes": "exchange.servers.connector:check_hashes",

@@ -5,7 +5,7 @@
 """The kinds of updates, with all their differences.
 
 Other code uses the properties of an update's kind (``kind_of``) and never its name. Their effect on installers is
-implemented in ``exchange/setups``. Differences between products are in ``procedures.py``.
+implemented in ``exchange/installer``. Differences between products are in ``procedures.py``.
 """
 
 from __future__ import annotations

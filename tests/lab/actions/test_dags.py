@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Queue
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import (
     dag_hold,

@@ -15,12 +15,12 @@ from ansible_collections.mailops.exchange.lab.exchange.edge import SERVICE
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import setup_job
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
     MAINTENANCE,
     write_entries,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import incomplete_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession

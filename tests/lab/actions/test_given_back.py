@@ -10,17 +10,17 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.shells import Shells
+from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
+from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import soap
 from ansible_collections.mailops.exchange.plugins.action import interfering_services
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import (
-    MISSING,
-    write_entries,
-)
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import (
     incomplete_recovery,
     service_snapshot,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
+    MISSING,
+    write_entries,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import WaitTimeout

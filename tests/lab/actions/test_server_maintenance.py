@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint import cmdlets
-from ansible_collections.mailops.exchange.lab.endpoint.cmdlets import CMDLETS
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Queue
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell import cmdlets
+from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
+from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.cmdlets import order_shell_servers

@@ -18,13 +18,13 @@ from types import SimpleNamespace
 from typing import Any, TypeVar
 
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
+from ansible_collections.mailops.exchange.lab.protocols import rpc_svcctl, rpc_winreg
+from ansible_collections.mailops.exchange.lab.protocols.connections import Reset
+from ansible_collections.mailops.exchange.lab.protocols.rpc_pipes import interfaces_of
+from ansible_collections.mailops.exchange.lab.protocols.smb_connection import Connection
+from ansible_collections.mailops.exchange.lab.protocols.smb_packet import Malformed, parse
+from ansible_collections.mailops.exchange.lab.protocols.smb_server import SmbServer
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import rpc_svcctl, rpc_winreg
-from ansible_collections.mailops.exchange.lab.wire.connections import Reset
-from ansible_collections.mailops.exchange.lab.wire.rpc_pipes import interfaces_of
-from ansible_collections.mailops.exchange.lab.wire.smb_connection import Connection
-from ansible_collections.mailops.exchange.lab.wire.smb_packet import Malformed, parse
-from ansible_collections.mailops.exchange.lab.wire.smb_server import SmbServer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import RegistryValues, Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import library as rpc_library
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import services as rpc_services

@@ -18,10 +18,10 @@ from unittest.mock import patch
 import requests
 from pypsrp.exceptions import AuthenticationError, WinRMTransportError
 
+from ansible_collections.mailops.exchange.lab.protocols.connections import Reset
+from ansible_collections.mailops.exchange.lab.protocols.http import Request
+from ansible_collections.mailops.exchange.lab.protocols.winrm import SOAP_TYPE, HttpConnection, Service, WinrmServer
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire.connections import Reset
-from ansible_collections.mailops.exchange.lab.wire.http import Request
-from ansible_collections.mailops.exchange.lab.wire.winrm import SOAP_TYPE, HttpConnection, Service, WinrmServer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import Connection
 from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import Killed

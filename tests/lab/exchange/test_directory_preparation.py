@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORI
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.forest import Forest
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.directory_preparation import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import (
     clear,
     prepare,
 )

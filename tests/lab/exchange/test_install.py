@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import clear, install, observe
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import prove_again
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import clear, install, observe
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package import prove_again
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
     ConnectionLost,

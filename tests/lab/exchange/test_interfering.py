@@ -14,8 +14,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.errors import EstateError
 from ansible_collections.mailops.exchange.lab.windows.services import Service
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.note_files import path_of
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import interfering_services
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import interfering_services
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.note_files import path_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import interfering as pick
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     ReadOnlyViolation,
     Unreadable,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.modelled import machines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import machines
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
 
 ESTATE: dict[str, Any] = {

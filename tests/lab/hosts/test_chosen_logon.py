@@ -16,7 +16,7 @@ import pytest
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.shares import OpenedShare
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import OpenedShare
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm

@@ -15,11 +15,11 @@ from ansible_collections.mailops.exchange.lab.errors import EstateError
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.drives import read_drives
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.drives import read_drives
-from ansible_collections.mailops.exchange.plugins.plugin_utils.modelled import machines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import machines
 
 MEGABYTE = 2**20
 FIRST, DATABASE = r"C:\ExchangeVolumes\Volume1", r"C:\ExchangeDatabases\DB01"

@@ -20,14 +20,15 @@ from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import product_of
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_job import SetupJob
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.shares import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_job import SetupJob
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import (
     OpenedShare,
     open_share,
     share_is_readable,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.trial import shared_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.trial import shared_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     AccountRefused,
     CommandFailed,
@@ -42,7 +43,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.process_names import running_on
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import BACK, restart_and_wait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.facts import read_facts
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
 
 PROGRAM = r"C:\Program Files\Microsoft\Exchange Server\V15\Bin\ExSetup.exe"

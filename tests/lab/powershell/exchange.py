@@ -10,10 +10,10 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from typing import Any
 
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Organization, Server
-from ansible_collections.mailops.exchange.lab.endpoint.shells import Shells
-from ansible_collections.mailops.exchange.lab.wire import soap
-from ansible_collections.mailops.exchange.lab.wire.soap import Message
+from ansible_collections.mailops.exchange.lab.powershell.organization import Organization, Server
+from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
+from ansible_collections.mailops.exchange.lab.protocols import soap
+from ansible_collections.mailops.exchange.lab.protocols.soap import Message
 
 from ...unit.lab.exchange_site import Site, served
 from .engine import Engine

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.virtual_server_troubles import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.virtual_server_troubles import (
     explain_failures,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
@@ -27,7 +27,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     take_offline,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.virtual_server import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
     upgrade,
     verify,
 )

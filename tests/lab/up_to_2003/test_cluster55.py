@@ -14,8 +14,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import clear
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.virtual_server_troubles import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import clear
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.virtual_server_troubles import (
     Signs,
     explain_failures,
     recognise,
@@ -23,8 +23,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.v
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, HostError, Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event, Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups import cluster55
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.exchange55_outage import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer import cluster55
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.exchange55_outage import (
     Outage,
 )
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession

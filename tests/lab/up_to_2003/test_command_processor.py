@@ -12,6 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import _command_processor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.command_processor import (
     MACHINE_KEY,
@@ -21,7 +22,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import RegistryReading, Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.facts import _command_processor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import session as rpc
 from ansible_collections.mailops.exchange.tests.unit.gates.looked import judged, running
 from ansible_collections.mailops.exchange.tests.unit.gates.support import row

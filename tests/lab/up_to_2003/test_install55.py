@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import install, installer_processes
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install, installer_processes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
     services as services55,

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, Unreachable
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.installing import (
     KINDS,

@@ -13,12 +13,12 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import host_standing
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status import (
+    read_host_status as how_it_stands,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.host_status import (
-    read_host_status as how_it_stands,
-)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import standing_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make

@@ -16,9 +16,9 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORI
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import directory_preparation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import run_claim
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.directory_preparation import prepare
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.directory_preparation import prepare
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import run_claim
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run

@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Tracked
 from ansible_collections.mailops.exchange.lab.faults import Faults
+from ansible_collections.mailops.exchange.lab.powershell.organization import Tracked
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.tests.unit.action.test_mail_test import on
 from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, written

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.faults import Faults
+from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import weather
 from ansible_collections.mailops.exchange.plugins.action import mail_test
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_flow import servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory

@@ -13,12 +13,15 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.copies import Database
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Server
+from ansible_collections.mailops.exchange.lab.powershell.copies import Database
+from ansible_collections.mailops.exchange.lab.powershell.organization import Server
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import dag_hold, database_move, server_maintenance
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import GROUP, write_entries
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import dag_member
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import dag_member
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
+    GROUP,
+    write_entries,
+)
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import (
     dag,
     lab_of,

@@ -14,19 +14,19 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import exchange_info, server_maintenance
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import setup_job
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import (
-    SERVICES,
-    write_entries,
-)
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import (
     incomplete_recovery,
     service_snapshot,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
+    SERVICES,
+    write_entries,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status import read_host_status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.host_status import read_host_status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import Standing, standing_lines
 
 from .runner import run

@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.certificates import Certificate
-from ansible_collections.mailops.exchange.lab.endpoint.copies import Database
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Queue, Server
+from ansible_collections.mailops.exchange.lab.powershell.certificates import Certificate
+from ansible_collections.mailops.exchange.lab.powershell.copies import Database
+from ansible_collections.mailops.exchange.lab.powershell.organization import Queue, Server
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import level
 

@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.objects import Thing, Word
+from ansible_collections.mailops.exchange.lab.powershell.objects import Thing, Word
 from ansible_collections.mailops.exchange.plugins.action import server_maintenance
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import read_setup_log
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dag_member import _has_passed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import event_errors
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.dag_member import _has_passed
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_log import read_setup_log
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import dag, lab_of, perform, session_to
 from ansible_collections.mailops.exchange.tests.unit.cmdlets.test_values import sent
 

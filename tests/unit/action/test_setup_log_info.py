@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action.setup_log_info import ActionModule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_log import PATH
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import PATH
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
 from ansible_collections.mailops.exchange.tests.unit.exchange.test_setup_log import DISABLED, HEAD, INSTALLING, log
 from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, session_to, written

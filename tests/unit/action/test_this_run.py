@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
     other_run,
     this_run,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.run_claim import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.run_claim import (
     QUIET,
     SILENT,
     Claim,

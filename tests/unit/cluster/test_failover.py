@@ -15,13 +15,13 @@ from unittest.mock import MagicMock
 import pytest
 
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
+from ansible_collections.mailops.exchange.lab.protocols.wmi import METHODS
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import wmi
 from ansible_collections.mailops.exchange.lab.windows.failover import FailoverCluster as Simulated
-from ansible_collections.mailops.exchange.lab.wire.wmi import METHODS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cluster.failover import FailoverCluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.dag_member import Membership
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dag_member import Membership
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
     ConnectionLost,

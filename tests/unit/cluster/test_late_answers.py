@@ -9,8 +9,8 @@ from collections.abc import Callable
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.protocols import wmi
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import wmi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cluster.failover import FailoverCluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, ConnectionLost
 

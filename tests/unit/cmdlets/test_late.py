@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.wire import soap
+from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 
 from ..lab.exchange_site import ADMIN, served

@@ -16,12 +16,12 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint import cmdlets as lab_cmdlets
-from ansible_collections.mailops.exchange.lab.endpoint import pools, shells
-from ansible_collections.mailops.exchange.lab.endpoint.calls import Calls
-from ansible_collections.mailops.exchange.lab.endpoint.pools import Pool
-from ansible_collections.mailops.exchange.lab.endpoint.server import DOWN, POOL_STOPPED, UP
-from ansible_collections.mailops.exchange.lab.wire import soap
+from ansible_collections.mailops.exchange.lab.powershell import cmdlets as lab_cmdlets
+from ansible_collections.mailops.exchange.lab.powershell import pools, shells
+from ansible_collections.mailops.exchange.lab.powershell.calls import Calls
+from ansible_collections.mailops.exchange.lab.powershell.pools import Pool
+from ansible_collections.mailops.exchange.lab.powershell.server import DOWN, POOL_STOPPED, UP
+from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import runspace_pool, values
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import (

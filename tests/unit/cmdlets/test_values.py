@@ -14,7 +14,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from psrpcore.types import PSCryptoProvider, PSDict, PSList, PSNoteProperty, PSObject, PSQueue, deserialize, serialize
 
-from ansible_collections.mailops.exchange.lab.endpoint import objects
+from ansible_collections.mailops.exchange.lab.powershell import objects
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import psrp, values
 
 NAMES = st.text("ABCDEFGabcdefg_", min_size=1, max_size=8)

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.result_fields import Answer, parse_results
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.dags import read_groups
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.dags import read_groups
 
 
 class Shell:

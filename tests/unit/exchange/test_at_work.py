@@ -7,8 +7,12 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import run_claim
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.run_claim import RENEWED, SILENT, Run
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import run_claim
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.run_claim import (
+    RENEWED,
+    SILENT,
+    Run,
+)
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
 

@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.backup_due import ActionModule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import backups_due
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.note_files import path_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.note_files import path_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import newest_backups
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.shared_reads import newest_backups
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
 

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.operator_call import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.operator_call import (
     WAITING_FILE,
     Call,
     OperatorCalled,
@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.o
     format_deadline,
     wait_for_operator,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_job import Limit
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_job import Limit
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.rights import (
     ADMINISTRATORS,

@@ -8,11 +8,11 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import problems_of
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.components import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.components import (
     manual_end_commands,
     set_state_command,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import problems_of
 
 ODD, SAFE = "x; echo 42", "'x; echo 42'"
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.configuration_settings import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.configuration_settings import (
     changed_settings,
 )
 

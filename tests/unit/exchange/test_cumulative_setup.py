@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.cumulative_outcome import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.cumulative_outcome import (
     has_changed_nothing,
     judge_setup,
 )

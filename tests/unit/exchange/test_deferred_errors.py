@@ -9,7 +9,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.deferred_errors import DeferredErrors
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.deferred_errors import (
+    DeferredErrors,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, ConnectionLost
 
 

@@ -15,8 +15,8 @@ import pytest
 from sansldap import LDAPResult, LDAPResultCode
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.protocols import ldap
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import ldap
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.directory_levels import prepared_for
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory import controller as directory

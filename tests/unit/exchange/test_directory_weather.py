@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.protocols import ldap, ldap_ranges, weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import ldap, ldap_ranges, weather
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory import controller
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.forest import Forest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.ldap_connection import LdapConnection

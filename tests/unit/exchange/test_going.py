@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.installer_progress import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.installer_progress import (
     InstallerProgress,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Output

@@ -13,18 +13,18 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import (
-    SERVICES,
-    write_entries,
-)
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import (
     interfering_services,
     service_snapshot,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
+    SERVICES,
+    write_entries,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import find_interfering, is_protected
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.shared_reads import find_interfering, is_protected
 
 
 @contextmanager

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import medium
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import medium
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.channel_defaults import Source
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Unreachable
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of

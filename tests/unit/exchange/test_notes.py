@@ -12,8 +12,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import approved_plan
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.note_files import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import approved_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.note_files import (
     note_lines,
     path_of,
     write_json,
@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.no
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.notes.owners import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files.owners import (
     NOTE,
     check_note,
     make_note,

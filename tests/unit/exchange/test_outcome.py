@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.outcome import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
     files_in_use,
     has_update,
     judge,

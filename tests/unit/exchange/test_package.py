@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import (
     missing_here,
     observe,
     source_path,

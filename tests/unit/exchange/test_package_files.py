@@ -13,7 +13,7 @@ from typing import Any, cast
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package_sources import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package_sources import (
     NAME_KEY,
     SHARES_KEY,
     of_control_node,

@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.lab.programs import wmic
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import nlb
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import nlb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     ConnectionLost,
     ReadOnlyViolation,

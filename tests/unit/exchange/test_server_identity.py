@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_base import (
+    identify_server,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
     MAINTENANCE,
     write_entries,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.maintenance_base import identify_server
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.server_record import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import (
     GROUP,
     MAINTENANCE,
     MISSING,

@@ -9,8 +9,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_log import SetupRun, read_setup_log
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_troubles import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import (
+    SetupRun,
+    read_setup_log,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_troubles import (
     _troubles,
     explain,
     phrases,

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving.incomplete_recovery import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.incomplete_recovery import (
     observe,
     save_health_baseline,
 )

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.windows_installer import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.windows_installer import (
     find_causes,
     find_success,
 )

@@ -21,8 +21,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate import file_limits as lab_limits
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import capture, folders
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import note_files, server_record
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.setup_log import read_setup_log
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import read_setup_log
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import note_files, server_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limits, media
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.yaml_text import YamlMistake, parse
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package_sources import of_control_node
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package_sources import of_control_node
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import media, package_inspection, signatures
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.installer_packages import open_package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.limits import GB

@@ -20,8 +20,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
     load,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install, package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import install, package
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import signed_statements
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
@@ -29,7 +30,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import session as winrm
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.facts import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc import session as rpc
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required

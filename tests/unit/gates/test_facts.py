@@ -19,12 +19,12 @@ from ansible_collections.mailops.exchange.plugins.action.preflight import Action
 from ansible_collections.mailops.exchange.plugins.action.preflight_facts import ActionModule as PreflightFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import setup_prerequisites
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import WEB_KEY, WEB_NAMES_KEY, read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console import machine
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreachable, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Output
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.facts import WEB_KEY, WEB_NAMES_KEY, read_facts
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, run
 from ansible_collections.mailops.exchange.tests.unit.gates import looked
 from ansible_collections.mailops.exchange.tests.unit.gates.support import RELEASE_NOTES, estate

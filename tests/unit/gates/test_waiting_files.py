@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import LEFT_OVER
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.output import registry_data
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.pending_renames import (
@@ -16,7 +17,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.pending_ren
     describe_renames,
     pairs,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.facts import read_facts
 from ansible_collections.mailops.exchange.tests.unit.gates import looked
 from ansible_collections.mailops.exchange.tests.unit.gates.support import judged, row
 from ansible_collections.mailops.exchange.tests.unit.gates.test_today import estate, update

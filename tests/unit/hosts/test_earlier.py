@@ -14,13 +14,13 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.lab.windows.rights import CREATOR_OWNS
 from ansible_collections.mailops.exchange.lab.world import Account
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.note_files import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import wmi_recovery
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.note_files import (
     put_earlier_away,
     read_json,
     remove_json,
     write_json,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import wmi_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.legacy_folder import ROOT

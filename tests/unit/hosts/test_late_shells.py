@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.wire import soap
-from ansible_collections.mailops.exchange.lab.wire.connections import Reset
-from ansible_collections.mailops.exchange.lab.wire.winrm_operations import Operations
+from ansible_collections.mailops.exchange.lab.protocols import soap
+from ansible_collections.mailops.exchange.lab.protocols.connections import Reset
+from ansible_collections.mailops.exchange.lab.protocols.winrm_operations import Operations
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 

@@ -9,12 +9,12 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.mailops.exchange.lab.endpoint.cmdlets import bind
-from ansible_collections.mailops.exchange.lab.endpoint.error_records import Problem
-from ansible_collections.mailops.exchange.lab.endpoint.estate import organizations
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.estate.rules import check_rules
 from ansible_collections.mailops.exchange.lab.estate.yaml_lines import Document
+from ansible_collections.mailops.exchange.lab.powershell.cmdlets import bind
+from ansible_collections.mailops.exchange.lab.powershell.error_records import Problem
+from ansible_collections.mailops.exchange.lab.powershell.estate import organizations
 from ansible_collections.mailops.exchange.lab.world import World
 
 

@@ -13,14 +13,14 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 from typing import Any
 
-from ansible_collections.mailops.exchange.lab.endpoint.certificates import Certificate
-from ansible_collections.mailops.exchange.lab.endpoint.copies import Copy, Database
-from ansible_collections.mailops.exchange.lab.endpoint.dags import Dag
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Organization, Queue, Server
-from ansible_collections.mailops.exchange.lab.endpoint.server import Endpoint
-from ansible_collections.mailops.exchange.lab.wire.connections import Loopback
-from ansible_collections.mailops.exchange.lab.wire.ntlm import Accounts
-from ansible_collections.mailops.exchange.lab.wire.tls import Authority
+from ansible_collections.mailops.exchange.lab.powershell.certificates import Certificate
+from ansible_collections.mailops.exchange.lab.powershell.copies import Copy, Database
+from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
+from ansible_collections.mailops.exchange.lab.powershell.organization import Organization, Queue, Server
+from ansible_collections.mailops.exchange.lab.powershell.server import Endpoint
+from ansible_collections.mailops.exchange.lab.protocols.connections import Loopback
+from ansible_collections.mailops.exchange.lab.protocols.ntlm import Accounts
+from ansible_collections.mailops.exchange.lab.protocols.tls import Authority
 
 HTTP, HTTPS = 8080, 8443
 ADMIN, READER, PASSWORD = r"CONTOSO\exadmin", r"CONTOSO\reader", "Fritz-1987"

@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.copies import Copy, Database
-from ansible_collections.mailops.exchange.lab.endpoint.dags import Dag
-from ansible_collections.mailops.exchange.lab.endpoint.error_records import Problem
+from ansible_collections.mailops.exchange.lab.powershell.copies import Copy, Database
+from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
+from ansible_collections.mailops.exchange.lab.powershell.error_records import Problem
 
 from .exchange_site import contoso_dag
 

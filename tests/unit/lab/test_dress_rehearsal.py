@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import EstateError, complete, load_estate, load_faults
 from ansible_collections.mailops.exchange.lab.estate.mishaps import draw, words
-from ansible_collections.mailops.exchange.lab.judgement.service_loss import lost_services, without_mail
+from ansible_collections.mailops.exchange.lab.invariants.service_loss import lost_services, without_mail
 from ansible_collections.mailops.exchange.lab.rehearsal.callback.lab_loopback import watch
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, write
 

@@ -19,7 +19,7 @@ from pypsrp.exceptions import WSManFaultError
 from pypsrp.powershell import PowerShell, RunspacePool
 from pypsrp.wsman import WSMan
 
-from ansible_collections.mailops.exchange.lab.endpoint.pools import Pool
+from ansible_collections.mailops.exchange.lab.powershell.pools import Pool
 
 from .exchange_site import ADMIN, NOW, PASSWORD, READER, Site, contoso, served
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.copies import Database
+from ansible_collections.mailops.exchange.lab.powershell.copies import Database
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
 from .exchange_shell import Shell, estate

@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.answer_faults import OddAnswers
-from ansible_collections.mailops.exchange.lab.endpoint.cmdlets import CMDLETS
-from ansible_collections.mailops.exchange.lab.endpoint.error_records import Problem
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Tracked
 from ansible_collections.mailops.exchange.lab.estate.loader import EstateError, load_estate, load_faults
+from ansible_collections.mailops.exchange.lab.powershell.answer_faults import OddAnswers
+from ansible_collections.mailops.exchange.lab.powershell.cmdlets import CMDLETS
+from ansible_collections.mailops.exchange.lab.powershell.error_records import Problem
+from ansible_collections.mailops.exchange.lab.powershell.organization import Tracked
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 from ansible_collections.mailops.exchange.lab.tables import table

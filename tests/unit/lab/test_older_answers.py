@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.error_records import Problem
+from ansible_collections.mailops.exchange.lab.powershell.error_records import Problem
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
 from .exchange_shell import Shell, estate

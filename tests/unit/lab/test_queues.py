@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Queue
 from ansible_collections.mailops.exchange.lab.exchange.edge import COUNTERS
+from ansible_collections.mailops.exchange.lab.powershell.organization import Queue
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
 from .exchange_shell import Shell, estate

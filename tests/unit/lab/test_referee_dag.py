@@ -10,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.dags import Dag
-from ansible_collections.mailops.exchange.lab.endpoint.estate import organizations
-from ansible_collections.mailops.exchange.lab.endpoint.organization import Organization, Server
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
+from ansible_collections.mailops.exchange.lab.powershell.estate import organizations
+from ansible_collections.mailops.exchange.lab.powershell.organization import Organization, Server
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
 UPDATE = "exchange-2026-10-su"

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.estate import organizations
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell.estate import organizations
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 
 #: Two servers in Rome, and one in each of three other sites.

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.judgement.disclosure import find_secrets
+from ansible_collections.mailops.exchange.lab.invariants.disclosure import find_secrets
 from ansible_collections.mailops.exchange.lab.windows import tasks
 from ansible_collections.mailops.exchange.lab.windows.file_entries import Volume
 from ansible_collections.mailops.exchange.lab.world import World

@@ -10,11 +10,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.server import Endpoint as Served
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell.server import Endpoint as Served
+from ansible_collections.mailops.exchange.lab.protocols import weather
+from ansible_collections.mailops.exchange.lab.protocols.soap import Message
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import weather
-from ansible_collections.mailops.exchange.lab.wire.soap import Message
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.remote_shell import Endpoint, RemoteShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable, Unreadable

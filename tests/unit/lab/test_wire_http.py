@@ -9,7 +9,7 @@ import socket
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.wire.http import BadRequest, Reader
+from ansible_collections.mailops.exchange.lab.protocols.http import BadRequest, Reader
 
 
 def test_who_begins_with_tls_is_refused_before_a_line_ends() -> None:

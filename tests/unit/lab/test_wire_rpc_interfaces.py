@@ -20,8 +20,8 @@ from impacket.dcerpc.v5.rpcrt import (
 )
 from impacket.smbconnection import SessionError
 
+from ansible_collections.mailops.exchange.lab.protocols.rpc_eventlog import pack
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire.rpc_eventlog import pack
 from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import BROKEN, bind, calls, connect, host, make
 
 SETUP = "SOFTWARE\\Microsoft\\Exchange\\Setup"

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.protocols.smb_status import Status
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire.smb_status import Status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.smb.connection import SmbConnection
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.smb.errors import SmbStatus
 from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import calls, host, make, run, samba

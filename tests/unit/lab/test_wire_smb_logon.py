@@ -16,9 +16,9 @@ from hypothesis import strategies as st
 from impacket.smb import SMB_DIALECT
 from impacket.smbconnection import SessionError, SMBConnection
 
+from ansible_collections.mailops.exchange.lab.protocols import spnego_tokens
+from ansible_collections.mailops.exchange.lab.protocols.ntlmssp import check_answer
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import spnego_tokens
-from ansible_collections.mailops.exchange.lab.wire.ntlmssp import check_answer
 from ansible_collections.mailops.exchange.tests.unit.lab.smb_clients import connect, host, make
 
 # The worked example of [MS-NLMP] 4.2: user User, domain Domain, password Password, these challenges.

@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element, SubElement
 import pytest
 from pypsrp.exceptions import WSManFaultError
 
-from ansible_collections.mailops.exchange.lab.wire import soap
+from ansible_collections.mailops.exchange.lab.protocols import soap
 
 from .wire_clients import make, wsman
 

@@ -14,7 +14,7 @@ import requests
 from pypsrp.exceptions import WinRMTransportError, WSManFaultError
 from pypsrp.shell import Process, WinRS
 
-from ansible_collections.mailops.exchange.lab.wire import winrm_shells
+from ansible_collections.mailops.exchange.lab.protocols import winrm_shells
 from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, run, shell, wsman
 
 

@@ -19,8 +19,8 @@ from pypsrp.exceptions import WinRMTransportError, WSManFaultError
 from pypsrp.powershell import PowerShell, RunspacePool
 from pypsrp.wsman import SelectorSet, WSMan
 
+from ansible_collections.mailops.exchange.lab.protocols import winrm_shells
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import winrm_shells
 
 from .exchange_site import ADMIN, PASSWORD, Site, served
 from .wire_clients import make, wsman

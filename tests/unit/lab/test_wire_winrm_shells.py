@@ -13,8 +13,8 @@ import pytest
 from pypsrp.exceptions import WSManFaultError
 from pypsrp.shell import Process, SignalCode, WinRS
 
+from ansible_collections.mailops.exchange.lab.protocols import winrm_shells
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import winrm_shells
 from ansible_collections.mailops.exchange.tests.unit.lab.wire_clients import make, run, shell, wsman
 
 

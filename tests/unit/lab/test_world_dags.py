@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.lab.endpoint.copies import status
-from ansible_collections.mailops.exchange.lab.endpoint.dags import Dag
-from ansible_collections.mailops.exchange.lab.endpoint.error_records import Problem
-from ansible_collections.mailops.exchange.lab.endpoint.estate import organizations
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell.copies import status
+from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
+from ansible_collections.mailops.exchange.lab.powershell.error_records import Problem
+from ansible_collections.mailops.exchange.lab.powershell.estate import organizations
 from ansible_collections.mailops.exchange.lab.world import World
 
 from .world_builder import make

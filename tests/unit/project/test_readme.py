@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import load_estate
-from ansible_collections.mailops.exchange.lab.wire.weather import chosen
+from ansible_collections.mailops.exchange.lab.protocols.weather import chosen
 
 from ..action.test_settings import run
 from ..hosts.test_certificates import Authority

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.looks.host import for_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import for_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
 
 

@@ -36,7 +36,7 @@ from ..catalogue.modern_exchange import (
 )
 from ..catalogue.security_updates import release_of
 from ..directory.nearest_controller import NETWORK_KEY
-from ..serving.default_start_types import wrongly_disabled_services
+from ..maintenance.default_start_types import wrongly_disabled_services
 
 SETUP_KEY = r"HKLM\SOFTWARE\Microsoft\Exchange\Setup"
 WINDOWS_KEY = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"

@@ -18,7 +18,7 @@ from ...dag.names import quote, short
 from ...hosts.errors import Refused
 from ..catalogue.modern_exchange import level
 from ..catalogue.security_updates import is_left_behind, newest_for
-from ..serving.components import ACTIVE, set_state_command
+from ..maintenance.components import ACTIVE, set_state_command
 from . import certificates
 from .cmdlet_rights import lacking
 from .server_health import health

@@ -18,8 +18,8 @@ from ...cmdlets.shell import ExchangeShell
 from ...dag.names import short
 from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
-from ..serving import dags, standalone_databases
-from ..serving.database_moves import copy_not_ready_reason, suspended_copy_message
+from ..maintenance import dags, standalone_databases
+from ..maintenance.database_moves import copy_not_ready_reason, suspended_copy_message
 from . import certificates, event_errors, health_pages
 
 Aspect = dict[str, str]

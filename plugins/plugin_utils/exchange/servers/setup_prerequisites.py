@@ -27,7 +27,7 @@ from ...updates import cumulative, security
 from ...updates.kinds import kind_of
 from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import MAILBOX, SETUP_KEY, folder_of
-from ..serving.configuration_backup import decode_file
+from ..maintenance.configuration_backup import decode_file
 
 FRAMEWORK_KEY = r"HKLM\SOFTWARE\Microsoft\NET Framework Setup\NDP\v4\Full"
 """``Release`` is the version of .NET Framework [V, Microsoft's document on that]."""

@@ -9,16 +9,16 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...exchange.directory.entries import has_service_pack
+from ...exchange.installer.outcome import has_update
 from ...exchange.servers.exchange_info import read_marks
-from ...exchange.setups.outcome import has_update
 from ...hosts.computer import computer_name
 from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
 from ..cluster import operations
 from ..cluster.model import Group
 from ..cluster.state_reader import read_cluster
-from ..exchange.serving.offline_resources import left_offline, state_of
-from ..exchange.setups.virtual_server import ServerDirectory
+from ..exchange.installer.virtual_server import ServerDirectory
+from ..exchange.maintenance.offline_resources import left_offline, state_of
 
 
 def restore_virtual_server(

@@ -12,18 +12,18 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import package
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
+    has_update,
+    judge,
+    shows_installation,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import nlb
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.service_startup import (
     read_started,
     starting_services,
-)
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.serving import nlb
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import package
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.outcome import (
-    has_update,
-    judge,
-    shows_installation,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused, WaitTimeout
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.lab2000 import SP3, Setup, lab_of, opened
@@ -181,7 +181,7 @@ def test_a_front_end_leaves_its_set_and_joins_again_without_reg_exe() -> None:
 
 
 def test_no_edition_but_the_suites_gets_its_pack() -> None:
-    from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
+    from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 
     with lab_of({"mbx1": {}}) as lab, opened(lab, "mbx1") as session, pytest.raises(Refused, match="is not for mbx1"):
         install(session, load()[SUITE], method="operator")

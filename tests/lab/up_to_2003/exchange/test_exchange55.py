@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.note_files import write_json
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.note_files import write_json
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
     ReadOnlyViolation,

@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.files import Files
 from ansible_collections.mailops.exchange.lab.world import Account
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes import backups_due
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.note_files import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import backups_due
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.note_files import (
     put_earlier_away,
     read_json,
     remove_json,
@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.notes.no
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.legacy_folder import ROOT
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.notes import owners
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files import owners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.files import Files as SmbFiles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb_errors import SmbFailed
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Cut, lab_of, opened

@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.lab.protocols import weather
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.lab.wire import weather
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import lab_of, leftovers, opened
 
 #: Kind of weather -> number of occasions between two events. Clients that have to start again still finish.

@@ -15,10 +15,10 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOG
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.windows.cluster import Group
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import package
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups import cluster55 as plugin
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.exchange55_outage import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer import cluster55 as plugin
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.exchange55_outage import (
     install_on_node,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint, RpcSession

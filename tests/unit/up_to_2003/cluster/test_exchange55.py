@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     network_name_of,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.cluster55 import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.cluster55 import (
     group_of,
     services_of,
 )

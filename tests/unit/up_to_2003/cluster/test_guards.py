@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions.virtual_server_recovery import (
     restore_virtual_server,
@@ -24,9 +24,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.action
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations, service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.owners import set_owners
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups import virtual_server
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.cluster55 import restore_group
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.virtual_server import upgrade
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer import virtual_server
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.cluster55 import (
+    restore_group,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
+    upgrade,
+)
 from ansible_collections.mailops.exchange.tests.unit.action.small_estates import unchanged
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.exchange.test_virtual_server import (

@@ -16,17 +16,17 @@ from ansible_collections.mailops.exchange.lab.exchange.connector import shipped_
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import ConnectionLost, HostError, Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import Key
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
+    FOLDER,
+    clear,
+    upgrade,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.servers.connector import (
     NOTE,
     has_version,
     matching_service_pack,
     program_of,
     read_connector,
-)
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.connector_setup import (
-    FOLDER,
-    clear,
-    upgrade,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabSession, world_of
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.install import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.install import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
     addons,

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.builds import load_data
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.virtual_server_troubles import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.virtual_server_troubles import (
     Signs,
     explain_failures,
     recent_events,

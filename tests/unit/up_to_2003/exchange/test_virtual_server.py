@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     move_group,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.virtual_server import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.virtual_server import (
     SETUP_LOG,
     fill_command,
     unmet,

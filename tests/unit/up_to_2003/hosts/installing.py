@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.lab.shell.run import run_line
 from ansible_collections.mailops.exchange.lab.windows import identities, rights
 from ansible_collections.mailops.exchange.lab.windows.host import Host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups import install
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb import Wire
 from ansible_collections.mailops.exchange.tests.unit.gates.looked import CATALOGUE, running, session_to, written

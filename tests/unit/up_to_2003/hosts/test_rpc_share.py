@@ -15,14 +15,14 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.package import stage
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.shares import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import stage
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.shares import (
     open_share,
     share_is_readable,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.setups.trial import shared_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.trial import shared_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused
-from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.setups.connector_setup import (
+from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.connector_setup import (
     stage_maps,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import RpcSession

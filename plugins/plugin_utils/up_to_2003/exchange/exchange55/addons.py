@@ -18,9 +18,9 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ....exchange.catalogue.load import fill, fill_folder
-from ....exchange.setups.install_checks import CONFLICTING
-from ....exchange.setups.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.setups.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.install_checks import CONFLICTING
+from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
+from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob, check_account
 from ....hosts.console.commands import Raw, command, quote
 from ....hosts.errors import CommandFailed, Refused
 from ....hosts.jobs import JobState

@@ -18,9 +18,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ....exchange.notes.note_files import path_of, remove_json, write_json
+from ....exchange.installer.setup_job import IDLE, Limit, SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_marks
-from ....exchange.setups.setup_job import IDLE, Limit, SetupJob, check_account
+from ....exchange.state_files.note_files import path_of, remove_json, write_json
 from ....hosts import logs
 from ....hosts.console.commands import command, quote
 from ....hosts.errors import HostError, Refused, WaitTimeout

@@ -11,8 +11,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ....exchange.notes.note_files import path_of, read_json, remove_json, write_json
 from ....exchange.servers.exchange_info import WINDOWS_KEY
+from ....exchange.state_files.note_files import path_of, read_json, remove_json, write_json
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
 from .server import facts

@@ -15,8 +15,8 @@ from functools import cache
 from typing import Any
 
 from ....exchange.catalogue.builds import load_data
-from ....exchange.notes.note_files import path_of, read_json
-from ....exchange.serving.interfering_services import ACTIVE, START_TYPES
+from ....exchange.maintenance.interfering_services import ACTIVE, START_TYPES
+from ....exchange.state_files.note_files import path_of, read_json
 from ....hosts.errors import Unreadable
 from ....hosts.models import Service
 from ....hosts.session import Session

@@ -17,9 +17,9 @@ from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
 from typing import Any
 
-from ....exchange.notes.note_files import path_of, remove_json, write_json
-from ....exchange.serving.interfering_services import ACTIVE
-from ....exchange.serving.restore_services import NOT_DONE, after_putting_back, put_back_each
+from ....exchange.maintenance.interfering_services import ACTIVE
+from ....exchange.maintenance.restore_services import NOT_DONE, after_putting_back, put_back_each
+from ....exchange.state_files.note_files import path_of, remove_json, write_json
 from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.models import Output, Service

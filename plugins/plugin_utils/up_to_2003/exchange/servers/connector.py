@@ -16,7 +16,7 @@ from functools import cache
 from typing import Any
 
 from ....exchange.catalogue.builds import load_data
-from ....exchange.notes.note_files import read_json
+from ....exchange.state_files.note_files import read_json
 from ....files.hashes import read_hash
 from ....hosts.errors import CommandFailed, Refused
 from ....hosts.registry_fields import Key

@@ -1,0 +1,383 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Installation of an update exactly once, by a job on the host or by an operator."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+from ...cmdlets.local_shell import end_local_shells
+from ...hosts.errors import HostError, Refused, WaitTimeout
+from ...hosts.jobs import LOG_NOTES, Job, JobState
+from ...hosts.lost_contact import GONE
+from ...hosts.restart import BACK
+from ...hosts.session import Session
+from ..catalogue.load import fill
+from ..catalogue.modern_exchange import EDGE, TOOLS
+from ..maintenance import incomplete_recovery
+from ..servers.exchange_info import read_exchange
+from ..servers.service_startup import DATABASE_TIMEOUT, read_started
+from ..state_files.note_files import put_earlier_away
+from . import edge_setup, installer_backup, installer_processes, medium, setup_session, stray_files, windows_installer
+from .cumulative_progress import SetupProgress
+from .install_checks import SERVICES, check_applies, check_may_install
+from .installer import Installer
+from .installer_logs import in_use_path, names_in, read_files_in_use, save_files_in_use, with_its_log, without_log
+from .installer_progress import InstallerProgress
+from .installer_restart import finished_if_logged, wait_for_restart
+from .manual_install import install_manually
+from .operator_call import OperatorOptions, stop_if_call_only
+from .outcome import Outcome, restart_follows
+from .setup_job import ENDED, IDLE, Limit, SetupJob, check_account
+from .verdict import has_what_it_had, met_another, phrases, verdict
+
+_RETRY_TIMEOUT, _PAUSE = 1800.0, 60.0
+"""Seconds for which an installer is retried while another installation prevents its start, and seconds between two
+attempts. The server is out of service meanwhile."""
+
+_EMPTIED = r'if exist "{folder}\files" rd /s /q "{folder}\files"'
+"""Folder into which each ``extract`` of the catalogue unpacks."""
+
+
+def job_of(session: Session, update: Mapping[str, Any]) -> Job:
+    """Return the update's job on the host."""
+    return _once(session, Installer(update, session.place)).job
+
+
+def _once(session: Session, installer: Installer) -> SetupJob:
+    return SetupJob(session, installer.folder, installer.task, f"the installation of {installer.title}")
+
+
+def observe(session: Session, update: Mapping[str, Any], exchange: Mapping[str, Any] | None = None) -> dict[str, Any]:
+    """Return the state of the installation.
+
+    ``phase`` and ``exit_code`` are those of its job, ``folder`` contains its files. ``restart_pending``: the installer
+    has asked for a restart that has not happened yet. ``reported``: it has failed, and an earlier run has reported
+    that; the next attempt starts anew.
+
+    ``exchange`` (as ``read_exchange``): if it shows the update, ``in_use`` contains the files that were in use during
+    the installation, and ``unproven`` is true if there are any, because such an update has to be installed again. If it
+    does not show the update, the installation has failed, and no restart is pending, even if the installer has asked
+    for one.
+    """
+    installer = Installer(update, session.place)
+    once = _once(session, installer)
+    state = once.job.observe()
+    if state.phase == "finished" and installer_processes.is_still_running(session, installer):
+        # The package has returned, but programs that it has started are still running.
+        state = JobState("running", None, state.started_boot, state.restart_since)
+    if exchange is not None:
+        state = finished_if_logged(session, installer, state, exchange)
+    shown = exchange is not None and installer.done_on(exchange)
+    held_text, boot = (
+        session.read_texts([in_use_path(installer), setup_session.path(installer)]) if shown else (None, None)
+    )
+    held = names_in(held_text)
+    reported = state.phase in ENDED and once.failure_report is not None
+    there = not held and (exchange is None or installer.seen_on(exchange))
+    found = {
+        **_installation(installer, state, there=there),
+        "folder": once.job.folder,
+        "unproven": bool(held),
+        "in_use": held,
+        "reported": reported,
+    }
+    if state.phase == "none" and exchange is not None and setup_session.restart_due(boot, installer, exchange):
+        # An operator has installed the update, and the run that was to restart the server was interrupted.
+        found |= {"phase": "finished", "restart_pending": True}
+    return found
+
+
+def install(
+    session: Session,
+    update: Mapping[str, Any],
+    *,
+    method: str = "command",
+    package: str | None = None,
+    prove: Callable[[str], None] | None = None,
+    account: str | None = None,
+    password: str | None = None,
+    own: edge_setup.Account = (None, None),
+    hand: OperatorOptions | None = None,
+    timeout: float = 7200,
+    database_timeout: float = DATABASE_TIMEOUT,
+    peers: Sequence[Mapping[str, Any]] = (),
+    watch: Callable[[], None] | None = None,
+) -> dict[str, Any]:
+    """Install the update, or continue an installation that was begun, and judge the outcome.
+
+    * ``method``: with ``command`` a job runs the catalogue's ``extract`` and ``command``, with ``operator`` a person is
+      called
+    * ``package``: path of the package on the host
+    * ``prove``: called with that path right before each start; raises an error if the file has been replaced
+    * ``account``, ``password``: for the job. With only the management tools, a security update needs none
+    * ``own``: user and password of the connection, for an Edge Transport server (``edge_setup``)
+    * ``hand``: how the operator is called
+    * ``timeout``: seconds until ``WaitTimeout``, after which the installer continues
+    * ``database_timeout``: seconds for services that are still starting when the installer has ended
+    * ``peers``: current state of the other nodes of an Exchange 5.5 cluster (``cluster55.read_node``)
+    * ``watch``: called at each check while the installer runs
+
+    Invariants are read again immediately before the start: on a node of an Exchange 2000 or 2003 cluster the Cluster
+    service is stopped, and no other installer is running. If another installation prevents the start, it is retried for
+    half an hour.
+
+    Returns ``changed``, ``success``, ``restart_required``, ``boot_time`` (start of Windows at the beginning),
+    ``without_log`` (message if a service pack has left no log, else empty), ``problems``, ``exit_code``, ``log_lines``,
+    ``before`` and ``after`` (as ``read_exchange``), ``installation`` (as ``observe``). A failed installation is a
+    result with ``success`` false, not an exception. The job's files stay until the caller removes them (``clear``) at
+    the end of the turn.
+    """
+    if method not in ("command", "operator"):
+        raise Refused(f"{method} is no way to install an update", remedy="Use command or operator.")
+    limit, since = Limit(session, timeout), session.clock.now()
+    before = read_exchange(session)
+    alone = before["role"] in (EDGE, TOOLS)
+    installer = Installer(with_its_log(session, edge_setup.adapt_update(update) if alone else update), session.place)
+    if alone:
+        # The setup of the tools reads Active Directory, which a local account of the computer cannot do.
+        who = own if before["role"] == EDGE else (account, password)
+        account, password = edge_setup.account_for(installer.kind, who)
+    once = _once(session, installer)
+
+    def prove_package() -> str | None:
+        path = stray_files.isolate_package(session, installer, package) if package else None
+        if path and prove is not None:
+            prove(path)
+        return path
+
+    word = InstallerProgress(session, installer.minutes, limit.rest, begun=False)
+
+    def start() -> JobState:
+        nonlocal word
+        lines = _command_lines(installer, prove_package())
+        # Proving a package can take minutes, during which no installer is running.
+        word = InstallerProgress(session, installer.minutes, limit.rest)
+        return _start(once, installer, lines, account, password)
+
+    state = once.job.observe() if installer_processes.is_still_running(session, installer) else once.resume()
+    if state.phase == "interrupted" and installer.begins_again_on(before):
+        once.forget()
+        state = JobState("none")
+    idle = state.phase in IDLE
+    if idle and installer.done_on(before) and not read_files_in_use(session, installer):
+        # The update is there, but this job has not installed it: an operator has, perhaps after an earlier call.
+        due = setup_session.restart_due(session.read_text(setup_session.path(installer)), installer, before)
+        return _result(installer, before, before, Outcome(True, due), state, [], changed=False)
+    if idle:
+        check_applies(session, installer, before)
+        if method == "command":
+            _command_lines(installer, package)
+            check_account(account, password, "to run the installer", installer.kind.rights)
+        end_local_shells(session)
+        installer_backup.prefetch(session, installer, services=SERVICES)
+        check_may_install(session, installer, peers)
+        installer_backup.back_up_configuration(session, installer, before)
+        if method == "operator":
+            # An operator who was called before may already be running it.
+            path = prove_package() if hand is None or hand.call else package
+            incomplete_recovery.reset_health_baseline(session)
+            seen = install_manually(session, installer, before, path, limit, database_timeout, watch, hand)
+            save_files_in_use(session, installer, seen.lines, seen.outcome.success)
+            return _result(
+                installer,
+                before,
+                seen.after,
+                seen.outcome,
+                JobState("none"),
+                seen.lines,
+                changed=True,
+                written=seen.written,
+            )
+        installer_backup.note_services(session, installer)
+        state = start()
+    # Only after a successful start. A run that continues the installation does the same.
+    incomplete_recovery.reset_health_baseline(session)
+    stop_if_call_only(hand)
+    if installer.kind.judged_by == "setup" and watch is None:
+        watch = SetupProgress(session).look
+    try:
+        state = once.wait(state, limit, watch, word)
+        retries = Limit(session, min(_RETRY_TIMEOUT, limit.rest))
+        while retries.rest and met_another(installer, state, lambda: _read_setup_log(once, installer)):
+            session.progress(f"another installation is running; {installer.title} is tried again in a minute")
+            session.clock.sleep(_PAUSE)
+            once.forget()
+            installer_backup.note_services(session, installer)
+            state = start()
+            state = once.wait(state, limit, watch, word)
+    except WaitTimeout as error:
+        error.remedy = _still_running(session, installer)
+        error.details["goes_on"] = True
+        raise
+    if not idle:
+        since -= installer.minutes * 60
+    # Some installers restart the host when they end.
+    return session.wait(
+        lambda: _conclude(once, installer, before, state, limit, database_timeout, since),
+        what=f"{session.host} to be back after its installation",
+        timeout=BACK,
+        tolerate=GONE,
+    )
+
+
+def _read_setup_log(once: SetupJob, installer: Installer) -> list[str]:
+    """Return what an ended setup has written. It may have left services disabled that are needed to read that."""
+    installer_backup.enable_services(once.session, installer)
+    return once.job.log_since(phrases(installer))[1]
+
+
+def _start(
+    once: SetupJob, installer: Installer, lines: Sequence[str], account: str | None, password: str | None
+) -> JobState:
+    end = datetime.fromtimestamp(once.session.clock.now() + installer.minutes * 60).astimezone()
+    once.session.progress(f"starting {installer.title} as {account}; it should end at about {end:%H:%M}")
+    return once.start(lines, account, password, rights=installer.kind.rights, log=installer.log)
+
+
+def check_package(session: Session, update: Mapping[str, Any], method: str, package: str | None) -> None:
+    """Raise Refused if a required package is missing, as ``install`` would, but before anything is stopped for it."""
+    if method == "command":
+        _command_lines(Installer(update, session.place), package)
+
+
+def clear(session: Session, update: Mapping[str, Any]) -> None:
+    """Remove the job and its notes at the end of the turn."""
+    installer = Installer(update, session.place)
+    _once(session, installer).forget()
+    setup_session.forget(session, installer)
+    installer_backup.forget(session, installer)
+    if installer.kind.whole:
+        medium.forget(session, installer.folder)
+    put_earlier_away(session)
+
+
+def _conclude(
+    once: SetupJob,
+    installer: Installer,
+    before: dict[str, Any],
+    state: JobState,
+    limit: Limit,
+    database_timeout: float,
+    since: float,
+) -> dict[str, Any]:
+    """Judge a job that has ended. ``since``: when it began, at the latest."""
+    session = once.session
+    state = wait_for_restart(session, installer, state)
+    installer_backup.prefetch(session, installer, texts=[once.job.path(name) for name in LOG_NOTES])
+    installer_backup.enable_services(session, installer)
+    # Some hotfixes return long before they are done (documented for 5.5), so wait for their processes. The setup of a
+    # cumulative update does not: another program of that name may be anybody's.
+    try:
+        if state.exit_code is None or not installer.kind.whole:
+            installer_processes.wait_for_processes(session, installer, limit.rest)
+    except WaitTimeout as error:
+        error.remedy = _still_running(session, installer)
+        if installer.returns_early:
+            # Its job has ended, so the next run starts anew once the program has ended.
+            once.report("not ended in time")
+        raise
+    written, lines = once.job.log_since(phrases(installer))
+    # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
+    after = read_started(session, database_timeout)
+    if (proved := finished_if_logged(session, installer, state, after)) != state:
+        return _conclude(once, installer, before, proved, limit, database_timeout, since)
+    outcome = verdict(installer, state, lines, before, after)
+    if found := installer_processes.store_problems(installer.update, after):
+        outcome = Outcome(False, outcome.restart_required, [*outcome.problems, *found])
+    save_files_in_use(session, installer, lines, outcome.success)
+    if not outcome.success and state.exit_code and installer.kind.one_of_many:
+        causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, since)
+        outcome = Outcome(False, outcome.restart_required, causes)
+    if not outcome.success and has_what_it_had(installer, state, lines):
+        outcome = _serving_again(session, installer, outcome)
+    if not outcome.success:
+        once.report(f"exit code {state.exit_code}")
+    if state.restart_since and outcome.restart_required:
+        outcome = Outcome(outcome.success, False, outcome.problems)
+    return _result(installer, before, after, outcome, state, lines, changed=True, written=written)
+
+
+def _serving_again(session: Session, installer: Installer, outcome: Outcome) -> Outcome:
+    """Start the services with the old version. If that fails, add it to the problems."""
+    try:
+        installer_backup.start_services(session, installer)
+    except HostError as error:
+        failed = {"what": f"its services do not run again: {error.message}", "remedy": error.remedy}
+        return Outcome(outcome.success, outcome.restart_required, [*outcome.problems, failed])
+    return outcome
+
+
+def _command_lines(installer: Installer, package: str | None) -> list[str]:
+    update = installer.update
+    if not update["command"]:
+        raise Refused(
+            f"no command line is known that installs {update['id']} without a person",
+            remedy="Use the method operator, or give one as command in a catalogue file.",
+        )
+    # An earlier attempt may have unpacked its files there. Setup would load anything that was put next to them since.
+    lines = [line for line in (update["extract"] and _EMPTIED, update["extract"], update["command"]) if line]
+    if package is None and any("{package}" in line for line in lines):
+        raise Refused(f"the package of {update['id']} is not on the host", remedy="Stage the package first.")
+    # In a command file, a literal percent sign is written twice.
+    return [fill(line, update, package or "", installer.folder).replace("%", "%%") for line in lines]
+
+
+def _still_running(session: Session, installer: Installer) -> str:
+    try:
+        alive = installer_processes.running_programs(session, installer)
+    except HostError as error:
+        return (
+            f"Whether the installer still runs cannot be seen: {error.message.rstrip('.')}. Bring {session.host} back,"
+            " and start again: the run goes on from what it finds."
+            + (f" The installer's log is {installer.log_to_read}." if installer.log_to_read else "")
+        )
+    seen = f"{', '.join(alive)} still runs" if alive else "none of its processes is seen"
+    return (
+        f"The installer was not ended ({seen}); it may be waiting for an answer to a hidden dialog. Look at its log"
+        f" ({installer.log_to_read or 'unknown'}) and at the host; start again to go on waiting."
+    )
+
+
+def _installation(installer: Installer, state: JobState, *, there: bool) -> dict[str, Any]:
+    """Return the state of the job, see ``observe``. ``there``: whether the update is on the host.
+
+    If it is not, no restart is due for it, whatever the exit code says, because the next attempt starts anew.
+    """
+    # A job that has finished without an exit code has succeeded (``finished_if_logged``).
+    lost = {"success": True, "restart": True}
+    code = lost if state.exit_code is None else installer.update["exit_codes"].get(state.exit_code)
+    asked = bool(code and code["success"] and restart_follows(installer.update, code["restart"])) and there
+    return {
+        "phase": state.phase,
+        "exit_code": state.exit_code,
+        "restart_pending": state.phase == "finished" and asked and not state.restart_since,
+    }
+
+
+def _result(
+    installer: Installer,
+    before: dict[str, Any],
+    after: dict[str, Any],
+    outcome: Outcome,
+    state: JobState,
+    lines: list[str],
+    *,
+    changed: bool,
+    written: bool = True,
+) -> dict[str, Any]:
+    return {
+        "changed": changed,
+        "without_log": without_log(installer, written=written) if outcome.success else "",
+        **outcome.to_dict(),
+        "exit_code": state.exit_code,
+        "boot_time": state.started_boot or before["boot_time"],
+        "log_lines": lines[-50:],
+        "before": before,
+        "after": after,
+        "installation": _installation(installer, state, there=outcome.success or outcome.restart_required),
+    }

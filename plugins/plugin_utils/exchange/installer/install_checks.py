@@ -1,0 +1,74 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks before an update's installer starts: the update is for the host, and nothing prevents its installation now."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...hosts.computer import CLUSTER_SERVICE as SERVICE
+from ...hosts.computer import computer_name
+from ...hosts.errors import HostError, Refused
+from ...hosts.process_names import running_on
+from ...hosts.session import Session
+from ...legacy_loader import legacy_for_host, require_legacy
+from ...updates import levels
+from ..catalogue.load import is_msu
+from ..catalogue.modern_exchange import REPLICATION, has_tools_alone
+from .installer import Installer
+
+CONFLICTING = ("setup.exe", "update.exe", "xcopy.exe")
+"""Programs that prevent the installation of a service pack while they run (KB 328839)."""
+_CONFLICTING_MODERN = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
+"""The same since Exchange 2013: its own setup, and that of Windows updates. Browsers also have a ``setup.exe``."""
+
+SERVICES = (SERVICE, REPLICATION)
+"""Services that ``check_may_install`` reads outside legacy clusters, for callers that prefetch them with others."""
+
+
+def check_applies(session: Session, installer: Installer, exchange: Mapping[str, Any]) -> None:
+    """Raise Refused if an update is not for the host. ``exchange``: as ``read_exchange``."""
+    if wrong := levels.not_applicable_reason(installer.update, exchange, session.host):
+        raise Refused(wrong[0], remedy=wrong[1])
+
+
+def check_may_install(session: Session, installer: Installer, peers: Sequence[Mapping[str, Any]] = ()) -> None:
+    """Raise Refused if the installer must not be started on this host now."""
+    if not installer.procedure.frees_nodes:
+        require_legacy([installer.update]).check_may_install(session, installer.update, peers)
+    else:
+        services = session.services(SERVICES)
+        found = services.get(SERVICE)
+        # A member of an availability group is drained instead, and its installer stops the service itself. With only
+        # the management tools, a cluster contains nothing of Exchange.
+        held = found is not None and found.state != "stopped" and REPLICATION not in services
+        if found is not None and held and not has_tools_alone(session):
+            raise Refused(
+                f"{installer.key} is not installed: the Cluster service of this node is "
+                f"{found.state}{_owned_groups_message(session)}",
+                remedy="Move the groups to another node and stop the Cluster service first.",
+            )
+    modern = installer.kind.by_build or is_msu(installer.update)
+    busy = running_on(session, {*(_CONFLICTING_MODERN if modern else CONFLICTING), *installer.programs})
+    if busy:
+        raise Refused(
+            f"{installer.key} is not installed: {', '.join(busy)} runs on this host",
+            remedy="Let it end, and start again.",
+        )
+
+
+def _owned_groups_message(session: Session) -> str:
+    """Return the groups that this node owns, for the message."""
+    older = legacy_for_host(session)
+    if older is None:
+        return ""
+    try:
+        state = older.read_cluster(session)
+        own = state.find_node(computer_name(session))
+        groups = [name for name, group in state.groups.items() if group.owner == own]
+    except HostError:
+        return ""
+    return f", and the node owns {', '.join(groups)}" if groups else ""

@@ -1,0 +1,78 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Backup of what an update's installer replaces or stops, and its restore after a failure.
+
+The kind of update determines what it needs (``updates/kinds.py``).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...hosts.console.files import read_line
+from ...hosts.session import Session
+from ..catalogue.modern_exchange import TOOLS
+from ..maintenance import configuration_backup, service_snapshot
+from ..state_files.server_record import SERVICES, questions, write_entries
+from . import directory_preparation
+from .installer import Installer
+
+
+def back_up_configuration(session: Session, installer: Installer, exchange: Mapping[str, Any]) -> None:
+    """Copy the configuration files that a setup replaces. With only the management tools there are none.
+
+    ``exchange``: as ``read_exchange``.
+    """
+    if installer.kind.replaces_configuration and exchange["role"] != TOOLS:
+        configuration_backup.back_up_files(session, installer.key, str(exchange["build"]))
+
+
+def note_services(session: Session, installer: Installer) -> None:
+    """Save a snapshot of the services. After a failed setup, enable them instead, because the next one needs that."""
+    if not installer.kind.stops_services:
+        return
+    kept = service_snapshot.ServiceSnapshot(session)
+    if kept.is_over:
+        write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
+    else:
+        kept.enable()
+    if installer.kind.judged_by == "setup":
+        service_snapshot.forget_setups(session)
+
+
+def prefetch(
+    session: Session, installer: Installer, *, services: Sequence[str] = (), texts: Sequence[str] = ()
+) -> None:
+    """Prefetch the snapshot of the services together with what is read next, because users are waiting.
+
+    ``services``: names of services; ``texts``: paths of files.
+    """
+    if installer.kind.stops_services:
+        lines = questions(session, SERVICES) + [read_line(path, session.token) for path in texts]
+        session.ask_ahead(lines, services=[service_snapshot.WMI, *services])
+
+
+def enable_services(session: Session, installer: Installer) -> None:
+    """Enable services that a failed installer may have left disabled, even those by which all others are read."""
+    if installer.kind.stops_services:
+        service_snapshot.ServiceSnapshot(session).enable()
+
+
+def start_services(session: Session, installer: Installer) -> None:
+    """Start what the installer has stopped, if the update has failed and the server continues with the old version."""
+    if installer.kind.stops_services:
+        service_snapshot.ServiceSnapshot(session).start()
+
+
+def forget(session: Session, installer: Installer) -> None:
+    """Restore the services from their snapshot a last time, and delete the notes, at the end of the turn."""
+    if installer.kind.prepares_directory:
+        # Left by a run that was interrupted when its directory was already prepared.
+        directory_preparation.clear(session)
+    if installer.kind.stops_services:
+        kept = service_snapshot.ServiceSnapshot(session)
+        kept.start()
+        write_entries(session, {SERVICES: None})

@@ -1,0 +1,236 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+r"""Medium of a cumulative update: setup runs from where it is unpacked, without copying its 6 GB.
+
+A server gets its own copy if the operator wants that (``package.copy``), so that it needs no share while setup is
+running. An Edge Transport server always gets one, because no other computer knows the account under which setup runs
+there.
+
+The version of the medium is that of ``Setup\ServerRoles\Common\ExSetup.exe`` [V, michelderooij/Install-Exchange15].
+This small file is copied to the host, because WMI reads no version over the network. A note next to it says which
+medium was proved, whether there is a copy, and contains one hash for all programs of the copy. It does not determine
+where the copy is, or which program is run.
+
+From the control node, where the medium may also be the image from Microsoft, a server always gets a copy.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...files.package_inspection import SETUP
+from ...files.paths import normalise_path
+from ...hosts.console.commands import Raw, command, quote
+from ...hosts.errors import CommandFailed, Refused
+from ...hosts.session import Session
+from ...updates.security import parts
+from ..maintenance.edge import is_edge
+from . import medium_hashes
+from .shares import SHARE, OpenedShare
+
+NOTE = "medium.txt"
+_COPY, _COPIED, _BEGUN = "medium", "copied", "copying"
+"""Folder of a copy, and the line of the note for a complete or incomplete copy."""
+_PROOF = r"Setup\ServerRoles\Common\ExSetup.exe"
+
+
+def observe(session: Session, update: Mapping[str, Any], source: str | None, folder: str) -> dict[str, Any]:
+    """Return the state of the medium on the host, with the same keys as ``package.observe``.
+
+    ``staged``: it was proved from this host. ``path``: current path of its Setup.exe. ``copied``: whether the server
+    gets a copy.
+    """
+    path = normalise_path(source, "source") if source else update["package"]["path"]
+    noted = ((session.read_text(f"{folder}\\{NOTE}") if path else None) or "").splitlines()
+    staged = _is_about(noted, path) and noted[1:2] != [_BEGUN]
+    copied = _is_copied(session, update, path)
+    own = _setup_of_copy(str(path), folder) if staged and len(noted) > 1 else None
+    if own:
+        # The copy may have been deleted to free disk space.
+        staged = session.file_size(own) is not None
+    elif update["package"].get("copy") and copied:
+        staged = False
+    return {
+        "needed": path is not None,
+        "copied": copied,
+        "staged": staged,
+        "path": own if staged and own else path,
+        "size": None,
+        "sha256": None,
+        "problem": None,
+    }
+
+
+def stage(
+    session: Session,
+    update: Mapping[str, Any],
+    source: str | None,
+    folder: str,
+    share_user: str | None = None,
+    share_password: str | None = None,
+    timeout: float = 7200,
+    files: Session | None = None,
+) -> dict[str, Any]:
+    """Prove the medium: Setup.exe exists, has the catalogue's hash if there is one, and the right version.
+
+    ``files``: session to the host that copies files of the control node; by default ``session``.
+
+    Returns ``changed``, and the result of ``observe`` before and after. Raises ``Refused`` if no medium is named, and
+    ``CommandFailed`` if it is missing or wrong.
+    """
+    before = observe(session, update, source, folder)
+    if before["staged"]:
+        return {"changed": False, "before": before, "after": before}
+    path = before["path"]
+    if path is None:
+        raise Refused(
+            f"no medium of {update['title']} is named",
+            remedy="Give the full path of its Setup.exe as package.path in a catalogue file.",
+        )
+    session.make_dir(folder)
+    if path.startswith("/"):
+        with session.unseen():
+            proof = _send(session, files or session, path, folder)
+        _check_hash(session, update, _setup_of_copy(path, folder))
+        _check_version(session, update, f"{folder}\\{_COPY}\\{_PROOF}", path)
+        session.write_text(f"{folder}\\{NOTE}", [path, _COPIED, proof])
+        return {"changed": True, "before": before, "after": observe(session, update, source, folder)}
+    copied = f"{folder}\\ExSetup.exe"
+    with OpenedShare(session, path, share_user, share_password) as share:
+        if share.read(lambda: session.file_size(path)) is None:
+            raise CommandFailed(
+                f"{path} is not there, or the account may not read it",
+                remedy="Check the path, and the account that opens the share.",
+            )
+        share.read(lambda: _check_hash(session, update, path))
+        origin = f"{path.rpartition(chr(92))[0]}\\{_PROOF}"
+        line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(copied))
+        share.read(lambda: session.change(line, f"copying {origin}, which tells the version of the medium,"))
+    _check_version(session, update, copied, path)
+    noted = [path]
+    if before["copied"]:
+        with OpenedShare(session, path, share_user, share_password) as share, session.unseen():
+            noted += [_COPIED, _copy(session, share, path, folder, timeout)]
+    session.write_text(f"{folder}\\{NOTE}", noted)
+    return {"changed": True, "before": before, "after": observe(session, update, source, folder)}
+
+
+def prove_again(session: Session, update: Mapping[str, Any], path: str, folder: str) -> None:
+    """Raise CommandFailed if the server's copy has been changed. Call this right before each start of its setup.
+
+    ``path``: the Setup.exe to run; ``folder``: the update's own. A medium on a share, or in a folder that the operator
+    has unpacked, is the operator's responsibility.
+    """
+    copy = f"{folder}\\{_COPY}"
+    if not path.casefold().startswith(f"{copy}\\".casefold()):
+        return
+    noted = (session.read_text(f"{folder}\\{NOTE}") or "").splitlines()
+    # A note without a third line is from an earlier release.
+    if len(noted) > 2 and medium_hashes.digest(medium_hashes.hash_folder(session, copy)) != noted[2].strip():
+        session.delete(f"{folder}\\{NOTE}")
+        raise CommandFailed(
+            f"programs in {copy} on {session.host} have changed since the medium of {update['title']} was copied there",
+            remedy="Find out who has changed them. Then start again: it will be copied again.",
+        )
+
+
+def _is_about(noted: Sequence[str], path: str | None) -> bool:
+    """Return whether a note is about the medium with this path."""
+    return bool(path and noted) and noted[0].strip().casefold() == str(path).casefold()
+
+
+def _check_version(session: Session, update: Mapping[str, Any], program: str, path: str) -> None:
+    version = session.file_version(program) or ""
+    if parts(version)[:3] != parts(update["result"]["build"])[:3]:
+        found = f"the version {version}" if version else "no readable version"
+        raise CommandFailed(
+            f"the medium of {path} has {found}, and {update['title']} has {update['result']['build']}",
+            remedy="Unpack the right medium there, or correct package.path.",
+        )
+
+
+def _setup_of_copy(path: str, folder: str) -> str:
+    """Return the path of Setup.exe in a copy. ``path``: source of the medium; ``folder``: the update's own."""
+    # On the control node, the path may also be that of an image or folder. The program has the same name on every
+    # medium.
+    name = "Setup.exe" if path.startswith("/") else path.rpartition("\\")[2]
+    return f"{folder}\\{_COPY}\\{name}"
+
+
+def _send(session: Session, files: Session, path: str, folder: str) -> str:
+    """Copy a medium of the control node, except for files that were copied before. Return one hash for all programs."""
+    # Imported here, because only media on the control node need it.
+    from ...files import media
+
+    copy, note = f"{folder}\\{_COPY}", f"{folder}\\{NOTE}"
+    files.progress(f"copying the medium {path}, which takes a while")
+    try:
+        with media.open_medium(path) as found:
+            if SETUP not in found:
+                raise CommandFailed(f"{path} has no Setup.exe", remedy="Name the medium of a cumulative update.")
+            wanted = medium_hashes.hash_medium(found.values())
+            noted = (session.read_text(note) or "").splitlines()
+            there: medium_hashes.Hashes = {}
+            if _is_about(noted, path) and noted[1:2] == [_BEGUN]:
+                there = medium_hashes.hash_folder(session, copy)
+            else:
+                _remove(session, copy)
+                session.write_text(note, [path, _BEGUN])
+            places = {each.path.replace("/", "\\"): each for each in found.values()}
+            missing = {
+                name: each for name, each in places.items() if there.get(name.lower(), "") != wanted.get(name.lower())
+            }
+            files.put_files({f"{copy}\\{name}": each for name, each in missing.items()})
+    except (ValueError, OSError) as error:
+        raise CommandFailed(f"{path} cannot be read: {error}", remedy="Get the medium again.") from None
+    medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), wanted, path)
+    return medium_hashes.digest(wanted)
+
+
+def _remove(session: Session, copy: str) -> None:
+    """Remove a copy, whoever made it, because existing files would seem to belong to the medium."""
+    name = quote(copy)
+    line = f"(if exist {name} rd /s /q {name}) & (if exist {name} (exit 1) else (exit 0))"
+    session.change(line, f"removing {copy}")
+
+
+def forget(session: Session, folder: str) -> None:
+    """Remove the copy of a medium, if there is one."""
+    noted = (session.read_text(f"{folder}\\{NOTE}") or "").splitlines()
+    if len(noted) > 1:
+        _remove(session, f"{folder}\\{_COPY}")
+        session.delete(f"{folder}\\{NOTE}")
+
+
+def _is_copied(session: Session, update: Mapping[str, Any], path: str | None) -> bool:
+    """Return whether the server gets a copy. It never does of a medium on its own disk."""
+    if path is None or not SHARE.match(path):
+        return (path or "").startswith("/")
+    return bool(update["package"].get("copy")) or is_edge(session)
+
+
+def _copy(session: Session, share: OpenedShare, path: str, folder: str, timeout: float) -> str:
+    """Copy the whole medium, and return one hash for all its programs.
+
+    The copy always starts anew: an interrupted file has a later date than the original, so xcopy would skip it.
+    """
+    origin, copy = path.rpartition("\\")[0], f"{folder}\\{_COPY}"
+    session.progress(f"copying the medium from {origin}, which takes a while")
+    _remove(session, copy)
+    session.write_text(f"{folder}\\{NOTE}", [path, _BEGUN])
+    line = command("xcopy", quote(origin), quote(copy), *map(Raw, ("/e", "/i", "/h", "/y", "/q")))
+    share.read(lambda: session.change(line, f"copying {origin} to {copy}", timeout=timeout))
+    wanted = share.read(lambda: medium_hashes.hash_folder(session, origin))
+    medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), wanted, origin)
+    return medium_hashes.digest(wanted)
+
+
+def _check_hash(session: Session, update: Mapping[str, Any], path: str) -> None:
+    wanted = update["package"]["sha256"]
+    if wanted and (found := session.file_hash(path, "sha256")) != wanted.lower():
+        raise CommandFailed(
+            f"{path} has the SHA-256 {found}, the catalogue says {wanted.lower()}",
+            remedy="Do not use this medium. Get it again, or correct package.sha256.",
+        )

@@ -1,0 +1,113 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Hosts whose WMI does not respond, because an installer of a modern Exchange is running there or has failed.
+
+The installer stops and disables WMI while it runs [V, reports on ExchangeDsc]. Without WMI, little can be read of a
+modern Windows. Therefore a run waits on such a host until setup has ended, and enables WMI again if setup has left it
+disabled.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...hosts.computer import computer_name
+from ...hosts.errors import Refused, Unreadable, WaitTimeout
+from ...hosts.jobs import Job
+from ...hosts.legacy_folder import AWAY, ROOT
+from ...hosts.session import Session
+from ..catalogue import security_updates
+from ..catalogue.cumulative_updates import builtin_entries
+from ..maintenance import service_snapshot
+from ..maintenance.interfering_services import ACTIVE
+from .cumulative_progress import SetupProgress
+from .installer import Installer
+
+TIMEOUT, QUICK_TIMEOUT = 4 * 3600.0, 2 * 3600.0
+"""Longer than the longest known setup of a cumulative update, and of a security update."""
+_WMI, _STARTED = "Winmgmt", "started.txt"
+
+
+class SetupAtWork(Refused):
+    """WMI does not respond because of an installer that an earlier run has started, and this session only reads."""
+
+    def __init__(self, title: str, computer: str, *, running: bool) -> None:
+        """Create the error. ``title``: the update that is being installed."""
+        state = "is running" if running else "has ended and left WMI stopped"
+        super().__init__(
+            f"the installer of {title}, which an earlier run has started, {state}",
+            remedy="if that run was interrupted, start mailops.exchange.apply: it waits for the installer and goes on",
+        )
+        self.computer = computer
+
+
+def wait_for_wmi_recovery(session: Session) -> bool:
+    """Wait until WMI responds again. Return whether it was off, so that the caller may retry what has failed.
+
+    Raises SetupAtWork in a session that only reads, because that does not wait.
+    """
+    try:
+        if _runs(session):
+            return False
+    except Unreadable:
+        # Report the first error instead.
+        return False
+    jobs = {}
+    for name in _started_updates(session):
+        installer = Installer({"id": name}, session.place)
+        jobs[name] = Job(session, installer.folder, installer.task)
+    phases = {name: job.observe().phase for name, job in jobs.items()}
+    running = [name for name, phase in phases.items() if phase == "running"]
+    # A folder that another user has made contains no job.
+    ended = [name for name, phase in phases.items() if phase in ("finished", "interrupted")]
+    if session.read_only and (running or ended):
+        raise SetupAtWork(_title([*running, *ended][0]), computer_name(session), running=bool(running))
+    for name in running:
+        session.progress("setup is still running on the host, started by an earlier run: waiting until it ends")
+        _wait(session, jobs[name], name)
+    if not _runs(session) and not session.read_only:
+        service_snapshot.ServiceSnapshot(session).enable()
+    return _runs(session)
+
+
+def _wait(session: Session, job: Job, name: str) -> None:
+    cumulative = name in builtin_entries()
+    what = f"the installation of {_title(name)}"
+    try:
+        job.wait(TIMEOUT if cumulative else QUICK_TIMEOUT, what, SetupProgress(session).look if cumulative else None)
+    except WaitTimeout as error:
+        error.remedy = "The installer was not ended. Look at the host; start again to go on waiting."
+        error.details["goes_on"] = True
+        raise
+
+
+def _title(name: str) -> str:
+    entry = builtin_entries().get(name) or security_updates.with_defaults(
+        security_updates.builtin_entries().get(name, {})
+    )
+    return str(entry.get("title", "the update that an earlier run has begun"))
+
+
+def _started_updates(session: Session) -> list[str]:
+    r"""Return the updates whose job was started, by this release or an earlier one. Each has its own folder.
+
+    In ``C:\mailops`` any user may create folders. Therefore only the names of known updates count there, and nothing
+    that was moved away from there.
+    """
+
+    def names(place: str) -> Iterator[str]:
+        for path in session.find_files(place, _STARTED):
+            # Without the names of the update and of the file, the folder of the runs remains.
+            above, name, _file = path.rsplit("\\", 2)
+            if above.casefold() == place.casefold() and not name.startswith(AWAY):
+                yield name
+
+    expected = {*builtin_entries(), *security_updates.builtin_entries()}
+    return list(dict.fromkeys([*names(session.place), *(name for name in names(ROOT) if name in expected)]))
+
+
+def _runs(session: Session) -> bool:
+    found = session.services([_WMI]).get(_WMI)
+    return found is not None and found.state in ACTIVE

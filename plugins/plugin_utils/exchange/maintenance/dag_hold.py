@@ -1,0 +1,89 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Original places of a group's databases, and the pause in moving them back there while a run lasts.
+
+Since Exchange 2016 a group moves each database back to its preferred copy every hour [V]. That would undo the moves of
+a run one by one. A note on each member keeps the original interval, so that any later run can restore it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from ...cmdlets import values
+from ...cmdlets.cmdlet_errors import CmdletFailed
+from ...cmdlets.shell import ExchangeShell
+from ...dag.state import Dag
+from ...hosts.errors import Refused, Unreadable
+from ...hosts.session import Session
+from ..state_files.server_record import GROUP, entry_path, read_entry, write_entries
+from . import dags
+
+# An infinite time, as .NET writes it [V] and reads it [I]. Spans of over 49 days crash the replication service [V].
+_NEVER = "-00:00:00.0010000"
+
+
+@dataclass
+class RebalancingHold:
+    """The note on a member, and the interval at which its group ``dag`` moves databases back.
+
+    The note has ``dag``, ``databases`` (where each was active) and ``moves_home_every``.
+    """
+
+    session: Session
+    shell: ExchangeShell
+    dag: str
+
+    def every(self) -> float | None:
+        """Return the interval in seconds, or None if the group never moves databases back, as with Exchange 2013."""
+        return dags.rebalancing_interval(self.shell.one("Get-DatabaseAvailabilityGroup", Identity=self.dag))
+
+    def hold(self, databases: Mapping[str, str] | None, every: float | None) -> bool:
+        """Write the note, and stop the group from moving databases back. Return whether anything was changed.
+
+        An existing note is not changed. ``databases``, ``every``: what an earlier run has noted on another member; by
+        default the current values.
+        """
+        found, now = read_entry(self.session, GROUP), self.every()
+        if found and str(found["dag"]).casefold() != self.dag.casefold():
+            raise Refused(
+                f"{entry_path(self.session, GROUP)} of {self.session.host} is about the group {found['dag']}",
+                remedy="look at the file, and delete it when that group has its databases and settings back",
+            )
+        if found is None:
+            if databases is None:
+                ((name, plain),) = dags.read_groups(self.shell, [self.dag]).items()
+                # Databases that serve no users are not moved.
+                databases = {each: str(found.active) for each, found in Dag.read(name, plain).databases_in_use.items()}
+            note = {"dag": self.dag, "databases": dict(databases), "moves_home_every": now if every is None else every}
+            write_entries(self.session, {GROUP: note})
+        if now is not None:
+            self._set(None)
+        return found is None or now is not None
+
+    def release(self, *, keep: bool = False) -> bool:
+        """Restore the noted interval, and remove the note unless ``keep``. Return whether anything was changed."""
+        found = read_entry(self.session, GROUP)
+        if found is None:
+            return False
+        every = found["moves_home_every"]
+        try:
+            due = every is not None and self.every() is None
+        except (CmdletFailed, Unreadable) as error:
+            # An unknown interval is no reason to leave it switched off.
+            self.session.progress(f"using the values noted before: {error.message}")
+            due = every is not None
+        if due:
+            self._set(float(every))
+        if not keep:
+            write_entries(self.session, {GROUP: None})
+        return due or not keep
+
+    def _set(self, every: float | None) -> None:
+        self.shell.change(
+            "Set-DatabaseAvailabilityGroup",
+            Identity=self.dag,
+            PreferenceMoveFrequency=_NEVER if every is None else values.span(every),
+        )

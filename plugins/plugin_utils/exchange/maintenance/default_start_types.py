@@ -1,0 +1,116 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Default start types, for services that a failed update has left disabled without a note of how they were.
+
+An installer stops and disables services, and leaves them so if it fails [V]. Their defaults are known, but not which
+services were disabled on purpose. Therefore this is done only if an operator asks for it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from ...hosts.errors import HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
+from ...hosts.models import Service
+from ...hosts.process_names import running
+from ...hosts.session import Session
+from ..catalogue.builds import load_data
+from ..catalogue.modern_exchange import stopped_by_installers
+from ..state_files.server_record import SERVICES, write_entries
+from . import service_snapshot
+from .deferred_errors import DeferredErrors
+
+_STATES = {"auto": "running", "manual": "stopped"}
+_INSTALLERS = ("ExSetup.exe", "ExSetupUI.exe", "wusa.exe")
+_WINDOWS_INSTALLER = "msiexec.exe"
+"""Its service (``/V``) and programs that it has started for a package stay for minutes after an installation [R]."""
+_IN_PROGRESS = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Installer\InProgress"
+"""Key that exists during an installation, and after an interrupted one [V, Microsoft's page on Msizap]."""
+_ASKED = re.compile(r"\s[/-](?:[ipxfaj]|package|update|uninstall)", re.IGNORECASE)
+"""Arguments with which msiexec installs, repairs or removes something [V, Microsoft's page on msiexec]."""
+
+
+def default_start_type(name: str) -> str | None:
+    """Return the start type of a service on an unchanged server, auto or manual, or None for an unknown service."""
+    table: Mapping[str, list[str]] = load_data("services_today.yml")["usual"]
+    known = {each.casefold(): start_type for start_type, names in table.items() for each in names}
+    return known.get(name.casefold())
+
+
+def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, str]:
+    """Return the services that a failed update has disabled, with their default start types.
+
+    Without a sure sign of a failed update, return only those that can stay disabled for years without being noticed.
+    """
+    table = load_data("services_today.yml")
+    off = {
+        name: was
+        for name, each in stopped_by_installers(services).items()
+        if each.start_type == "disabled" and (was := default_start_type(name))
+    }
+    if off.keys() & set(table["never_disabled"]):
+        return off
+    return {name: was for name, was in off.items() if name in table["unnoticed"]}
+
+
+def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
+    """Return the services as a run has noted them. Without a note, services left disabled get their defaults.
+
+    Raises Refused while an installer is running.
+    """
+    table = load_data("services_today.yml")
+    kept = service_snapshot.ServiceSnapshot(session)
+    if not kept.is_over or not (found := wrongly_disabled_services(_all(session))):
+        return kept
+    if busy := _installers(session):
+        if found.keys() <= set(table["unnoticed"]):
+            return kept
+        raise Refused(
+            f"{', '.join(busy)} is running on {session.host}, and keeps its services disabled until it ends",
+            remedy="wait until that installation has ended, or find out who started it; then try again",
+        )
+    # Written to the server, so that the next run can continue if this one is interrupted.
+    running_too = {name: "running" for name in table["running"]}
+    note = {name: {"start_type": was, "state": running_too.get(name, _STATES[was])} for name, was in found.items()}
+    write_entries(session, {SERVICES: {**note, **(kept.note or {})}})
+    return service_snapshot.ServiceSnapshot(session)
+
+
+def _all(session: Session) -> dict[str, Service]:
+    """Return all services. Enable WMI, which reports them, if a failed update has left it disabled."""
+    try:
+        return session.all_services()
+    except Unreadable:
+        if session.registry_key(_IN_PROGRESS).there:
+            raise
+    service_snapshot.enable_wmi(session, {})
+    return session.all_services()
+
+
+def _installers(session: Session) -> list[str]:
+    """Return the programs that are installing something on the host now."""
+    images = [image for image, unused in session.processes()]
+    found = running(images, _INSTALLERS)
+    if running(images, [_WINDOWS_INSTALLER]) and (
+        session.registry_key(_IN_PROGRESS).there or any(map(_ASKED.search, session.command_lines(_WINDOWS_INSTALLER)))
+    ):
+        found.append(_WINDOWS_INSTALLER)
+    return found
+
+
+def start(session: Session, wrong: DeferredErrors) -> tuple[service_snapshot.ServiceSnapshot, bool]:
+    """Start what was stopped, if the services can be read. Return the snapshot, and whether anything was started.
+
+    Raises Refused while an installer is running.
+    """
+    try:
+        kept = snapshot_or_defaults(session)
+        return kept, kept.start()
+    except (Refused, ReadOnlyViolation, Unreachable):
+        raise
+    except HostError as error:
+        # No error here keeps a server out of service, not even if WMI does not start.
+        wrong.errors.append(error)
+        return service_snapshot.ServiceSnapshot(session), False

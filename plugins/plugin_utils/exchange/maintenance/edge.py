@@ -1,0 +1,160 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Maintenance of an Edge Transport server.
+
+It has no remote shell and is in no domain [V], so everything is done on the server itself. Its transport is paused: it
+accepts no new mail, but still delivers what it has. Senders use another server, or retry later. The queues are read
+from performance counters, which need no cmdlets.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from ...hosts.console import services
+from ...hosts.errors import Refused, Unreadable, WaitTimeout
+from ...hosts.session import Session
+from ..catalogue.modern_exchange import EDGE, ROLES_KEY
+from ..state_files.server_record import MAINTENANCE, MISSING, SERVICES, read_entry, read_record, write_entries
+from . import configuration_backup, default_start_types, service_snapshot
+from .deferred_errors import DeferredErrors
+from .incomplete_recovery import IncompleteRecovery
+
+SERVICE = "MSExchangeTransport"
+KEY = rf"{ROLES_KEY}\EdgeTransportRole"
+"""Key that only an Edge Transport server has [V]."""
+RUNNING, PAUSED, STOPPED = "running", "paused", "stopped"
+# Class and properties as monitoring tools query them, names of the counters as in Microsoft's lists [V]. Messages that
+# cannot be delivered at all (poison, unreachable) are not included, because they would be waited for in vain.
+_QUEUES = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
+_UNTOLD = 60.0
+"""Seconds for which the counters may be missing."""
+_LENGTHS = (
+    "InternalAggregateDeliveryQueueLengthAllInternalQueues",
+    "ExternalAggregateDeliveryQueueLengthAllExternalQueues",
+    "SubmissionQueueLength",
+)
+
+
+def is_edge(session: Session) -> bool:
+    """Return whether the host is an Edge Transport server."""
+    return session.registry_key(KEY).there
+
+
+@dataclass
+class EdgeMaintenance:
+    """One server. ``timeout``: seconds for its services; ``queue_timeout``: for its queues to become empty."""
+
+    session: Session
+    name: str
+    timeout: float
+    queue_timeout: float
+
+    def serving(self) -> bool:
+        """Return whether the server accepts mail."""
+        return self._state() == RUNNING
+
+    def is_paused(self) -> bool:
+        """Return whether transport is paused, so that it accepts no new mail."""
+        return self._state() == PAUSED
+
+    def _state(self) -> str:
+        service = self.session.services([SERVICE]).get(SERVICE)
+        return STOPPED if service is None else service.state
+
+    def begin(self, *unused: Any) -> dict[str, Any]:
+        """Stop accepting mail, and deliver the queues. Like ``end``, this returns whether the server ``served`` before.
+
+        If a run has done so already, the state is checked again, because a restart ends the pause.
+        """
+        state, note = self._state(), read_entry(self.session, MAINTENANCE)
+        served = state == RUNNING
+        if note is None:
+            if state == PAUSED:
+                raise Refused(
+                    f"transport on {self.name} is paused, and no run of this collection has done that",
+                    remedy=f"ask who works on the server; if it was only forgotten, type: sc continue {SERVICE}",
+                )
+            services_before = service_snapshot.take_snapshot(self.session)
+            if not served:
+                # Taking the snapshot may have started the service, if an older note said that it ran. Then it has to be
+                # paused.
+                state = self._state()
+            note = {"name": self.name, "role": EDGE, "transport": state == RUNNING, "offline": False}
+            note["since"] = self.session.host_time()
+            write_entries(self.session, {MAINTENANCE: note, SERVICES: services_before})
+        changed = state == RUNNING and services.pause(self.session, SERVICE, self.timeout)
+        left = self._empty() if changed or not note["offline"] else 0
+        if not note["offline"]:
+            write_entries(self.session, {MAINTENANCE: {**note, "offline": True}})
+            changed = True
+        return {"changed": changed, "served": served, "messages_left": left}
+
+    def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> dict[str, Any]:
+        """Accept mail again, and restore the services.
+
+        ``retry``: whether to wait again for services that did not run when the server was last returned to service.
+        """
+        entries, state = read_record(self.session), None
+        note, before = entries.get(MAINTENANCE), IncompleteRecovery.read(entries.get(MISSING))
+        with suppress(Unreadable):
+            state = self._state()
+        if note is None and state == PAUSED:
+            raise Refused(
+                f"transport on {self.name} is paused, and no run of this collection has done that",
+                remedy=f"ask who works on the server; if it was only forgotten, type: sc continue {SERVICE}",
+            )
+        wrong = DeferredErrors()
+        kept, started = default_start_types.start(self.session, wrong)
+        if note is None and before.lacks and not retry:
+            return {"changed": started, "served": state == RUNNING, "lifted": []}
+        if note is not None and note["transport"]:
+            wrong.attempt(self._resume)
+        down: list[str] = []
+        wrong.attempt(lambda: down.extend(kept.wait(self.timeout if wait else 0)))
+        wrong.add_services(self.name, down)
+        missing = IncompleteRecovery(tuple(down), before=before.before_installer)
+        missing.save(kept, wrong, down)
+        wrong.check(f"{self.name} is back in service, but not everything is as before", no_mail=missing.stops_mail)
+        if note is None:
+            return {"changed": started, "served": state == RUNNING, "lifted": []}
+        due = configuration_backup.find_settings_lost_in_setup(self.session)
+        return {"changed": True, "served": state == RUNNING, "lifted": [], **({"due": due} if due else {})}
+
+    def _resume(self) -> None:
+        try:
+            services.resume(self.session, SERVICE, self.timeout)
+        except Unreadable:
+            # An unknown state is no reason to leave the service paused.
+            output = self.session.control_service(SERVICE, "continue")
+            if output.exit_code != 0:
+                raise
+
+    def _queue_length(self) -> int | None:
+        """Return how many messages are waiting, or None while transport does not report it."""
+        found = self.session.counters(_QUEUES, "_total")
+        return None if found is None or _LENGTHS[0] not in found else sum(found.get(name, 0) for name in _LENGTHS)
+
+    def _empty(self) -> int | None:
+        """Wait until the queues are empty. Return how many messages remain at the timeout, or None if unknown.
+
+        If the counters are missing for a while, this stops waiting, because the messages are safe on the disk.
+        """
+        last: list[int | None] = [None]
+        told = self.session.clock.now()
+
+        def empty() -> bool | None:
+            nonlocal told
+            last[0], now = self._queue_length(), self.session.clock.now()
+            told = now if last[0] is not None else told
+            return True if last[0] == 0 or now - told > _UNTOLD else None
+
+        with suppress(WaitTimeout):
+            self.session.wait(empty, what="the queues to become empty", timeout=self.queue_timeout)
+        if last[0] != 0:
+            left = "what is in its queues waits" if last[0] is None else f"{last[0]} messages wait"
+            self.session.progress(f"{left} on the disk of the server until it serves again")
+        return last[0]

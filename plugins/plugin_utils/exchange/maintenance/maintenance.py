@@ -1,0 +1,190 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Maintenance of a server with Exchange 2013 or later: putting the server into it, and ending it.
+
+The order follows Microsoft's documents, for single servers and for members of a database availability group [V]: drain
+transport, which takes effect only when its service restarts; take a member out of its group's duties; redirect messages
+to another server; then take all components offline. What is found is noted on the server first. Therefore a later run
+can restore exactly what was changed, under the same requester.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ...cmdlets.result_fields import NotKnown
+from ...dag.names import quote
+from ...hosts.computer import CLUSTER_SERVICE
+from ...hosts.errors import Refused
+from ..state_files.server_record import MAINTENANCE, SERVICES, read_entry, write_entries
+from . import maintenance_end, service_snapshot, standalone_databases
+from .components import (
+    CALLS,
+    COPIES,
+    DRAINING,
+    INACTIVE,
+    NOTED,
+    TRANSPORT,
+    WIDE,
+    States,
+    end_maintenance_command,
+    maintenance_components,
+)
+from .dags import REQUESTER
+from .maintenance_base import MaintenanceBase
+
+_MET = 60.0
+"""Seconds until another server is back in service that began its maintenance at the same moment."""
+
+
+class Maintenance(MaintenanceBase):
+    """One server that is put into maintenance, or returns to service."""
+
+    def serving(self) -> bool:
+        """Return whether no component is out of service for maintenance."""
+        return not maintenance_components(self.components.read())
+
+    def end(self, **options: Any) -> dict[str, Any]:
+        """End the maintenance. For the options see ``MaintenanceEnd``."""
+        return maintenance_end.MaintenanceEnd(self, **options).run()
+
+    def begin(
+        self,
+        hand_to: Sequence[str],
+        copies_left: int | None = None,
+        dead: Sequence[str] = (),
+        at_once: Sequence[str] = (),
+    ) -> dict[str, Any]:
+        """Put the server into maintenance. Its messages go to the servers in ``hand_to`` (full names), if any.
+
+        If the server is in maintenance already, its state is read again, and whatever has become active is taken
+        offline again. Like ``end``, this returns whether the server ``served`` before. ``copies_left``: how many copies
+        of each database have to remain on other members. ``dead``: members of the group that will not return.
+        ``at_once``: members that are in maintenance at the same time.
+        """
+        if self.member:
+            self.member.at_once = at_once
+        states = self.components.read()
+        served = not maintenance_components(states)
+        note = read_entry(self.session, MAINTENANCE)
+        if note and note.get("drained") and states[WIDE].get(REQUESTER) == INACTIVE:
+            changed = self.components.ask(states, TRANSPORT, REQUESTER, DRAINING)
+            changed = (bool(note["member"]) and self._step_back(states)) or changed
+            if not note.get("offline"):
+                # An earlier run was killed right before it wrote this. Until then, the plan puts the server into
+                # maintenance again.
+                write_entries(self.session, {MAINTENANCE: {**note, "offline": True}})
+                changed = True
+            return self._out(note, changed, served, self.transport.queue_length())
+        # If no component is out of service, an older note is obsolete, or its run has not changed anything yet.
+        fresh = note is None or served
+        if fresh:
+            self._check(states)
+        found = self.member.check(copies_left, dead) if self.member else None
+        if fresh and found is None:
+            self._check_alone()
+        if note is None or fresh:
+            if found and note and note.get("apart"):
+                # The node is still paused by the previous maintenance.
+                found["paused"] = note["member"]["paused"]
+            mounted, saving = (
+                standalone_databases.databases_before_maintenance(self.shell, self.name)
+                if self.mailbox_server
+                else ([], [])
+            )
+            ran = self.transport.runs()
+            services = service_snapshot.take_snapshot(self.session)
+            # Taking the snapshot may have started the service, if an older note said that it ran.
+            ran = ran or self.transport.runs()
+            # A copy, because ``states`` changes with each request.
+            components = {name: dict(states[name]) for name in NOTED if name in states}
+            note = {
+                "name": self.name,
+                "components": components,
+                "transport": ran,
+                "member": found,
+                "mounted": mounted,
+                "saving": saving,
+                "since": self.session.host_time(),
+            }
+            write_entries(self.session, {MAINTENANCE: note, SERVICES: services})
+        for component in (TRANSPORT, CALLS):
+            self.components.ask(states, component, REQUESTER, DRAINING)
+        if fresh and self.member and (leaving := self.member.leaving()):
+            self._stay(note, leaving)
+            return self.begin(hand_to, copies_left, dead, at_once)
+        restarts = not note.get("drained") and note["transport"]
+        if restarts:
+            self.transport.begin_restart()
+        # Transport takes a while to start. Meanwhile a member can give away its duties.
+        self._step_back(states)
+        if restarts:
+            self.transport.end_restart()
+        if not note.get("drained"):
+            note["drained"] = True
+            write_entries(self.session, {MAINTENANCE: note})
+        others = list(hand_to) or (self.member.others if self.member else [])
+        left = self.transport.empty(others) if note["transport"] else 0
+        self.components.ask(states, WIDE, REQUESTER, INACTIVE)
+        write_entries(self.session, {MAINTENANCE: {**note, "offline": True}})
+        return self._out(note, True, served, left)
+
+    def _out(self, note: Mapping[str, Any], changed: bool, served: bool, left: int | None) -> dict[str, Any]:
+        """Return the result for a server in maintenance, with the warning that an interrupted run could not give."""
+        due = {"due": [_cut_off(self.name, note["saving"])]} if note.get("saving") else {}
+        return {"changed": changed, "served": served, "messages_left": left, **due}
+
+    def _stay(self, note: Mapping[str, Any], leaving: Sequence[str]) -> None:
+        """Return to service, because another run is putting another member into maintenance.
+
+        Nothing but component states has been requested yet. Of the members that met, the first by name tries again. For
+        any other one this raises Refused.
+        """
+        write_entries(self.session, {MAINTENANCE: {**note, "transport": False}})
+        self.end(wait=False, databases=False)
+        others, are = " and ".join(leaving), "is" if len(leaving) == 1 else "are"
+        if self.name > min(leaving):
+            raise Refused(
+                f"{others} {are} being taken out of service at this moment; {self.name} stays in service",
+                remedy=f"find out who works on {others}, and start again after that",
+                rule="one-away",
+            )
+        self.session.progress(f"{others} {are} being taken out of service, too; waiting a moment")
+        self.session.clock.sleep(_MET)
+
+    def _check(self, states: States) -> None:
+        if kept := maintenance_components(states):
+            said = ", ".join(f"{name} is {state}" for name, state in kept.items())
+            raise Refused(
+                f"{self.name} is in maintenance already, and no run of this collection has begun it: {said}",
+                remedy="ask who works on the server; if it was only forgotten, type: "
+                f"{end_maintenance_command(self.name, kept)}",
+            )
+
+    def _check_alone(self) -> None:
+        """Raise NotKnown if a Cluster service is in use although Exchange names no group: that is no single server."""
+        service = self.session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
+        if service and self.mailbox_server and (service.state, service.start_type) != ("stopped", "disabled"):
+            raise NotKnown(
+                f"{self.name} takes part in a cluster, and Exchange names no availability group for it",
+                remedy=f"see Get-MailboxServer {quote(self.name)} | Format-List DatabaseAvailabilityGroup; where the"
+                " server has left its group, disable its service ClusSvc",
+            )
+
+    def _step_back(self, states: States) -> bool:
+        """Take a member out of its group's duties. Return whether there was anything to do."""
+        if self.member is None:
+            return False
+        nodes = self.member.wait_for_others()
+        changed = self.member.block()
+        changed = self.components.ask(states, COPIES, REQUESTER, INACTIVE) or changed
+        return self.member.step_back(nodes) or changed
+
+
+def _cut_off(name: str, databases: Sequence[str]) -> str:
+    return (
+        f"A backup of {', '.join(databases)} was running when {name} was taken out of service. If it reads from {name},"
+        " it was interrupted. Check whether it has succeeded, and repeat it if not."
+    )

@@ -1,0 +1,259 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""End of the maintenance of a server with Exchange 2013 or later.
+
+Everything is restored first, from what was noted before the maintenance, even if Exchange does not report its current
+state. Only then are differences reported.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Any
+
+from ...cmdlets.cmdlet_errors import CmdletFailed, NoAnswer
+from ...hosts.computer import CLUSTER_SERVICE
+from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable
+from ..catalogue.modern_exchange import REPLICATION
+from ..state_files.server_record import MAINTENANCE, MISSING, read_record, write_entries
+from . import configuration_backup, default_start_types, standalone_databases
+from .components import (
+    ACTIVE,
+    CALLS,
+    COPIES,
+    OF_SETUP,
+    SETUP,
+    TRANSPORT,
+    WIDE,
+    States,
+    end_maintenance_command,
+    maintenance_components,
+    manual_end_commands,
+)
+from .dag_member import BLOCKED, Membership
+from .dags import REQUESTER
+from .deferred_errors import DeferredErrors, start_services_advice
+from .incomplete_recovery import IncompleteRecovery
+from .maintenance_base import MaintenanceBase
+from .service_snapshot import ServiceSnapshot
+
+NEEDED = "MSExchangeADTopology"
+"""Service on which all others of Exchange depend, on servers of every role but Edge Transport [V]."""
+FOR_COPIES = (REPLICATION, "MSExchangeIS")
+"""Services without which no copy of a database becomes healthy."""
+DATABASES, REPLICAS = "databases", "copies"
+"""Kinds of errors for ``tell_only``."""
+_UNSEEN = "?"
+_SOON = 30.0
+"""Seconds to wait for a member to join its cluster before everything else is restored."""
+
+
+@dataclass
+class MaintenanceEnd:
+    """One server that returns to service."""
+
+    server: MaintenanceBase
+    wait: bool = True
+    """Whether to wait until the server is healthy."""
+    copies_timeout: float = 3600.0
+    """Seconds for the copies of databases to become healthy."""
+    databases: bool = True
+    """Whether databases that a member gave away become active there again."""
+    tell_only: Collection[str] = ()
+    """Kinds of errors that are only reported: ``DATABASES`` that are not mounted, ``REPLICAS`` that are not healthy."""
+    retry: bool = True
+    """Whether to retry what did not recover when the server was last returned to service."""
+    _missing: IncompleteRecovery = field(default_factory=IncompleteRecovery)
+    """Services and databases that have not recovered."""
+    _healthy: bool = False
+    """True if the database copies of a member are healthy."""
+
+    def run(self) -> dict[str, Any]:
+        """Restore what was found, and what a failed setup has left offline or disabled.
+
+        Raises CommandFailed if anything is not as it was before.
+        """
+        # Services come first, because this server may be the one that answers the cmdlets.
+        wrong = DeferredErrors(tell_only=self.tell_only)
+        kept, started = default_start_types.start(self.server.session, wrong)
+        entries = read_record(self.server.session)
+        note, before = entries.get(MAINTENANCE), IncompleteRecovery.read(entries.get(MISSING))
+        if note is None and before.lacks and not self.retry:
+            return {"changed": started, "served": True, "lifted": []}
+        states = self._states_or_noted(note)
+        out = maintenance_components(states)
+        if note is None and out:
+            raise Refused(
+                f"{self.server.name} is in maintenance, and no run of this collection has begun it: {', '.join(out)}",
+                remedy=end_maintenance_command(self.server.name, out),
+            )
+        lifted = [name for name in OF_SETUP if states.get(name, {}).get(SETUP, ACTIVE) != ACTIVE]
+        for component in lifted:
+            self.server.components.ask(states, component, SETUP, ACTIVE)
+        away = (note or {}).get("member") or self._still_member(before.member)
+        member = self._noted_member(away)
+        joined = note is None or self._give_back(note, states, member, wrong)
+        # An offline component stops its services. Those of POP3 and IMAP4 do not start again by themselves [V].
+        wrong.attempt(kept.start)
+        dead = self._is_dead(kept, self.server.timeout if self.wait else 0)
+        mounted, seen = tuple((note or {}).get("mounted") or ()), True
+        if self.wait and not dead:
+            found = {"mounted": [*dict.fromkeys([*mounted, *before.databases])], "member": away}
+            joined = self._wait_until_well(found, member, kept, wrong, joined=joined)
+        else:
+            # The next run checks whether these have recovered.
+            down = [NEEDED] if dead else []
+            seen = wrong.attempt(lambda: down.extend(kept.down()))
+            self._missing = IncompleteRecovery(
+                tuple(dict.fromkeys(down)), before.databases or (mounted if dead else ())
+            )
+        self._missing = self._missing.with_services(self.server.session, before.services)
+        ill = away if not self._healthy and REPLICAS not in self.tell_only else None
+        missing = replace(self._missing, before=before.before_installer, member=ill)
+        left = None if joined or note is None else {**note, "offline": False, "apart": True, "transport": False}
+        retried = (kept.note or ()) if dead else missing.services
+        # Without these, the next run needs the snapshot, to start the Cluster service or what depends on ``NEEDED``.
+        missing.save(kept, wrong, retried if joined and seen else None, left)
+        if dead:
+            raise CommandFailed(
+                f"{self.server.name} is out of maintenance, but serves no users: {NEEDED} does not start, and Exchange"
+                " does not work without it",
+                remedy=start_services_advice(self.server.name, [NEEDED]),
+            )
+        wrong.check(
+            f"{self.server.name} is back in service, but not everything is as before",
+            databases=self._healthy,
+            switched=self.server.components.switched,
+            no_mail=missing.stops_mail and not away,
+        )
+        if note is None:
+            told = {"due": wrong.warnings, "warnings": wrong.warnings} if wrong.warnings else {}
+            return {"changed": bool(lifted) or started, "served": True, "lifted": lifted, **told}
+        # A setup may have ended while no run was connected.
+        due = configuration_backup.find_settings_lost_in_setup(self.server.session)
+        due += member.suspended if member else []
+        more = {key: told for key, told in (("due", due + wrong.warnings), ("warnings", wrong.warnings)) if told}
+        return {"changed": True, "served": not out, "lifted": lifted, **more}
+
+    def _states_or_noted(self, note: Mapping[str, Any] | None) -> States:
+        """Return the requested states of the components.
+
+        If they cannot be read, return those of the note, marked so that each of them is requested again.
+        """
+        try:
+            return self.server.components.read()
+        except NoAnswer as error:
+            # A single server cannot be queried through another one.
+            error.remedy += (
+                ". To end the maintenance by hand, type: "
+                f"{'; '.join(manual_end_commands(self.server.name, note or {}))}. Without IIS, see the setting"
+                " mailops_exchange_snap_in"
+            )
+            raise
+        except (CmdletFailed, Unreadable) as error:
+            if note is None:
+                raise
+            self.server.session.progress(f"using the values noted before: {error.message}")
+            return {name: {**asked, REQUESTER: _UNSEEN} for name, asked in note["components"].items()}
+
+    def _still_member(self, found: Mapping[str, Any] | None) -> Mapping[str, Any] | None:
+        """Return what an update has noted of the member, or None if the server is no longer in a group."""
+        with suppress(CmdletFailed, Unreadable):
+            return found if found and self.server.member else None
+        return found
+
+    def _noted_member(self, found: Mapping[str, Any] | None) -> Membership | None:
+        """Return the member that was put into maintenance, even if Exchange no longer reports it, or None."""
+        if not found:
+            return None
+        with suppress(CmdletFailed, Unreadable):
+            if self.server.member:
+                return self.server.member
+        return Membership(
+            self.server.session, self.server.shell, self.server.name, str(found["group"]), BLOCKED, self.server.timeout
+        )
+
+    def _is_dead(self, kept: ServiceSnapshot, seconds: float) -> bool:
+        """Return whether ``NEEDED``, on which all other services depend, is still stopped after so many seconds."""
+
+        def is_stopped() -> bool:
+            found = self.server.session.services([NEEDED]).get(NEEDED)
+            return found is not None and (found.state, found.start_type) == ("stopped", "auto")
+
+        with suppress(Unreadable):
+            return is_stopped() and (NEEDED in kept.wait(seconds, [NEEDED]) or is_stopped())
+        return False
+
+    def _give_back(
+        self, note: Mapping[str, Any], states: States, member: Membership | None, wrong: DeferredErrors
+    ) -> bool:
+        """Restore everything that the maintenance has changed. Return whether a member is in its cluster."""
+        before: Mapping[str, Mapping[str, str]] = note["components"]
+
+        def give_back(component: str) -> None:
+            self.server.components.ask(states, component, REQUESTER, before.get(component, {}).get(REQUESTER, ACTIVE))
+
+        give_back(WIDE)
+        joined = True
+        if member:
+            # If the cluster does not respond yet, wait for it after everything else is restored.
+            joined = member.rejoin(note["member"], _SOON)
+            if not joined:
+                write_entries(self.server.session, {MAINTENANCE: {**note, "apart": True}})
+            give_back(COPIES)
+            wrong.attempt(partial(member.allow, note["member"]))
+        give_back(CALLS)
+        # Last, because this component shows that the maintenance has not ended yet.
+        give_back(TRANSPORT)
+        if note["transport"]:
+            wrong.attempt(self.server.transport.restart)
+        return joined
+
+    def _wait_until_well(
+        self,
+        note: Mapping[str, Any],
+        member: Membership | None,
+        kept: ServiceSnapshot,
+        wrong: DeferredErrors,
+        *,
+        joined: bool,
+    ) -> bool:
+        """Wait for everything that recovers by itself. Return whether a member is in its cluster."""
+        mounted, found = note.get("mounted") or [], note.get("member") or {}
+        away: list[str] = []
+
+        def mount() -> None:
+            try:
+                standalone_databases.mount(
+                    self.server.session, self.server.shell, self.server.name, mounted, self.server.timeout
+                )
+            except HostError as error:
+                away.extend(error.details.get("away") or mounted)
+                raise
+
+        wrong.attempt(mount, DATABASES)
+        if member:
+            if not joined:
+                joined = member.rejoin(found, self.server.timeout)
+            if not joined:
+                why, remedy = member.why_outside()
+                wrong.add(
+                    f"{self.server.name} has not joined its cluster{why}, and no database can be active there", remedy
+                )
+            else:
+                stopped: list[str] = []
+                wrong.attempt(lambda: stopped.extend(kept.wait(self.server.timeout, FOR_COPIES)))
+                seconds = 0 if stopped else self.copies_timeout
+                self._healthy = wrong.attempt(partial(member.wait_until_healthy, found, seconds), REPLICAS)
+            if self._healthy and self.databases:
+                wrong.attempt(partial(member.bring_back, found))
+        down: list[str] = []
+        wrong.attempt(lambda: down.extend(kept.wait(self.server.timeout)))
+        self._missing = IncompleteRecovery(tuple(down), tuple(away))
+        # If the server is not in its cluster, that was reported above.
+        wrong.add_services(self.server.name, [each for each in down if joined or each != CLUSTER_SERVICE])
+        return joined

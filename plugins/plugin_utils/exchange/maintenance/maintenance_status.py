@@ -1,0 +1,47 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Status of a server with Exchange 2013 or later: whether it is in service, and how to end its maintenance by hand.
+
+Nothing is changed. The services may run while the server refuses all users. The states of its components show that, or
+the note of a run if Exchange cannot be queried.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ...cmdlets.shell import ExchangeShell
+from ...hosts.errors import HostError
+from ...hosts.session import Session
+from ..catalogue.modern_exchange import EDGE
+from ..state_files.server_record import MAINTENANCE, read_entry
+from . import components, edge
+from .standalone_databases import mount_states
+
+IN, OUT, UNKNOWN = "in", "out", "unknown"
+
+
+def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, Any]:
+    """Return ``service`` (in, out or unknown) and ``by_hand``, the commands that end the maintenance, in their order.
+
+    ``databases``: databases with a copy on the server -> whether each is mounted anywhere, or None if unknown.
+    ``problem``: why Exchange could not be queried. ``shell``: None if the server has no cmdlets, as an Edge Transport
+    server.
+    """
+    note = read_entry(session, MAINTENANCE)
+    if note["role"] == EDGE if note and "role" in note else edge.is_edge(session):
+        paused = edge.EdgeMaintenance(session, name, 0, 0).is_paused()
+        lines = [f"sc continue {edge.SERVICE}"] if paused else []
+        return {"service": OUT if paused else IN, "by_hand": lines, "databases": {}, "problem": ""}
+    lines = components.manual_end_commands(name, note) if note else []
+    out = note is not None and not note.get("apart")
+    found: dict[str, Any] = {"service": OUT if out else UNKNOWN, "by_hand": lines, "databases": {}, "problem": ""}
+    if shell is None:
+        return found
+    try:
+        asked = components.out_of_service(shell, name)
+        found |= {"service": OUT if asked else IN, "by_hand": lines or asked, "databases": mount_states(shell, name)}
+    except HostError as error:
+        found["problem"] = f"Exchange could not be queried: {error.message}"
+    return found

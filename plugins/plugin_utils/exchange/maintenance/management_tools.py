@@ -1,0 +1,55 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Maintenance of a computer that has only the management tools of Exchange.
+
+It serves no users, so nothing is taken out of service. Services that an installer has stopped there belong to other
+programs, such as the web server of a monitoring program, and are started again afterwards.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from ...hosts.session import Session
+from ..state_files.server_record import MISSING, read_record
+from .deferred_errors import DeferredErrors
+from .incomplete_recovery import IncompleteRecovery
+from .service_snapshot import ServiceSnapshot
+
+_AS_BEFORE = {"after": {"serving": True}}
+
+
+@dataclass
+class ToolsMaintenance:
+    """One computer, with the methods of ``Maintenance``. ``timeout``: seconds for services to run again."""
+
+    session: Session
+    name: str
+    timeout: float
+
+    def serving(self) -> bool:
+        """Return True, because no user depends on the computer."""
+        return True
+
+    def begin(self, *unused: Any) -> dict[str, Any]:
+        """Report that there is nothing to do."""
+        said = f"{self.name} has the management tools alone: there is nothing to take out of service"
+        self.session.progress(said)
+        return {"changed": False, "served": True, "messages_left": 0, **_AS_BEFORE, "msg": f"{said}."}
+
+    def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> dict[str, Any]:
+        """Start the services that an installer has left stopped, as noted before.
+
+        ``retry``: whether to wait again for services that did not start before.
+        """
+        kept, wrong = ServiceSnapshot(self.session), DeferredErrors()
+        before = IncompleteRecovery.read(read_record(self.session).get(MISSING))
+        started = kept.start()
+        down = kept.wait(self.timeout if wait and (retry or not before.lacks) else 0)
+        wrong.add_services(self.name, down)
+        IncompleteRecovery(tuple(down), before=before.before).save(kept, wrong, down)
+        wrong.check(f"{self.name} does not run all services that ran before")
+        said = f"{self.name} has the management tools alone, and was not out of service."
+        return {"changed": started, "served": True, "lifted": [], **_AS_BEFORE, "msg": said}

@@ -1,0 +1,337 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Network Load Balancing of a front-end: taking the host out of the rotation, and putting it back.
+
+Out of the rotation means three things, so that a restart during an update cannot bring the host back:
+
+* it is stopped, after its connections were drained (``drainstop``: V, KB 242242);
+* it is suspended, so that it ignores all commands but query and resume (V, TechNet cc782460), and neither a monitor nor
+  another administrator starts it by remote control;
+* ``ClusterModeOnStart`` in its registry is 0, so that it does not join when Windows starts (V, KB 193601 and TechNet
+  cc773250). Whether a suspended host is suspended again after a restart depends on the Windows version and on a setting
+  (V for Server 2008; U for 2003), and nothing relies on it.
+
+The original value is noted on the host before it is changed, and restored when the host joins.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+
+from ...hosts.computer import computer_name
+from ...hosts.console.commands import command
+from ...hosts.errors import Refused, Unreadable, WaitTimeout
+from ...hosts.session import Session
+from ..catalogue.builds import load_data
+from ..state_files.server_record import ROTATION, invalid_entry, read_entry, write_entries
+
+# NT 4.0 and 2000 have one key (V, KB 193601); since 2003 each adapter has its own, below Interface\{GUID} (V for 2008,
+# its event 74).
+PARAMETERS = r"HKLM\SYSTEM\CurrentControlSet\Services\WLBS\Parameters"
+MODE = "ClusterModeOnStart"
+ADDRESS = "ClusterIPAddress"
+# wmic waits forever if its standard input is open, hence <nul.
+ASK_NUMBER = (
+    r"wmic /namespace:\\root\MicrosoftNLB path MicrosoftNLB_Node get ComputerName,Name,StatusCode"
+    " /value <nul"
+)
+# Every version has wlbs.exe, which Server 2003 also calls nlb.exe (V).
+PROGRAM = "wlbs"
+IN, OUT, DRAINING, UNKNOWN = "in", "out", "draining", "unknown"
+_ROTATION = {"converging": IN, "converged": IN, "stopped": OUT, "suspended": OUT, "draining": DRAINING}
+_ORDER = ("suspended", "stopped", "draining", "converging", "converged")
+# Seconds until the effect of a command that works at once (stop, suspend, resume) must be visible.
+_AT_ONCE = 120.0
+
+_REMEDY = (
+    "Look at `wlbs query` on the host. If this collection does not understand its output, switch the front-end by"
+    " tasks of your own: mailops_exchange_rotation: hook."
+)
+
+
+@dataclass(frozen=True)
+class Interface:
+    """A cluster that the host belongs to. ``mode``: value of ClusterModeOnStart, or None if it is missing."""
+
+    key: str
+    address: str
+    mode: int | None
+
+
+@dataclass(frozen=True)
+class Balancing:
+    """State of Network Load Balancing on a host."""
+
+    interfaces: tuple[Interface, ...]
+    state: str
+    """State of all clusters together: stopped, suspended, draining, converging, converged or unknown."""
+    source: str
+    """Source of the state: number, words or none."""
+    note: Mapping[str, int | None] | None
+    """Registry key -> mode before this collection changed it."""
+
+    @property
+    def present(self) -> bool:
+        """True if Network Load Balancing is set up on the host."""
+        return bool(self.interfaces)
+
+    @property
+    def rotation(self) -> str:
+        """Place in the rotation: in, out, draining or unknown."""
+        return _ROTATION.get(self.state, UNKNOWN)
+
+    def place(self, name: str) -> dict[str, Any]:
+        """Return the host's place in its load-balanced set, as the plan takes it."""
+        return {"set": name, "method": "nlb", "state": self.rotation, "held": self.note is not None}
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return plain values for a result."""
+        return {
+            "present": self.present,
+            "state": self.state,
+            "source": self.source,
+            "clusters": [{"address": each.address, "starts_with_windows": bool(each.mode)} for each in self.interfaces],
+            "held": self.note is not None,
+        }
+
+
+def read(session: Session) -> Balancing:
+    """Return whether Network Load Balancing is set up on a host, and its state."""
+    interfaces = _interfaces(session)
+    if not interfaces:
+        return Balancing((), UNKNOWN, "none", None)
+    state, source = _state(session, interfaces)
+    return Balancing(interfaces, state, source, _read_note(session))
+
+
+def check_present(session: Session, balancing: Balancing, name: str | None) -> None:
+    """Raise Refused if a member of a set is to be controlled by Network Load Balancing but does not have it."""
+    if not balancing.present:
+        raise Refused(
+            f"{session.host} is in the load-balancing set {name}, but Network Load Balancing is not set up on it",
+            remedy=(
+                "Behind another balancer give tasks of your own (mailops_exchange_rotation: hook), or say that"
+                " nothing takes it out of the rotation (mailops_exchange_rotation: none)."
+            ),
+        )
+
+
+def leave(session: Session, timeout: float) -> dict[str, Any]:
+    """Take the host out of the rotation, and make sure that nothing brings it back before ``join``.
+
+    New connections are refused at once. Existing ones have ``timeout`` seconds to end by themselves, then they are
+    closed. Raises Refused without Network Load Balancing, Unreadable for an unknown state, and WaitTimeout.
+    """
+    before = _require_nlb(session)
+    started = session.clock.now()
+    changed = False
+    # A mode of 0 may come from an interrupted run, so the note takes precedence. Any other value is the original one.
+    noted = before.note or {}
+    modes = {each.key: noted.get(each.key, 0) if each.mode == 0 else each.mode for each in before.interfaces}
+    if before.note != modes:
+        write_entries(session, {ROTATION: {"interfaces": modes}})
+        changed = True
+    for each in before.interfaces:
+        if each.mode != 0:
+            _set_mode(session, each.key, 0)
+            changed = True
+    forced = False
+    if before.rotation != OUT:
+        changed = True
+        if before.rotation == IN:
+            _control(session, before, "drainstop")
+        try:
+            _wait_for(session, before, OUT, "the connections of users to end", timeout)
+        except WaitTimeout:
+            forced = True
+            session.progress("connections are left after the deadline and are ended now")
+            _control(session, before, "stop")
+            _wait_for(session, before, OUT, "Network Load Balancing to stop", _AT_ONCE)
+    if before.state != "suspended":
+        changed = True
+        _control(session, before, "suspend")
+        _wait_for(session, before, OUT, "Network Load Balancing to be suspended", _AT_ONCE)
+    return {
+        "changed": changed,
+        "before": {"rotation": before.rotation},
+        "after": {"rotation": OUT},
+        "forced": forced,
+        "seconds": round(session.clock.now() - started),
+    }
+
+
+def join(session: Session, timeout: float) -> dict[str, Any]:
+    """Put the host back into the rotation, and wait ``timeout`` seconds until its cluster has converged with it.
+
+    Restores the value of ClusterModeOnStart that ``leave`` noted. Raises Refused, Unreadable, WaitTimeout.
+    """
+    before = _require_nlb(session)
+    started = session.clock.now()
+    changed = False
+    modes = {each.key: each.mode for each in before.interfaces}
+    for key, mode in (before.note or {}).items():
+        if key in modes and modes[key] != mode:
+            _set_mode(session, key, mode)
+            changed = True
+    if before.rotation != IN:
+        changed = True
+        if before.rotation == OUT:
+            # If nothing is suspended, the command says so and does nothing.
+            _control(session, before, "resume")
+        _control(session, before, "start")
+    if before.state != "converged":
+        try:
+            _wait_for(session, before, "converged", "the cluster to converge", timeout)
+        except WaitTimeout as error:
+            raise WaitTimeout(
+                f"{session.host} does not converge with its load-balancing cluster: {error.message}",
+                remedy="Compare the settings of its hosts (`wlbs display` on each) and read their System logs (WLBS).",
+                **error.details,
+            ) from error
+    if before.note is not None:
+        write_entries(session, {ROTATION: None})
+        changed = True
+    return {
+        "changed": changed,
+        "before": {"rotation": before.rotation},
+        "after": {"rotation": IN},
+        "seconds": round(session.clock.now() - started),
+    }
+
+
+# -- reading
+
+
+@cache
+def _data() -> dict[str, Any]:
+    table: dict[str, Any] = load_data("balancing.yml")
+    return table
+
+
+def _interfaces(session: Session) -> tuple[Interface, ...]:
+    """Return the keys with a cluster's address. Others prove nothing, because Windows itself installs the driver."""
+    tree = session.registry_read(trees=[PARAMETERS]).tree(PARAMETERS) or {}
+    found = []
+    for relative, values in sorted(tree.items()):
+        address = values.value(ADDRESS)
+        if address not in (None, "0.0.0.0"):
+            key = f"{PARAMETERS}\\{relative}" if relative else PARAMETERS
+            found.append(Interface(key, address, values.value(MODE)))
+    return tuple(found)
+
+
+def _state(session: Session, interfaces: Sequence[Interface]) -> tuple[str, str]:
+    """Return the state of the host in all of its clusters together, and the source of that state."""
+    numbers, words = session.run_all([ASK_NUMBER, f"{PROGRAM} query"])
+    addresses = [each.address for each in interfaces]
+    by_number = states_by_number(numbers.stdout, computer_name(session), addresses)
+    if by_number is not None:
+        return combined_state(by_number), "number"
+    by_words = states_by_words(words.stdout, addresses)
+    state = combined_state(by_words)
+    return state, "none" if state == UNKNOWN else "words"
+
+
+def states_by_number(text: str, computer: str, addresses: Sequence[str]) -> list[str] | None:
+    """Return the state in each cluster by WMI's numbers, or None if any of them is missing. Pure.
+
+    The status is correct only for the queried host itself (V, an example of Microsoft's), so other rows do not count.
+    """
+    records: list[dict[str, str]] = [{}]
+    for name, value in re.findall(r"\b([A-Za-z]\w*)=([^\r\n]*)", text.replace("\0", ""), re.ASCII):
+        if name in records[-1]:
+            records.append({})
+        records[-1][name] = value.strip()
+    own: dict[str, str] = {}
+    for record in records:
+        name = record.get("ComputerName", "").partition(".")[0]
+        if name.casefold() == computer.casefold() and record.get("StatusCode", "").isdecimal():
+            address = record.get("Name", "").rpartition(":")[0]
+            own[address] = _data()["status"].get(int(record["StatusCode"]), UNKNOWN)
+    return [own[address] for address in addresses] if set(addresses) <= set(own) else None
+
+
+def states_by_words(text: str, addresses: Sequence[str]) -> list[str]:
+    """Return the state in each cluster by the words of ``wlbs query``, ``unknown`` if none is recognised. Pure."""
+    parts: dict[str, list[str]] = {address: [] for address in addresses}
+    current = addresses[0] if len(addresses) == 1 else None
+    for line in text.splitlines():
+        current = next((a for a in addresses if re.search(rf"(?<![\d.]){re.escape(a)}(?![\d])", line)), current)
+        if current is not None:
+            parts[current].append(line)
+    return [_state_of_lines(parts[address]) for address in addresses]
+
+
+def _state_of_lines(lines: Sequence[str]) -> str:
+    for line in reversed(lines):
+        folded = line.casefold()
+        for words in _data()["words"].values():
+            if any(word.casefold() in folded for word in words["history"]):
+                break
+            for state in _ORDER:
+                if any(word.casefold() in folded for word in words[state]):
+                    return state
+    return UNKNOWN
+
+
+def combined_state(states: Sequence[str]) -> str:
+    """Return one state for a host in several clusters: unknown wins, then any state that still accepts users. Pure."""
+    for state in (UNKNOWN, "converging", "converged", "draining", "stopped", "suspended"):
+        if state in states:
+            return state
+    return UNKNOWN
+
+
+def _require_nlb(session: Session) -> Balancing:
+    found = read(session)
+    if not found.present:
+        raise Refused(
+            f"Network Load Balancing is not set up on {session.host}",
+            remedy="A set behind another balancer needs tasks of your own: mailops_exchange_rotation: hook.",
+        )
+    if found.rotation == UNKNOWN:
+        raise Unreadable(f"the state of {session.host} in its load-balancing cluster cannot be read", remedy=_REMEDY)
+    return found
+
+
+def _wait_for(session: Session, balancing: Balancing, wanted: str, what: str, timeout: float) -> None:
+    """Wait for a state, or for a place in the rotation."""
+
+    def is_reached() -> bool | None:
+        state, _unused = _state(session, balancing.interfaces)
+        return True if wanted in (state, _ROTATION.get(state)) else None
+
+    session.wait(is_reached, what=what, timeout=timeout)
+
+
+# -- changing
+
+
+def _control(session: Session, balancing: Balancing, verb: str) -> None:
+    """Run a command. Its exit codes are undocumented (U), so the callers read the state afterwards."""
+    words = [verb] if len(balancing.interfaces) == 1 else [verb, "all", "local"]
+    session.run(command(PROGRAM, *words), changes=True)
+
+
+def _set_mode(session: Session, key: str, mode: int | None) -> None:
+    session.registry_set(key, MODE, mode)
+
+
+def _read_note(session: Session) -> dict[str, int | None] | None:
+    found = read_entry(session, ROTATION)
+    if found is None:
+        return None
+    try:
+        modes = found["interfaces"]
+        if not all(isinstance(key, str) and (mode is None or isinstance(mode, int)) for key, mode in modes.items()):
+            raise ValueError("no numbers")
+    except (ValueError, TypeError, KeyError, AttributeError) as error:
+        by_hand = f"set {MODE} in {PARAMETERS} (1: it joins when Windows starts) by hand"
+        raise invalid_entry(session, ROTATION, by_hand) from error
+    return dict(modes)

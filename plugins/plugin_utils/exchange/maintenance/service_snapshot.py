@@ -1,0 +1,269 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+r"""Snapshot of the services of Exchange 2013 and later from before an update, and their restore.
+
+The installer of an update stops and disables services, and leaves them so if it fails [V]. Then only a note says which
+ran, and what their start types were. The note is on the server itself, so that a later run finds it.
+
+All services are started together, and none keeps the server out of service by not starting: the caller reports
+afterwards which do not run. Services that did not run before are not waited for.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property, partial
+from typing import Any
+
+from ...hosts.console.commands import LINE_LIMIT, command, quote
+from ...hosts.console.service_control import WORDS
+from ...hosts.errors import WaitTimeout
+from ...hosts.models import Service
+from ...hosts.session import Session
+from ..catalogue.builds import load_data
+from ..catalogue.modern_exchange import BESIDE, BY_NEED, stopped_by_installers
+from ..state_files.note_files import has_earlier
+from ..state_files.server_record import (
+    FIRST_FORMAT,
+    OTHER_SERVICES,
+    SERVICES,
+    invalid_entry,
+    read_record,
+    write_entries,
+)
+from .interfering_services import ACTIVE, START_TYPES
+from .start_types import delayed_services, entry_for_note, start_type_from_note
+
+_NAMED = 5
+"""Up to so many services are named in the message on their start. Of more, only the number is shown."""
+WMI = "Winmgmt"
+"""WMI, which reports all other services. An installer may have stopped it, too."""
+TIMEOUT = 600.0
+_SETTLED = 180.0
+"""Seconds for which a service may be starting before the server returns to service without it."""
+_AGAIN = 60.0
+"""Seconds after which a service that has stopped again is started once more."""
+Note = dict[str, dict[str, Any]]
+_SINCE = "given_back"
+"""Mark on a service that did not start when its server returned to service, next to its original start type."""
+_OF_SETUP = (r"C:\ExchangeSetupLogs\ServiceState*.xml", r"C:\ExchangeSetupLogs\ServiceStartupMode*.xml")
+"""Setup's own notes on the services [V, its published logs]."""
+
+
+def take_snapshot(session: Session) -> Note:
+    """Return the state of the services, after those of an older note have been started as far as possible.
+
+    Services that did not start are returned as running, because they ran before.
+    """
+    older = ServiceSnapshot(session)
+    older.start()
+    services = stopped_by_installers(session.all_services())
+    late = delayed_services(session, [name for name, each in services.items() if each.start_type == "auto"])
+    states = {name: each.state for name, each in services.items()} | dict.fromkeys(older.missing(services), "running")
+    return {
+        name: {**entry_for_note(each.start_type, late=name in late), "state": states[name]}
+        for name, each in services.items()
+    }
+
+
+def start_again(session: Session, names: Sequence[str]) -> list[str]:
+    """Start and return those of these services that are stopped, as manual ones are after a restart."""
+    services = session.all_services()
+    still = [name for name in names if name in services and services[name].state == "stopped"]
+    _start(session, still)
+    return still
+
+
+def forget_setups(session: Session) -> None:
+    """Delete the notes of earlier setups on the services, before another setup starts.
+
+    It would take those of a failed setup for its own, and fail to start services [V, Microsoft's article on failed
+    updates, which has the whole folder moved away].
+    """
+    # By patterns, because any user may create files there, under names that cannot be passed to cmd.exe.
+    deleted = [f"{command('del', '/f', '/q', quote(files))} >nul 2>nul" for files in _OF_SETUP]
+    left = [f"{command('dir', '/b', '/a-d', quote(files))} 2>nul" for files in _OF_SETUP]
+    line = " & ".join([*deleted, *left, "exit 0"])
+    found = session.surely(lambda: session.run(line, changes=True)).stdout.split("\n")
+    if stays := [name.strip() for name in found if name.strip()]:
+        session.progress(f"continuing, although these notes of an earlier setup cannot be deleted: {', '.join(stays)}")
+
+
+@dataclass
+class ServiceSnapshot:
+    """Services as they were noted. Without a note, nothing is done and nothing is missing."""
+
+    session: Session
+
+    @cached_property
+    def note(self) -> Note | None:
+        """Service -> ``start_type``, ``state``, or None without a note. Raises Unreadable if the note is not valid."""
+        return _read(self.session)
+
+    @property
+    def is_over(self) -> bool:
+        """True if the note contains only services that did not start when the server returned to service."""
+        return all(_SINCE in was for was in (self.note or {}).values())
+
+    def only(self, names: Container[str]) -> Note | None:
+        """Return the note with these services alone. They did not start, and a later run retries them.
+
+        The server is back in service, so a service that is disabled from now on is disabled on purpose.
+        """
+        kept = {name: was for name, was in (self.note or {}).items() if name in names}
+        services = self.session.services([*kept]) if kept else {}
+        off = [name for name, was in kept.items() if name in services and _was_disabled_since(services[name], was)]
+        return {name: was if name in off else {**was, _SINCE: True} for name, was in kept.items()} or None
+
+    def enable(self) -> dict[str, Service]:
+        """Restore the start types of services that were disabled since. Return all services in their current state."""
+        if self.note is None:
+            return {}
+        enable_wmi(self.session, self.note)
+        services = self.session.all_services()
+        off = [name for name, was in self.note.items() if name in services and _was_disabled_since(services[name], was)]
+        retired = [name for name in off if _SINCE in self.note[name]]
+        if retired and not _left_by_failed_installer(services):
+            self._leave(retired)
+            off = [name for name in off if name not in retired]
+        _each(self.session, (("config", quote(name), "start=", _word(self.note[name])) for name in off))
+        if off:
+            what = "service was" if len(off) == 1 else "services were"
+            back = "its start type" if len(off) == 1 else "their start types"
+            self.session.progress(f"{len(off)} {what} left disabled by an installer, and got {back} back")
+        return services
+
+    def _leave(self, names: Sequence[str]) -> None:
+        """Forget services that an administrator has disabled since the server returned to service."""
+        were = "was" if len(names) == 1 else "were"
+        self.session.progress(f"{', '.join(names)} {were} disabled after the last update, and will not be started")
+        self.note = {name: was for name, was in (self.note or {}).items() if name not in names}
+        if not self.session.read_only:
+            write_entries(self.session, {SERVICES: self.note})
+
+    def start(self) -> bool:
+        """Restore start types, and start the services that ran before. Return whether there was anything to start.
+
+        It returns when each of them runs or has stopped again, and does not wait for those that take longer to start.
+        """
+        session, names = self.session, self.missing(self.enable())
+        if BY_NEED.issuperset(names):
+            return False
+        session.progress(f"starting {', '.join(names) if len(names) <= _NAMED else f'{len(names)} services'}")
+        _start(session, names)
+        asked = session.clock.now()
+
+        def have_settled() -> bool | None:
+            services = session.all_services()
+            states = {services[name].state for name in names if name in services}
+            # A service that fails to start is "stopped" again, as is one that has not begun to start.
+            fresh = session.clock.now() - asked <= session.poll_interval
+            return None if states & {"start_pending", "stop_pending"} or (fresh and "stopped" in states) else True
+
+        try:
+            session.wait(have_settled, what="the services of Exchange to start", timeout=_SETTLED, soon=True)
+        except WaitTimeout:
+            session.progress("continuing, although not all of them run yet")
+        return True
+
+    def wait(self, timeout: float, only: Container[str] | None = None) -> list[str]:
+        """Wait until everything runs that ran before, and start again what has stopped. Return what does not run.
+
+        ``only``: the services that count.
+        """
+        session, down = self.session, self.down(only)
+        asked = session.clock.now()
+        since: float | None = None
+
+        def running() -> bool | None:
+            nonlocal asked, since
+            down[:] = self.down(only)
+            now = session.clock.now()
+            if down:
+                since = None
+                if now - asked >= _AGAIN:
+                    _start(session, down)
+                    asked = session.clock.now()
+                return None
+            # A service that crashes again and again also runs for moments.
+            since = now if since is None else since
+            return True if now - since >= session.poll_interval else None
+
+        if down:
+            with suppress(WaitTimeout):
+                session.wait(running, what=f"{', '.join(down)} to run", timeout=timeout, soon=True)
+        return down
+
+    def down(self, only: Container[str] | None = None) -> list[str]:
+        """Return the services for which ``wait`` would wait now."""
+        found = self.missing(self.session.all_services()) if self.note else []
+        return [name for name in found if name not in BESIDE | BY_NEED and (only is None or name in only)]
+
+    def missing(self, services: Mapping[str, Service]) -> list[str]:
+        """Return the services that ran when the note was written, and do not run now."""
+        return [
+            name
+            for name, was in (self.note or {}).items()
+            if was["state"] in ACTIVE and name in services and services[name].state not in ("running", "paused")
+        ]
+
+
+def _start(session: Session, names: Sequence[str]) -> None:
+    """Start all services at once. Windows starts each as soon as those on which it depends run."""
+    _each(session, (("start", quote(name)) for name in names))
+
+
+def _each(session: Session, requests: Iterable[Sequence[str]]) -> None:
+    """Send several requests to sc.exe in few lines. Only the services show their result."""
+    batch: list[str] = []
+    for line in [*(command("sc", *request) for request in requests), ""]:
+        if batch and (not line or len(" & ".join([*batch, line])) > LINE_LIMIT):
+            joined = " & ".join(batch)
+            session.surely(partial(session.run, joined, changes=True))
+            batch = []
+        batch.append(line)
+
+
+def _word(was: Mapping[str, Any]) -> str:
+    """Return a start type as sc.exe calls it [V]."""
+    return WORDS[start_type_from_note(was)]
+
+
+def _read(session: Session) -> Note | None:
+    if has_earlier(session, FIRST_FORMAT[SERVICES]) and not session.read_only:
+        # Only WMI reports who wrote the note, and WMI may be among the services to restore.
+        enable_wmi(session, {})
+    entries = read_record(session)
+    note = entries.get(SERVICES)
+    if note is None:
+        return None
+    if not all(
+        isinstance(was, dict) and was.get("start_type") in START_TYPES and "state" in was for was in note.values()
+    ):
+        raise invalid_entry(session, SERVICES, "put the services right by hand")
+    others = entries.get(OTHER_SERVICES) or {}
+    # Services that the run itself has stopped for the installer stay stopped until that note is processed.
+    return {name: was for name, was in note.items() if name not in others}
+
+
+def _was_disabled_since(service: Service, was: Mapping[str, Any]) -> bool:
+    return service.start_type == "disabled" and str(was["start_type"]) != "disabled"
+
+
+def _left_by_failed_installer(services: Mapping[str, Service]) -> bool:
+    """Return whether services are disabled that a failed installer disables, but never an administrator."""
+    never = load_data("services_today.yml")["never_disabled"]
+    return any(services[name].start_type == "disabled" for name in never if name in services)
+
+
+def enable_wmi(session: Session, note: Mapping[str, Mapping[str, Any]]) -> None:
+    """Start WMI, which reports the services, as an installer may have disabled it. ``note``: previous states."""
+    found = session.services([WMI]).get(WMI)
+    if found is None or found.state in ACTIVE:
+        return
+    if found.start_type == "disabled":
+        session.set_start_type(WMI, start_type_from_note(note.get(WMI) or {"start_type": "auto"}))
+    session.start_service(WMI, TIMEOUT)

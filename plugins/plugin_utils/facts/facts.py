@@ -1,0 +1,386 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The facts that the gates need from a host, read in few round trips. Nothing is changed.
+
+Each part is read separately. If a part cannot be read, it is None, with the reason in ``problems``, and its gate
+reports that. Only a host that does not respond at all is an error.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import asdict
+from typing import Any, TypeVar
+
+from ..cmdlets import local_shell
+from ..exchange.catalogue import modern_exchange
+from ..exchange.directory.nearest_controller import NETWORK_KEY
+from ..exchange.installer.package_sources import NAME_KEY, SHARES_KEY, Files, shared_here
+from ..exchange.servers import certificates
+from ..exchange.servers.exchange_info import (
+    MODERN_SYSTEMS,
+    REBOOT_KEY,
+    SESSION_MANAGER_KEY,
+    SETUP_KEY,
+    WINDOWS_KEY,
+    exchange_folder,
+    files_that_wait,
+    system_name,
+)
+from ..gates import backup_evidence
+from ..gates.concurrent_work import LEFT_OVER
+from ..hosts import pending_renames
+from ..hosts.console import command_processor
+from ..hosts.errors import HostError, Unreachable
+from ..hosts.models import Service
+from ..hosts.registry_fields import Key
+from ..hosts.session import RegistryReading, Session
+from ..legacy_loader import legacy_for_host
+from . import drives
+
+T = TypeVar("T")
+
+CODE_PAGE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Nls\CodePage"
+LANGUAGE_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Nls\Language"
+UPDATES_KEY = r"HKLM\SOFTWARE\Microsoft\Updates"
+"""``UpdateExeVolatile`` is not 0 while an update of Windows needs a restart [R]."""
+VOLATILE_KEY = UPDATES_KEY + r"\UpdateExeVolatile"
+"""Since Exchange 2013 its ``Flags`` mean the same [V, Get-ServerRebootPending.ps1 of microsoft/CSS-Exchange]."""
+UPDATE_REBOOT_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\WindowsUpdate\Auto Update\RebootRequired"
+"""Exists while an update by Windows Update needs a restart [R]."""
+RPC_KEY = r"HKLM\SOFTWARE\Microsoft\Rpc"
+"""Its ``EpmapSavedContextCap`` is the workaround for the updates of Windows of October 2026 (harmful_updates.yml)."""
+LSA_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Lsa"
+"""``DisableDomainCreds`` is 1 if the policy "Network access: Do not allow storage of passwords and credentials for
+network authentication" is set [V, published security templates]. Then no task can have a password.
+"""
+QUORUM_KEY = r"HKLM\Cluster\Quorum"
+PRIVILEGED_KEY = r"HKU\S-1-5-19"
+"""Readable only by administrators. It always exists on XP and later [R]."""
+TERMINAL_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Terminal Server"
+"""``TSAppCompat`` is 1 on an application server of Windows 2000, and 0 in remote administration mode [R]."""
+WEB_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services\HTTP\Parameters\SslBindingInfo"
+"""Contains a key for each address and port on which HTTP.SYS, and therefore IIS, uses TLS, such as ``0.0.0.0:443`` [V,
+"SSL bindings are randomly getting deleted", Microsoft's IIS support blog]. ``SslCertHash`` is the thumbprint of the
+certificate [R]. ``netsh http show sslcert`` shows the same in the language of Windows.
+"""
+WEB_NAMES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services\HTTP\Parameters\SslSniBindingInfo"
+"""The same by host name and port, since Windows Server 2012 [V, "SSL Scalability with IIS 8", Microsoft's blogs]."""
+_STORES = {
+    "my": certificates.STORE_KEY,
+    "webhosting": r"HKLM\SOFTWARE\Microsoft\SystemCertificates\WebHosting\Certificates",
+}
+"""Registry keys of the certificate stores that IIS uses [V, "IIS 8.0 Server Name Indication", Microsoft]."""
+_WEB_PORTS = (":443", ":444")
+"""The front end of Exchange, for clients, and its back end, for the front end [V, "Exchange 2013 Clients not able to
+connect using Outlook Anywhere", Microsoft's TechNet blogs].
+"""
+DATABASES_55 = {
+    r"HKLM\SYSTEM\CurrentControlSet\Services\MSExchangeIS\ParametersPrivate": "DB Path",
+    r"HKLM\SYSTEM\CurrentControlSet\Services\MSExchangeIS\ParametersPublic": "DB Path",
+    r"HKLM\SYSTEM\CurrentControlSet\Services\MSExchangeDS\Parameters": "DSA Database file",
+}
+"""Registry values with the paths of priv.edb, pub.edb and dir.edb on Exchange 5.5 [V, a disaster recovery paper]."""
+_SERVER2003 = "5.2"
+_EVENT_LIMIT = 3000
+
+
+def read_facts(
+    session: Session,
+    role: str = "server",
+    lookback: float = 192.0,
+    *,
+    services: Mapping[str, Service] | None = None,
+    processes: Sequence[tuple[str, int]] | None = None,
+    updates: Sequence[Mapping[str, Any]] = (),
+) -> dict[str, Any]:
+    """Return the facts that the gates need from a host.
+
+    ``role``: ``server`` or ``controller``, of which only clock, backups and processes matter. ``lookback``: hours of
+    the event log to search. ``services``, ``processes``: as ``all_services`` and ``processes`` of the session, if they
+    were just read. ``updates``: entries of the catalogue whose packages may be on this host.
+
+    The keys: ``time`` (epoch seconds by the host's clock), ``drift`` (seconds by which it is ahead of the control
+    node), ``system`` (nt4, 2000, server2003, ... server2025, workstation), ``server_backup`` (whether its own backup
+    program is Windows Server Backup, which writes no event that is read here), ``backup`` (``engine``,
+    ``system_state``, ``problem``), ``processes``, ``packages`` (see ``package_files``).
+
+    Also for a controller: ``domain`` (its full name) and ``connector`` (whether Active Directory Connector is
+    installed).
+
+    Also for a server: ``rights`` (administrator, none or unknown), ``services``, ``drives``, ``pending_restart``,
+    ``waiting_files`` (the first files that wait for it, as text), ``code_page``, ``language``, ``install_path``,
+    ``databases`` (files of a 5.5 server, else None), ``application_server``, ``administrators``, ``quorum``,
+    ``web_certificates`` (thumbprints of the certificates with which IIS serves Exchange), ``lost_web_certificates``
+    (bindings of IIS to a certificate that was deleted or has no private key, such as ``0.0.0.0:444``),
+    ``windows_build`` (with its last number, such as 20348.5870, or None if unknown), ``against_harm`` (registry values
+    with a workaround for a harmful update),
+    ``command_processor`` (settings of cmd.exe that change how command lines run: name -> registry keys),
+    ``keeps_no_passwords`` (whether a policy forbids the storage of passwords, which a task needs).
+
+    ``problems`` contains the reasons for missing parts. Raises Unreachable.
+    """
+    problems: dict[str, str] = {}
+    # The first response also contains the time of a simulated estate.
+    asked = questions() if role == "server" else {"values": [WINDOWS_KEY, NAME_KEY, SHARES_KEY, NETWORK_KEY]}
+    registry = _read_or_report("registry", problems, lambda: session.registry_read(**asked))
+    moment, drift = _clock(session, problems)
+    now = session.clock.now() if moment is None else moment
+    if processes is None:
+        processes = _read_or_report("processes", problems, session.processes)
+    found: dict[str, Any] = {
+        "time": moment,
+        "drift": drift,
+        "system": None if registry is None else system_name(registry.key(WINDOWS_KEY)),
+        "backup": _backup(session, role, now, lookback),
+        "processes": None if processes is None else _images(session, processes),
+        "packages": _packages(session, role, registry, updates, problems),
+    }
+    # NTBackup is missing since Server 2008, and Windows Server Backup writes to logs that are not read here.
+    found["server_backup"] = found["system"] in MODERN_SYSTEMS
+    if role == "server":
+        found |= _server(session, registry, services, problems)
+    else:
+        older = legacy_for_host(session)
+        names = older.connector.questions()["services"] if older else []
+        there = _read_or_report("connector", problems, lambda: session.services(names)) if names else {}
+        found["connector"] = None if there is None else bool(there)
+        found["domain"] = None if registry is None else registry.key(NETWORK_KEY).value("Domain", "").lower() or None
+    return {**found, "problems": problems}
+
+
+_KEYS = (
+    WINDOWS_KEY,
+    SETUP_KEY,
+    modern_exchange.SETUP_KEY,
+    CODE_PAGE_KEY,
+    LANGUAGE_KEY,
+    SESSION_MANAGER_KEY,
+    UPDATES_KEY,
+    VOLATILE_KEY,
+    UPDATE_REBOOT_KEY,
+    REBOOT_KEY,
+    QUORUM_KEY,
+    RPC_KEY,
+    LSA_KEY,
+    PRIVILEGED_KEY,
+    TERMINAL_KEY,
+    NAME_KEY,
+    SHARES_KEY,
+    command_processor.MACHINE_KEY,
+    command_processor.USER_KEY,
+    *DATABASES_55,
+)
+
+
+def questions() -> dict[str, list[str]]:
+    """Return the registry keys that ``read_facts`` needs: ``values`` of keys, and whole ``trees``."""
+    return {"values": list(_KEYS), "trees": [WEB_KEY, WEB_NAMES_KEY, *_STORES.values()]}
+
+
+def _server(
+    session: Session,
+    registry: RegistryReading | None,
+    services: Mapping[str, Service] | None,
+    problems: dict[str, str],
+) -> dict[str, Any]:
+    if services is None:
+        services = _read_or_report("services", problems, session.all_services)
+    found: dict[str, Any] = {
+        "services": None
+        if services is None
+        else {
+            name: {"display_name": each.display_name or name, "state": each.state, "start_type": each.start_type}
+            for name, each in services.items()
+        },
+        "administrators": _read_or_report("administrators", problems, session.administrators),
+        "rights": "unknown",
+        "pending_restart": None,
+        "waiting_files": None,
+        "code_page": None,
+        "language": None,
+        "install_path": None,
+        "databases": None,
+        "application_server": None,
+        "quorum": None,
+        "web_certificates": None,
+        "lost_web_certificates": None,
+        "command_processor": None,
+        "keeps_no_passwords": None,
+    }
+    if registry is not None:
+        found |= _of_registry(registry)
+    if found["rights"] == "unknown":
+        # Windows 2000 and NT 4.0 have no registry key that shows it.
+        able = _read_or_report("rights", problems, session.is_administrator)
+        found["rights"] = {True: "administrator", False: "none", None: "unknown"}[able]
+    found["drives"] = drives.read(session, registry, problems)
+    return found
+
+
+def _images(session: Session, processes: Sequence[tuple[str, int]]) -> list[str]:
+    """Return the names of the running programs, without a PowerShell of ours, which a run ends before any setup."""
+    images = {image for image, unused_pid in processes}
+    if found := {each for each in images if each.casefold() == local_shell.PROGRAM}:
+        lines = session.command_lines(local_shell.PROGRAM)
+        images -= found if lines and all(map(local_shell.is_command_line, lines)) else set()
+    return sorted(images, key=str.casefold)
+
+
+def _packages(
+    session: Session,
+    role: str,
+    registry: RegistryReading | None,
+    updates: Sequence[Mapping[str, Any]],
+    problems: dict[str, str],
+) -> Files:
+    """Return the packages on shares of this host. They are empty if it does not report its shares.
+
+    A host that is both a server and a domain controller is read twice, but a package is hashed over the network only
+    once.
+    """
+    if registry is None:
+        return {}
+    hashes = role != "server" or not session.copies_files
+    return _read_or_report("packages", problems, lambda: shared_here(session, updates, registry, hashes=hashes)) or {}
+
+
+def _of_registry(registry: RegistryReading) -> dict[str, Any]:
+    windows, quorum = registry.key(WINDOWS_KEY), registry.key(QUORUM_KEY)
+    revision = windows.value("UBR")
+    waiting, folders = files_that_wait(registry)
+    return {
+        "rights": _rights(registry, windows.value("CurrentVersion", "")),
+        "pending_restart": _pending(registry, waiting, folders),
+        "waiting_files": pending_renames.describe_renames(waiting, folders),
+        "code_page": registry.key(CODE_PAGE_KEY).value("OEMCP"),
+        "language": registry.key(LANGUAGE_KEY).value("InstallLanguage", "").lower() or None,
+        "install_path": exchange_folder(registry),
+        "databases": _databases(registry),
+        "application_server": _application_server(registry),
+        # The key exists while the Cluster service runs.
+        "quorum": {"resource": quorum.value("Resource")} if quorum.there else None,
+        "web_certificates": _web_certificates(registry),
+        "lost_web_certificates": _lost_web_certificates(registry),
+        "command_processor": _command_processor(registry),
+        "keeps_no_passwords": registry.key(LSA_KEY).value("DisableDomainCreds") == 1,
+        "windows_build": f"{windows.value('CurrentBuildNumber')}.{revision}" if revision else None,
+        "against_harm": {"epmapsavedcontextcap": registry.key(RPC_KEY).value("EpmapSavedContextCap")},
+    }
+
+
+def _command_processor(registry: RegistryReading) -> dict[str, list[str]]:
+    """Return the settings of cmd.exe that change how command lines run, with their registry keys.
+
+    The AutoRun commands of machine and user both run. A switch of the user replaces that of the machine [V, ``cmd
+    /?``]. The command itself is not returned, because it may contain a password.
+    """
+    keys = (command_processor.USER_KEY, command_processor.MACHINE_KEY)
+    rows = {key: registry.key(key) for key in keys}
+    switches = [key for key, found in rows.items() if found.value("DelayedExpansion") is not None][:1]
+    found = {
+        "AutoRun": [key for key, found in rows.items() if found.value("AutoRun", "").strip()],
+        "DelayedExpansion": [key for key in switches if rows[key].value("DelayedExpansion") == 1],
+    }
+    return {name: places for name, places in found.items() if places}
+
+
+def _web_bindings(registry: RegistryReading) -> dict[str, Key]:
+    """Return the bindings of the ports on which IIS serves Exchange, by address or host name, and port."""
+    found = {**(registry.tree(WEB_KEY) or {}), **(registry.tree(WEB_NAMES_KEY) or {})}
+    return {name: binding for name, binding in found.items() if name.endswith(_WEB_PORTS)}
+
+
+def _web_certificates(registry: RegistryReading) -> list[str]:
+    """Return the thumbprints of the certificates with which IIS serves Exchange. Without TLS there are none."""
+    found = {each.value("SslCertHash", "") for each in _web_bindings(registry).values()}
+    return sorted(thumbprint.upper() for thumbprint in found if thumbprint)
+
+
+def _lost_web_certificates(registry: RegistryReading) -> list[str]:
+    """Return the bindings whose certificate is missing in its store, or has no private key.
+
+    Bindings to an unread store are left out.
+    """
+    stores = {name: registry.tree(key) for name, key in _STORES.items()}
+    lost = []
+    for name, binding in _web_bindings(registry).items():
+        thumbprint = certificates.thumbprint_of(binding.value("SslCertHash"))
+        # The default store is MY [V, HTTP_SERVICE_CONFIG_SSL_PARAM].
+        store = stores.get((binding.value("SslCertStoreName") or "MY").lower())
+        if thumbprint and store is not None and thumbprint not in certificates.usable(store):
+            lost.append(name)
+    return sorted(lost)
+
+
+def _databases(registry: RegistryReading) -> list[str] | None:
+    """Return the databases of Exchange 5.5. The directory lists those of 2000 and 2003."""
+    paths = [registry.key(key).value(name) for key, name in DATABASES_55.items()]
+    return [path for path in paths if path] or None
+
+
+def _application_server(registry: RegistryReading) -> bool | None:
+    terminal = registry.key(TERMINAL_KEY)
+    return terminal.value("TSAppCompat") == 1 if terminal.there else None
+
+
+def _rights(registry: RegistryReading, version: str) -> str:
+    if registry.key(PRIVILEGED_KEY).there:
+        return "administrator"
+    return "none" if version == _SERVER2003 else "unknown"
+
+
+def _pending(registry: RegistryReading, waiting: Sequence[tuple[str, str]], folders: Sequence[str]) -> list[str]:
+    """Return the reasons for a pending restart, in the words of the report."""
+    found = []
+    if any(pending_renames.affects_folders(entry, folders) for entry in waiting):
+        found.append("files are to be renamed at the next start")
+    elif waiting:
+        found.append(LEFT_OVER)
+    if registry.key(VOLATILE_KEY).value("Flags") or registry.key(UPDATES_KEY).value("UpdateExeVolatile"):
+        found.append("an update of Windows has asked for it")
+    if registry.key(UPDATE_REBOOT_KEY).there:
+        found.append("Windows Update has asked for it")
+    if registry.key(REBOOT_KEY).there:
+        found.append("parts of Windows are to be replaced at the next start")
+    return found
+
+
+def _clock(session: Session, problems: dict[str, str]) -> tuple[float | None, float | None]:
+    """Return the host's time, and by how much it is at least ahead of the control node, as the response takes time."""
+    before = session.clock.now()
+    moment = _read_or_report("clock", problems, session.local_time)
+    return (None, None) if moment is None else (moment, session.clock.drift(moment, before))
+
+
+def _backup(session: Session, role: str, now: float, lookback: float) -> dict[str, Any]:
+    """Return evidence of backups. Times are those of the host's clock, also in the request for events."""
+    problem: dict[str, str] = {}
+    sources: Sequence[str] = backup_evidence.BACKUP_SOURCES
+    ids: Sequence[int] = backup_evidence.BACKUP_IDS
+    if role == "server":
+        sources, ids = (*backup_evidence.ENGINE_SOURCES, *sources), (*backup_evidence.ENGINE_IDS, *ids)
+    since = now - lookback * 3600
+    events = _read_or_report(
+        "events",
+        problem,
+        lambda: session.events("Application", source=sources, ids=ids, since=since, limit=_EVENT_LIMIT),
+    )
+    rows = [asdict(event) for event in events or []]
+    return {
+        "engine": backup_evidence.databases(rows, now) if role == "server" else None,
+        "system_state": backup_evidence.system_state(rows, now),
+        "problem": problem.get("events"),
+    }
+
+
+def _read_or_report(what: str, problems: dict[str, str], read: Callable[[], T]) -> T | None:
+    """Return the result of ``read``. If it fails, add the reason to the problems and return None."""
+    try:
+        return read()
+    except Unreachable:
+        raise
+    except HostError as error:
+        problems[what] = error.message
+        return None

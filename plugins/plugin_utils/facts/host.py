@@ -1,0 +1,248 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data that gates and plan need from a host, read in few round trips. Nothing is changed.
+
+The result combines those of the single actions, each in its own form.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, TypeVar
+
+from ..actions.results import sentence
+from ..cluster.failover import FailoverCluster
+from ..exchange.catalogue.modern_exchange import EDGE, TOOLS
+from ..exchange.maintenance import nlb
+from ..exchange.maintenance.incomplete_recovery import observe
+from ..exchange.maintenance.maintenance_base import read_maintenance_note
+from ..exchange.servers import certificates, setup_prerequisites
+from ..exchange.servers.exchange_info import read_exchange
+from ..exchange.servers.other_roles import other_work
+from ..exchange.state_files import backups_due, run_claim
+from ..exchange.state_files.note_files import question
+from ..exchange.state_files.server_record import GROUP, MISSING, OTHER_SERVICES, questions, read_entry
+from ..hosts.console import machine
+from ..hosts.errors import HostError, Refused, Unreachable, Unreadable
+from ..hosts.session import Session
+from ..legacy_loader import legacy_for_host
+from ..updates import security
+from ..updates.procedures import procedure_of
+from ..updates.server_state import server_state
+from . import drives
+from .facts import questions as questions_of_facts
+from .facts import read_facts
+from .shared_reads import read_backup_due, read_interfering, read_updates
+
+NOT_SAID = "It is a node of a cluster of Exchange 2000 or 2003, and the inventory does not say so."
+SAY_IT = "Name an update for it in mailops_exchange_update, or put it into the group exchange_2003."
+_MEMBERSHIP = ("nodes", "without_vote", "majority", "quarantined_until")
+T = TypeVar("T")
+Reach = Callable[[Callable[[], T]], T]
+"""Calls a function that reads, and retries for a while if the host does not respond."""
+
+
+@dataclass(frozen=True)
+class Wanted:
+    """The purpose of reading a host."""
+
+    known: Mapping[str, dict[str, Any]]
+    """The catalogue."""
+    keys: Sequence[str]
+    """The updates of the run, in their order."""
+    updates: Mapping[str, dict[str, Any]]
+    """Their entries, and those of the updates that they require."""
+    settle: float = 0
+    """Seconds for the cluster to come to rest."""
+    database_timeout: float = 0
+    """Seconds for a virtual server of Exchange 2000 to come online, because its store may upgrade its databases."""
+    set_name: str | None = None
+    """The load-balanced set of a front-end, or None."""
+    method: str = "auto"
+    """The method that switches the front-end in its set."""
+    said: str | None = None
+    """The state of the front-end, as tasks of the operator have determined it (method hook)."""
+    extra: Sequence[str] = ()
+    """Additional services to stop."""
+    keep: Sequence[str] = ()
+    """Services to keep running."""
+    shipped_maps: Sequence[str] = ()
+    """See ``read_connector``, as for ``maps``."""
+    maps: Mapping[str, str | None] = field(default_factory=dict)
+    lookback: float | None = None
+    """Hours of the event log to search for backups, or None if no gates are judged."""
+
+
+def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
+    """Return the data of a host. Each part has the form of the action that reads it alone.
+
+    ``exchange``, ``packages``, ``installations``, ``note``: as exchange_info returns them.
+
+    ``cluster``: as in cluster_info, or None for a host without one. ``cluster_problem`` and ``cluster_remedy`` say why
+    it could not be read.
+
+    ``rotation``: as in nlb_info.
+
+    ``maintenance``: how far a run has put a server of Exchange 2013 or later into maintenance, or None.
+
+    ``dag_note``: what a run has noted of the databases of the server's availability group, or None.
+
+    ``nodes``: the states of the group's members in its cluster. ``without_vote``: members whose vote an administrator
+    has removed. ``majority``: whether the cluster keeps its majority without this host. ``quarantined_until``: end of
+    the time for which the cluster keeps this host out. Each is None if unknown.
+
+    ``at_work``: the claim of another run, as ``ObservedClaim``, or None. ``other_work``: other tasks of the host
+    besides Exchange. ``connector``: as in connector_info.
+
+    ``unwell``: ``services`` and ``databases`` that have not recovered after an update, or None.
+
+    ``interfering``, ``backup_due``, ``exchange55`` and ``optimizer_by_hand`` have the form of their actions.
+    ``gate_facts``: as in preflight_facts, or None. Raises HostError if the host cannot be judged at all.
+    """
+    exchange = reach(lambda: read_exchange(session))
+    found = {"exchange": exchange, **read_updates(session, exchange, wanted.updates, None)}
+    found["maintenance"] = read_maintenance_note(session) if security.parts(exchange["build"]) else None
+    found["dag_note"] = read_entry(session, GROUP) if exchange["member"] else None
+    found |= _membership(session, exchange["computer_name"]) if exchange["member"] else dict.fromkeys(_MEMBERSHIP)
+    found |= _cluster(session, wanted, reach, exchange)
+    return {**found, **reach(lambda: _around(session, wanted, exchange))}
+
+
+def _membership(session: Session, name: str) -> dict[str, Any]:
+    """Return the state of the cluster of an availability group. Parts that cannot be read are None."""
+    found: dict[str, Any] = dict.fromkeys(_MEMBERSHIP)
+    with contextlib.suppress(Refused, Unreadable):
+        cluster = FailoverCluster(session)
+        found["nodes"] = cluster.nodes()
+        found["without_vote"] = cluster.without_vote()
+        found["majority"] = cluster.keeps_majority_without(name)
+    if not found["nodes"]:
+        # A node that is in quarantine cannot ask its cluster.
+        with contextlib.suppress(Refused, Unreadable):
+            found["quarantined_until"] = FailoverCluster(session).quarantined_until(name) or None
+    return found
+
+
+def _cluster(session: Session, wanted: Wanted, reach: Reach[Any], exchange: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the cluster, or why it cannot be read. Gates and plan report that reason."""
+    cluster, problem, remedy = None, None, None
+    older = legacy_for_host(session)
+    if not exchange["clustered"] or exchange["member"]:
+        return dict.fromkeys(("cluster", "cluster_problem", "cluster_remedy"))
+    if older is None:
+        return {"cluster": None, "cluster_problem": NOT_SAID, "cluster_remedy": SAY_IT}
+
+    def read() -> Any:
+        if procedure_of(exchange["product"]).upgrade == "itself":
+            return older.read_cluster_at_rest(session, wanted.settle, wanted.database_timeout)
+        return older.read_cluster(session, wanted.settle)
+
+    try:
+        cluster = reach(read).to_dict()
+    except Unreachable:
+        raise
+    except HostError as error:
+        problem, remedy = sentence(error.message), sentence(error.remedy, capital=True) or None
+    return {"cluster": cluster, "cluster_problem": problem, "cluster_remedy": remedy}
+
+
+def _around(session: Session, wanted: Wanted, exchange: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the rest of the data. It is read after the cluster has come to rest, which may take a while."""
+    judged = wanted.lookback is not None
+    updates = list(wanted.updates.values())
+    asks = judged and setup_prerequisites.are_due(updates, exchange)
+    older = legacy_for_host(session)
+    connector = older.connector.questions() if older else {"values": [], "services": []}
+    setup = setup_prerequisites.questions() if asks else {"lines": [], "values": []}
+    asked = questions_of_facts() if judged else {"values": [], "trees": []}
+    session.ask_ahead(
+        [
+            *(question(session, name) for name in (backups_due.NOTE, run_claim.NOTE)),
+            *questions(session, OTHER_SERVICES, *([MISSING] if security.parts(exchange["build"]) else [])),
+            *(machine.questions() if judged else []),
+            *setup["lines"],
+            *([drives.QUEUE] if judged and security.parts(exchange["build"]) else []),
+        ],
+        values=[*connector["values"], *asked["values"], *setup["values"]],
+        trees=[*asked["trees"], *([certificates.STORE_KEY] if judged and exchange["role"] == EDGE else [])],
+        services=connector["services"],
+    )
+    services = session.all_services()
+    procedure = procedure_of(exchange["product"])
+    processes = session.processes() if procedure.observed else None
+    entries = [wanted.known[key] for key in wanted.keys]
+    # The setting may apply to all hosts, but no client connects to a computer with only the management tools.
+    balanced = wanted.set_name if exchange["role"] != TOOLS else None
+    found = {
+        "at_work": run_claim.read(session),
+        "other_work": other_work(services),
+        "rotation": read_rotation(session, balanced, wanted.method, wanted.said) if balanced else None,
+        "interfering": read_interfering(session, wanted.extra, wanted.keep, services),
+        "connector": None,
+        "backup_due": read_backup_due(session, wanted.known),
+        "exchange55": None,
+        "optimizer_by_hand": None,
+        "unwell": observe(session, member=exchange["member"]) if security.parts(exchange["build"]) else None,
+        "gate_facts": None,
+    }
+    if older:
+        found["connector"] = older.connector.read_connector(session, entries, wanted.shipped_maps, wanted.maps)
+        found["exchange55"] = older.observe55(session, exchange, updates, services=services, processes=processes)
+        if procedure.optimizer and exchange["clustered"]:
+            found["optimizer_by_hand"] = older.optimizer_by_hand.observe(session)
+    if wanted.lookback is not None:
+        facts = read_facts(
+            session,
+            "server",
+            wanted.lookback,
+            services=services,
+            processes=processes,
+            updates=updates,
+        )
+        if asks:
+            facts["setup"] = _read_or_none(lambda: setup_prerequisites.read(session, exchange, updates))
+        if exchange["role"] == EDGE:
+            facts["store"] = _read_or_none(lambda: certificates.in_store(session))
+        found["gate_facts"] = facts
+    return found
+
+
+def _read_or_none(read: Callable[[], dict[str, Any]]) -> dict[str, Any] | None:
+    """Return the result of ``read``, or None if the host does not report it. A gate reports the missing data."""
+    try:
+        return read()
+    except Unreachable:
+        raise
+    except HostError:
+        return None
+
+
+def for_plan(found: Mapping[str, Any], front_end: bool | None, *, internet_facing: bool = False) -> dict[str, Any]:
+    """Return the data of a host for the planner, without the parts that only the gates need.
+
+    ``front_end`` and ``internet_facing`` are set by the operator; the first one overrides the directory. ``under_way``:
+    an earlier run has started an installation there, or taken the node out of its cluster. Such a host is finished even
+    after a failure elsewhere or after the maintenance window.
+    """
+    whole = {part: seen for part, seen in found.items() if part != "gate_facts"}
+    out = (found["cluster"] or {}).get("service", "running") != "running"
+    whole["under_way"] = server_state(found).unfinished or out
+    if internet_facing:
+        whole["internet_facing"] = True
+    return whole if front_end is None else {**whole, "front_end": front_end}
+
+
+def read_rotation(session: Session, name: str, method: str, said: str | None = None) -> dict[str, Any]:
+    """Return ``set``, ``method`` (nlb, hook, none) and ``state`` of a front-end in its load-balanced set.
+
+    With the method hook, tasks of the operator determine the state (``said``). With nlb, ``held`` tells whether a run
+    of this collection keeps the front-end out of its set. Raises Refused without Network Load Balancing.
+    """
+    if method in ("hook", "none"):
+        return {"set": name, "method": method, "state": said if method == "hook" else nlb.IN}
+    balancing = nlb.read(session)
+    nlb.check_present(session, balancing, name)
+    return balancing.place(name)

@@ -1,0 +1,148 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Functions with which several actions read a host. Nothing is changed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict
+from functools import partial
+from typing import Any
+
+from ..exchange.catalogue.modern_exchange import describe_version
+from ..exchange.installer import install, package
+from ..exchange.installer.outcome import shown_at_once
+from ..exchange.maintenance import interfering_services
+from ..exchange.servers.exchange_info import read_marks
+from ..exchange.state_files import backups_due
+from ..gates import backup_evidence
+from ..gates.interfering import interfering as pick
+from ..gates.interfering import runs_on
+from ..hosts.models import Event, Service
+from ..hosts.session import Session
+from ..legacy_loader import legacy_for_host
+from ..updates.kinds import kind_of
+from ..updates.security import for_cumulative, parts
+
+_EVENTS = 3000
+_SLACK = 600
+"""Seconds by which events are requested earlier than needed. Their own times decide which of them count."""
+
+
+def describe(exchange: Mapping[str, Any]) -> str:
+    """Return Exchange and its level as a sentence."""
+    if not exchange["installed"]:
+        return "Exchange is not installed."
+    if parts(exchange["build"]):
+        return f"{describe_version(exchange)}."
+    pack = f"service pack {exchange['service_pack']}" if exchange["service_pack"] else "no service pack"
+    return f"Exchange {exchange['product']} with {pack}, build {exchange['build']}."
+
+
+def notices(session: Session, exchange: Mapping[str, Any]) -> list[str]:
+    """Return notices for the operator, although nothing is wrong."""
+    if not exchange["installed"] or exchange.get("store_version") or parts(exchange["build"]):
+        return []
+    return [
+        f"{session.host} does not report the file version of store.exe; only registry and directory show its level."
+    ]
+
+
+def read_updates(
+    session: Session,
+    exchange: dict[str, Any],
+    updates: Mapping[str, dict[str, Any]],
+    source: str | None,
+    *,
+    installed: bool = False,
+) -> dict[str, Any]:
+    """Return ``packages``, ``installations`` and ``note``: the progress of these updates on the host.
+
+    ``installed``: the updates should be installed by now, so their packages are not read, which would take time for
+    hashes.
+
+    Adds ``unproven_hotfixes`` to ``exchange``: hotfixes whose installation met a file in use. Only the registry shows
+    them, and they have to be installed again. Therefore they are removed from ``hotfixes``.
+    """
+    updates = {key: update for key, update in updates.items() if may_concern(update, exchange, updates.values())}
+    packages = {
+        key: package.observe(session, update, source, session.own(key), look=True)
+        for key, update in updates.items()
+        if not installed
+    }
+    installations = {key: install.observe(session, update, exchange) for key, update in updates.items()}
+    older = legacy_for_host(session)
+    note = older.read_owners(session) if older else None
+    unproven = {updates[key]["result"].get("hotfix") for key, found in installations.items() if found["unproven"]}
+    exchange["unproven_hotfixes"] = sorted(unproven & set(exchange["hotfixes"]))
+    exchange["hotfixes"] = [fix for fix in exchange["hotfixes"] if fix not in unproven]
+    return {"packages": packages, "installations": installations, "note": note}
+
+
+def may_concern(update: Mapping[str, Any], exchange: Mapping[str, Any], updates: Iterable[Mapping[str, Any]]) -> bool:
+    """Return whether an update may be for a host, now or after one of the cumulative updates.
+
+    Of the packages of one release, at most one is for it.
+    """
+    builds = [exchange["build"], *(other["result"]["build"] for other in updates if kind_of(other).whole)]
+    return not kind_of(update).one_of_many or any(for_cumulative(update, build) for build in builds)
+
+
+def find_interfering(extra: Sequence[str], keep: Sequence[str]) -> interfering_services.Find:
+    """Return the function that selects the interfering services from all services."""
+    return partial(pick, extra=extra, keep=keep)
+
+
+def is_protected(name: str) -> bool:
+    """Return whether a service must keep running: it is required, or it cannot be stopped."""
+    return runs_on(name)
+
+
+def read_interfering(
+    session: Session, extra: Sequence[str], keep: Sequence[str], services: Mapping[str, Service] | None = None
+) -> dict[str, Any]:
+    """Return ``running`` and ``note`` of the interfering services. ``services``: all services, if just read."""
+    return interfering_services.observe(session, find_interfering(extra, keep), is_protected, services)
+
+
+def left_connector(host: str, connector: Mapping[str, Any], known: Mapping[str, Mapping[str, Any]]) -> str:
+    """Return what remains to be done if Active Directory Connector is not upgraded. ``known``: the catalogue."""
+    title = known[connector["update"]]["title"] if connector["update"] else "the service pack"
+    return (
+        f"{host}: Active Directory Connector {connector['version'] or '(unknown version)'} was left as it is; {title}"
+        " brings a newer one, with a setup of its own in its folder ADC\\I386."
+    )
+
+
+def read_backup_due(
+    session: Session, known: Mapping[str, dict[str, Any]], elsewhere: Iterable[Mapping[str, float]] = ()
+) -> dict[str, Any] | None:
+    """Return the state of the backup that is due since a service pack, or None if nothing is noted."""
+
+    def is_installed(key: str) -> bool:
+        # An update that is missing in the catalogue cannot be looked for. An unnecessary backup does less harm.
+        return key not in known or shown_at_once(known[key], read_marks(session))
+
+    return backups_due.observe(session, is_installed, newest_backups, partial(engine_events, session), elsewhere)
+
+
+def newest_backups(events: Sequence[Event], now: float) -> dict[str, dict[str, Any]]:
+    """Return the newest valid full backup of each database: path in small letters -> ``file`` and ``time``."""
+    found = backup_evidence.databases([asdict(event) for event in events], now)["databases"]
+    return {
+        key: {"file": entry["file"], "time": now - entry["age"] * 3600}
+        for key, entry in found.items()
+        if not entry["spoiled"]
+    }
+
+
+def engine_events(session: Session, since: float) -> list[Event]:
+    """Return the engine's events since a moment of the host's own clock, which also dates them."""
+    return session.events(
+        "Application",
+        source=backup_evidence.ENGINE_SOURCES,
+        ids=backup_evidence.ENGINE_IDS,
+        since=since - _SLACK,
+        limit=_EVENTS,
+    )

@@ -1,0 +1,245 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A server with Exchange in the estate."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from datetime import datetime
+from typing import Any
+
+from ..dag.state import UNRESTRICTED
+from ..exchange.maintenance.default_start_types import default_start_type
+from ..gates.authentication import USE
+from ..gates.model import read_data
+from ..updates.procedures import PROCEDURES
+from . import machines
+from .observed_servers import Found, Names, ObservedServers, Written, hours, is_modern
+
+YEAR = 8760.0
+_HOTFIX = re.compile(r"(KB|Q)[0-9]{6,7}")
+_START = {"auto": "automatic", "manual": "manual", "disabled": "disabled"}
+_BALANCERS = {"nlb": "nlb", "hook": "hardware", "none": "none"}
+#: Services of every server with Exchange 5.5. All others belong to optional components.
+_CORE_55 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeMCA")
+#: Services that are off after an installation of Exchange 2000 and 2003 [R]. The estate names them if they are in use.
+_OFF_AT_FIRST = ("POP3Svc", "IMAP4Svc", "NntpSvc")
+
+
+def server(seen: ObservedServers, names: Names, name: str) -> Written:
+    """Return the host of the estate. ``name``: its name in the inventory."""
+    found = seen.hosts[name]
+    exchange, facts = found["exchange"], found.get("facts") or {}
+    system = exchange["os"]["name"]
+    written: Written = {"os": "windows11" if system == "workstation" else system}
+    if name != names.hosts[name]:
+        written["inventory_name"] = name
+    if exchange["os"]["service_pack"] or not is_modern(exchange):
+        written["os_service_pack"] = exchange["os"]["service_pack"]
+    if not is_modern(exchange):
+        written["channel"] = seen.connections.get(name) or "winrm"
+    written["product"] = exchange["product"]
+    written |= (
+        _modern_server(seen, names, name) | machines.places(facts)
+        if is_modern(exchange)
+        else _legacy_server(seen, names, name)
+    )
+    if fixes := [fix for fix in exchange["hotfixes"] if _HOTFIX.fullmatch(fix)]:
+        written["hotfixes"] = fixes
+    written |= _load_balancing(found) | machines.machine(facts)
+    if facts.get("keeps_no_passwords"):
+        written["keeps_no_passwords"] = True
+    elif (
+        seen.is_gate_closed("setup_account", name)
+        and (seen.directory.get("account") or {}).get("accepted") is not False
+    ):
+        written["setup_rights"] = False
+    if mark := machines.restart(facts):
+        written["pending_restart"] = mark if is_modern(exchange) else True
+    if services := {**machines.services(found, modern=is_modern(exchange)), **_components(exchange)}:
+        written["services"] = services
+    if habits := facts.get("command_processor"):
+        words = {"AutoRun": ("autorun", "rem"), "DelayedExpansion": ("delayed_expansion", True)}
+        written["command_processor"] = dict(words[habit] for habit in habits)
+    modern = is_modern(exchange)
+    if backups := _modern_backups(seen, exchange) if modern else machines.backups(facts, _nodes(seen, found)):
+        written["backups"] = backups
+    return written
+
+
+def _nodes(seen: ObservedServers, found: Found) -> list[Found]:
+    """Return the facts of the nodes in the same cluster."""
+    cluster = (found.get("cluster") or {}).get("name")
+    nodes = [
+        each for each in seen.usable_hosts.values() if cluster and (each.get("cluster") or {}).get("name") == cluster
+    ]
+    return [each.get("facts") or {} for each in nodes]
+
+
+def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
+    """Return what only a server with Exchange 2003 or earlier has."""
+    found = seen.hosts[name]
+    exchange = found["exchange"]
+    written: Written = {"service_pack": exchange["service_pack"] or 0}
+    if exchange.get("edition"):
+        written["edition"] = exchange["edition"]
+    if exchange.get("suite_service_pack"):
+        written["suite_service_pack"] = exchange["suite_service_pack"]
+    entry = (seen.directory.get("servers") or {}).get(exchange["computer_name"]) or {}
+    said = found.get("front_end")
+    if (entry.get("front_end") if said is None else said) and PROCEDURES[exchange["product"]].front_end:
+        written["role"] = "front_end"
+    if exchange["clustered"] and (found.get("cluster") or {}).get("name"):
+        written["cluster"] = found["cluster"]["name"]
+    path = str((found.get("facts") or {}).get("install_path") or "C:")
+    if path[:1].upper() != "C":
+        written["exchange_drive"] = path[0].upper()
+    own = found.get("exchange55") or {}
+    if addons := list(own.get("addons") or {}):
+        written["addons"] = addons
+    if watched := names.all_of(own.get("monitors") or []):
+        written["monitors"] = watched
+    lacking = _lacking_fixes(exchange)
+    return written | ({"lacks": lacking} if lacking else {})
+
+
+def _lacking_fixes(exchange: Found) -> list[str]:
+    """Return the missing hotfix of Windows. In an estate, a server outside a cluster has it by default."""
+    asked = "KB831464"
+    system = exchange["os"]
+    due = system["name"] == "server2003" and system["service_pack"] == 0 and not exchange["clustered"]
+    return [asked] if due and asked not in exchange["hotfixes"] else []
+
+
+def _components(exchange: Found) -> dict[str, Any]:
+    """Return the optional services of a version, and those that are off after its installation."""
+    if is_modern(exchange):
+        return {}
+    if not PROCEDURES[exchange["product"]].active_directory:
+        extra = [name for name in exchange["services"] if name.startswith("MSExchange") and name not in _CORE_55]
+    else:
+        extra = [name for name in _OFF_AT_FIRST if _runs(exchange["services"].get(name))]
+    return {name: _plain_service(name, exchange["services"][name]) for name in extra}
+
+
+def _runs(service: Found | None) -> bool:
+    return bool(service) and service is not None and service["start_type"] != "disabled"
+
+
+def _plain_service(name: str, found: Found) -> Any:
+    return machines.service(name, "", "running" if found["state"] == "running" else "stopped", found["start_type"])
+
+
+def _modern_server(seen: ObservedServers, names: Names, name: str) -> Written:
+    """Return what only a server with Exchange 2013 or later has."""
+    found = seen.hosts[name]
+    exchange, facts = found["exchange"], found.get("facts") or {}
+    computer = exchange["computer_name"]
+    told = (seen.organization.get("servers") or {}).get(computer) or {}
+    entry = (seen.directory.get("servers") or {}).get(computer) or {}
+    written: Written = {"build": exchange["build"]}
+    if exchange["role"] != "mailbox":
+        written["role"] = exchange["role"]
+    if exchange["role"] == "edge" and entry:
+        written["subscribed"] = True
+    if edition := str(told.get("edition") or "").lower():
+        written["edition"] = "enterprise" if edition.startswith("enterprise") else "standard"
+    if site := told.get("site") or entry.get("site") or exchange.get("site"):
+        written["site"] = site
+    if found.get("internet_facing"):
+        written["internet_facing"] = True
+    if exchange["unfinished_setup"] == "install":
+        written["installation_broken_off"] = True
+    written |= _member(seen, computer, told)
+    if components := {part: each["registry"] | each["directory"] for part, each in _inactive_components(told)}:
+        written["components"] = components
+    if types := _start_types(exchange["services"]):
+        written["start_types"] = types
+    if lacks := _lacks(facts.get("setup") or {}):
+        written["lacks"] = lacks
+    if any(name.endswith(":444") for name in facts.get("lost_web_certificates") or []):
+        written["lost_certificate"] = True
+    ends = _certificate(told, facts, facts.get("time") or 0)
+    return written | ({"certificate_ends": ends} if ends is not None and ends < YEAR - 24 else {})
+
+
+def _inactive_components(told: Found) -> Iterator[tuple[str, Found]]:
+    for part, each in (told.get("components") or {}).items():
+        if each["registry"] or each["directory"]:
+            yield part, each
+
+
+def _member(seen: ObservedServers, computer: str, told: Found) -> Written:
+    """Return an administrator's limits for the databases that the server takes over."""
+    member: Found = next((dag["members"][computer] for dag in seen.dags.values() if computer in dag["members"]), {})
+    policy = member.get("policy") or told.get("activation_policy")
+    written: Written = {"activation_policy": policy} if policy not in (None, UNRESTRICTED) else {}
+    if member.get("move_now"):
+        written["move_now"] = True
+    if member.get("max_active") is not None:
+        written["max_active"] = member["max_active"]
+    return written
+
+
+def _start_types(services: Mapping[str, Found]) -> dict[str, str]:
+    """Return the start types of Exchange's services that differ from those after an installation."""
+    types = {
+        name: (default_start_type(name), each["start_type"])
+        for name, each in services.items()
+        if name.startswith("MSE")
+    }
+    return {name: _START[now] for name, (was, now) in types.items() if was and now in _START and was != now}
+
+
+def _lacks(setup: Found) -> list[str]:
+    """Return the prerequisites of setup that Windows lacks, in the words of the estate."""
+    if not setup:
+        return []
+    programs = read_data("setup.yml")["programs"]
+    least = read_data("setup.yml")["releases"]["4.8"]
+    found = [word for word in programs if word not in setup["found"]]
+    if (setup["framework"] or 0) < least:
+        found.append("framework")
+    if setup["lost_packages"]:
+        found.append("installer_package")
+    if setup["lost_folders"]:
+        found.append("folder")
+    return found
+
+
+def _certificate(told: Found, facts: Found, now: float) -> float | None:
+    """Return the hours until the first certificate expires that a service of Exchange uses."""
+    bound = facts.get("web_certificates") or []
+    ends = [
+        (datetime.fromisoformat(each["ends"]).timestamp() - now) / 3600
+        for each in told.get("certificates") or []
+        if USE not in each["services"] and (each["services"] or each["thumbprint"] in bound)
+    ]
+    return hours(min(ends, default=None))
+
+
+def _modern_backups(seen: ObservedServers, exchange: Found) -> Written:
+    """Return the oldest last full backup of the databases that are active on the server, and whether one is running."""
+    databases = seen.organization.get("databases")
+    own = [each for each in (databases or {}).values() if each["server"] == exchange["computer_name"]]
+    own = [each for each in own if not each["recovery"] and each["mounted"] is not False]
+    if databases is None or not own:
+        return {}
+    running = {"running": True} if any(each.get("backup_running") for each in own) else {}
+    if any(not each["last_full_backup"] for each in own):
+        return {**running, "databases": None}
+    now = max(float((found.get("facts") or {}).get("time") or 0) for found in seen.usable_hosts.values())
+    oldest = min(datetime.fromisoformat(each["last_full_backup"]).timestamp() for each in own)
+    return {**running, "databases": hours((now - oldest) / 3600)}
+
+
+def _load_balancing(found: Found) -> Written:
+    """Return the load-balanced set of the server."""
+    rotation = found.get("rotation") or {}
+    if not rotation.get("set"):
+        return {}
+    method = _BALANCERS.get(str(rotation.get("method")), "hardware")
+    modern = is_modern(found["exchange"])
+    return {"load_balanced": rotation["set"], "balancer": "hardware" if modern and method == "nlb" else method}

@@ -1,0 +1,255 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Clusters with Exchange 5.5: checks whether an installer may start on a node, and brings their group back online.
+
+Exchange 5.5 has one group in a cluster of two nodes. Its services are Generic Service resources of that group [V,
+Q290651]. A service pack is first installed on the node that owns the group, and the group is not moved: Setup takes the
+services offline and brings them online again [V, KB 328839, Q221393]. A hotfix does not support clusters: while it is
+installed on the node that owns the group's disks, the group has to be offline [V, Q271634].
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from ....exchange.installer.installer import Installer
+from ....exchange.installer.outcome import has_update
+from ....exchange.servers.exchange_info import read_marks
+from ....hosts.computer import computer_name
+from ....hosts.errors import CommandFailed, HostError, Refused
+from ....hosts.jobs import Job
+from ....hosts.process_names import running_on
+from ....hosts.session import Session
+from ....updates.kinds import kind_of
+from ...cluster import operations
+from ...cluster.model import ClusterState
+from ...cluster.run_and_wait import TRANSIENT
+from ...cluster.state_reader import SERVICE, read_cluster
+
+GENERIC = "Generic Service"
+"""Type of the resources for services of Exchange 5.5 [V, Q290651]. Later versions have their own types."""
+INSTALLERS = ("setup.exe", "update.exe", "xcopy.exe")
+"""Programs that must not run while a service pack is installed [V, KB 328839]."""
+_ANSWER = 300.0
+_KEPT = frozenset(kind.lower() for kind in operations.KEPT_TYPES)
+
+
+def group_of(cluster: Mapping[str, Any]) -> str | None:
+    """Return the group of Exchange 5.5 in a cluster (as ``ClusterState.to_dict``), or None if there is none.
+
+    It is recognised by the service of one of its resources, not by a name.
+    """
+    for name, group in cluster["groups"].items():
+        hold = group["hold"]
+        if group["virtual_server"] and hold and cluster["resources"][hold["resource"]]["type"] == GENERIC:
+            return str(name)
+    return None
+
+
+def services_of(state: ClusterState, group: str) -> list[str]:
+    """Return the short names of the services behind the group's resources."""
+    configured = state.configuration.resources if state.configuration else {}
+    names = [configured[name].private.get("servicename", "") for name in state.resources_of(group)]
+    return [name for name in names if name]
+
+
+def read_when_ready(session: Session, timeout: float = _ANSWER) -> ClusterState:
+    """Return the cluster as this node sees it. Wait if its service has just started. ``timeout``: seconds."""
+    return session.wait(
+        lambda: read_cluster(session),
+        what="the Cluster service to answer",
+        timeout=timeout,
+        tolerate=TRANSIENT,
+    )
+
+
+def read_node(session: Session, update: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the state of a node for an installation on another node. Nothing is changed.
+
+    The result has ``node`` (its computer name), ``installing`` (running installers), ``exchange`` (``product``,
+    ``service_pack``, ``build``, ``hotfixes``) and ``cluster`` (as ``ClusterState.to_dict``).
+    """
+    installer = Installer(update, session.place)
+    installing = running_on(session, {*INSTALLERS, *installer.programs})
+    if Job(session, installer.folder, installer.task).observe().phase == "running":
+        installing.append(f"the job of {update['id']}")
+    marks = read_marks(session)
+    return {
+        "node": computer_name(session),
+        "installing": installing,
+        "exchange": {key: marks[key] for key in ("product", "service_pack", "build", "hotfixes")},
+        "cluster": read_cluster(session).to_dict(),
+    }
+
+
+def check_may_install(session: Session, update: Mapping[str, Any], peers: Sequence[Mapping[str, Any]]) -> None:
+    """Raise Refused if an installer of Exchange 5.5 must not start on this node now. Outside a cluster it does nothing.
+
+    ``peers``: current results of ``read_node`` on the other nodes.
+    """
+    found = session.services([SERVICE]).get(SERVICE)
+    if found is None or (found.state == "stopped" and found.start_type == "disabled"):
+        return
+    here = computer_name(session)
+    if found.state not in ("running", "stopped"):
+        raise Refused(
+            f"{update['id']} is not installed: the Cluster service of {here} is {found.state}",
+            remedy="Wait until it has settled, and start again.",
+        )
+    own = read_cluster(session).to_dict() if found.state == "running" else None
+    reasons = obstacles(update, here, own, peers)
+    if reasons:
+        raise Refused(
+            f"{update['id']} is not installed on {here}: {'; '.join(what for what, unused in reasons)}",
+            remedy=" ".join(dict.fromkeys(remedy for unused, remedy in reasons)),
+        )
+
+
+def obstacles(
+    update: Mapping[str, Any], here: str, own: Mapping[str, Any] | None, peers: Sequence[Mapping[str, Any]]
+) -> list[tuple[str, str]]:
+    """Return the reasons why the update must not be installed on the node ``here`` now, each with a remedy.
+
+    ``own``: the cluster as this node sees it, or None while its Cluster service is stopped. ``peers``: results of
+    ``read_node`` on the other nodes. A missing result is a reason as well.
+    """
+    views = [own, *(peer.get("cluster") for peer in peers)]
+    view = next((entry for entry in views if entry and entry["service"] == "running" and entry["nodes"]), None)
+    if view is None:
+        return [
+            ("no node reports the owner of the group with Exchange", "Start the Cluster service on the other node.")
+        ]
+    group = group_of(view)
+    if group is None:
+        return [("the cluster has no group of Exchange 5.5", "See that the host is a node of the right cluster.")]
+    told = {str(peer["node"]).casefold(): peer for peer in peers}
+    reasons = []
+    for node in view["nodes"]:
+        peer = told.get(node.casefold())
+        if node.casefold() == here.casefold():
+            continue
+        if peer is None:
+            reasons.append((f"it is unknown whether an installer is running on {node}", f"Check that {node} responds."))
+        elif peer["installing"]:
+            busy = ", ".join(peer["installing"])
+            reasons.append((f"{busy} runs on {node}", f"Let it end on {node}: one node at a time is updated."))
+    mine = view["groups"][group]["owner"].casefold() == here.casefold()
+    if mine and own is None:
+        reasons.append((f"the node owns {group}, and its Cluster service is stopped", "Start the Cluster service."))
+    if kind_of(update).cluster55 == "in_place":
+        return reasons + _against_service_pack(update, view, group, mine, told)
+    return reasons + _against_hotfix(view, group, mine, own)
+
+
+def _against_service_pack(
+    update: Mapping[str, Any], view: Mapping[str, Any], group: str, mine: bool, told: Mapping[str, Mapping[str, Any]]
+) -> list[tuple[str, str]]:
+    found = view["groups"][group]
+    reasons = []
+    if found["state"] != "online" or (idle := _not_in(view, group, ("online",))):
+        what = f"{group} is {_words(found['state'])}" if found["state"] != "online" else ", ".join(idle)
+        reasons.append((what, f"Bring {group} online on its current node, and start again."))
+    active = told.get(found["owner"].casefold())
+    if not mine and active is not None and not has_update(update, active["exchange"]):
+        reasons.append(
+            (
+                f"{found['owner']}, which owns {group}, does not have it yet",
+                f"Update {found['owner']} first; {group} is not moved for a service pack.",
+            )
+        )
+    return reasons
+
+
+def _against_hotfix(
+    view: Mapping[str, Any], group: str, mine: bool, own: Mapping[str, Any] | None
+) -> list[tuple[str, str]]:
+    if not mine or own is None:
+        owner = view["groups"][group]["owner"]
+        return [
+            (f"{owner} owns {group} and the disks of Exchange", f"Move {group}, which is offline, to this node first.")
+        ]
+    busy = _not_in(own, group, ("offline",), exchange=True)
+    reasons = [
+        (what, f"Take the resources of {group} offline but for its addresses, names and disks.") for what in busy
+    ]
+    reasons += [
+        (what, f"Bring the addresses, names and disks of {group} online on this node.")
+        for what in _not_in(own, group, ("online",), exchange=False)
+    ]
+    return reasons
+
+
+def _not_in(view: Mapping[str, Any], group: str, states: Iterable[str], exchange: bool | None = None) -> list[str]:
+    """Return the group's resources in other states. ``exchange``: only Exchange's own ones, or only all others."""
+    return [
+        f"{name} is {_words(entry['state'])}"
+        for name, entry in view["resources"].items()
+        if entry["group"] == group
+        and (exchange is None or exchange == (entry["type"].lower() not in _KEPT))
+        and entry["state"] not in states
+    ]
+
+
+def restore_group(
+    session: Session, group: str, update: Mapping[str, Any], first_owner: str | None, timeout: float
+) -> dict[str, Any]:
+    """Bring the group back online after a failed turn. ``timeout``: seconds for everything.
+
+    After a service pack the group comes online on its current node, and is never moved. After a hotfix it is first
+    moved to ``first_owner``, still offline. If that fails, it comes online on its current node, because a hotfix does
+    not upgrade the databases. Returns ``changed``, ``before``, ``after``, ``events`` and ``msg``.
+    """
+    started = session.clock.now()
+    state = read_cluster(session, settle=timeout)
+    name = state.find_group(group)
+    if name is None:
+        raise Refused(f"the cluster has no group {group}, or its service does not run on this node")
+    found = state.groups[name]
+    before = {"owner": found.owner, "state": found.state}
+    events: list[dict[str, Any]] = []
+    if found.state == "online":
+        # Setup may have brought the group online itself. The change record still needs the end of the outage.
+        events = [{"virtual_server": name, "event": "online", "at": session.clock.now()}]
+        return _result(name, before, before, events, changed=False)
+
+    def rest() -> float:
+        return max(timeout - (session.clock.now() - started), 0.0)
+
+    moved = first_owner if kind_of(update).cluster55 != "in_place" else None
+    home = state.find_node(moved) if moved else None
+    try:
+        if home is not None and home != found.owner:
+            events += _go_home(session, name, home, rest())
+        done = operations.bring_online(session, name, rest())
+    except HostError as error:
+        error.details["events"] = [*events, *error.details.get("events", [])]
+        raise
+    after = {key: done["after"][key] for key in ("owner", "state")}
+    return _result(name, before, after, [*events, *done["events"]], changed=True)
+
+
+def _go_home(session: Session, name: str, home: str, timeout: float) -> list[dict[str, Any]]:
+    """Move the offline group back to its original node. A failure is reported, but raises no error."""
+    events: list[dict[str, Any]] = []
+    try:
+        events += operations.take_offline(session, name, timeout=timeout)["events"]
+        session.progress(f"moving {name} back to {home}, where it was found")
+        events += operations.move_group(session, name, home, timeout)["events"]
+    except (CommandFailed, Refused) as error:
+        events += error.details.get("events", [])
+        session.progress(f"{name} stays where it is: {error.message}")
+    return events
+
+
+def _result(
+    name: str, before: dict[str, Any], after: dict[str, Any], events: list[dict[str, Any]], *, changed: bool
+) -> dict[str, Any]:
+    words = f"{name} is online on {after['owner']}."
+    return {"changed": changed, "before": before, "after": after, "events": events, "msg": words}
+
+
+def _words(state: str) -> str:
+    return state.replace("_", " ")

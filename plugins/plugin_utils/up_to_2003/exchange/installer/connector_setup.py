@@ -1,0 +1,339 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+r"""Runs the setup of Active Directory Connector from a service pack exactly once, as a job or by an operator.
+
+No silent option of the setup was found, so an operator runs it unless a command line is set. The version of adc.exe
+shows whether it has worked. A note on the host exists from before the first change until ``clear`` is called, after the
+schema maps have been compared. So they are also compared after an interrupted run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from ....exchange.catalogue.load import fill, fill_folder
+from ....exchange.installer.install_checks import CONFLICTING
+from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
+from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.shares import OpenedShare
+from ....exchange.state_files.note_files import read_json, remove_json, write_json
+from ....hosts.console.commands import Raw, check_name, command, quote
+from ....hosts.errors import CommandFailed, Refused, WaitTimeout
+from ....hosts.jobs import JobState
+from ....hosts.lost_contact import GONE
+from ....hosts.process_names import running_on
+from ....hosts.session import Session
+from ..servers.connector import NOTE, facts, has_version, matching_service_pack, program_of, read_connector
+
+FOLDER = "connector"
+TASK = "mailops-connector"
+_NAME = "the setup of Active Directory Connector"
+_RIGHTS = "a local administrator and Exchange Full Administrator"
+_SETTLING = 600.0
+"""Seconds for the connector's service to run again after its setup."""
+_UNMANNED = (
+    "Apply the customisations to copies of the service pack's own local.map and remote.map (ADC\\I386), put them"
+    " on the host, and name them in mailops_exchange_connector_maps; or give the hashes of the files that Microsoft"
+    " shipped in mailops_exchange_connector_shipped_maps, where the installed ones are not customised."
+)
+
+
+def upgrade(
+    session: Session,
+    updates: Sequence[Mapping[str, Any]],
+    *,
+    method: str = "operator",
+    line: str | None = None,
+    maps: Mapping[str, str | None] | None = None,
+    shipped: Sequence[str] = (),
+    source: str | None = None,
+    package: str | None = None,
+    share_user: str | None = None,
+    share_password: str | None = None,
+    account: str | None = None,
+    password: str | None = None,
+    stated: bool = False,
+    hand: OperatorOptions | None = None,
+    files: Session | None = None,
+    timeout: float = 3600,
+) -> dict[str, Any]:
+    r"""Upgrade the connector, or resume an interrupted upgrade.
+
+    ``method``: with ``command`` a job runs ``line`` (with {folder} for the setup's folder) as ``account``, and unpacks
+    the package first if necessary; with ``operator`` a person is called, as ``hand`` describes. ``maps``, ``files``:
+    new customised files for ``local`` and ``remote``, which are copied to the setup's folder first (see
+    ``stage_maps``). ``source``: that folder on the host, by default ``ADC\I386`` below the unpacked service pack.
+    ``package``: the service pack's file on the host. ``stated``: a signed statement allows the use of the setup's own
+    maps. ``timeout``: seconds until WaitTimeout; the setup continues then.
+
+    Returns ``changed``, ``success``, ``problems``, ``exit_code``, ``restart_required``, ``before`` and ``after`` (as
+    ``read_connector``). Raises Refused if customised maps would be lost.
+    """
+    limit = Limit(session, timeout)
+    before = read_connector(session, updates, shipped, maps)
+    if before is None or not before["due"]:
+        return _result(False, before, before, [], None, False)
+    update = matching_service_pack(updates, before["version"])
+    if update is None:
+        raise Refused(
+            "no service pack of this run brings an Active Directory Connector like the one of the host",
+            remedy="Name the service pack whose connector is to be installed.",
+        )
+    once = _once(session)
+    state = once.resume()
+    if state.phase in IDLE and not has_version(before["version"], update):
+        folder = source or rf"{session.own(update['id'])}\files\{facts()['package_folder']}"
+        _check(session, update, before, stated=stated)
+        if read_json(session, NOTE) is None:
+            ran = before["state"] not in ("stopped", "stop_pending")
+            write_json(session, NOTE, {"update": update["id"], "version": before["version"], "ran": ran})
+        staged = stage_maps(session, maps or {}, share_user, share_password, files)
+        if method == "operator":
+            _by_operator(session, update, before, folder, staged, limit, hand)
+        else:
+            check_account(account, password, f"to run {_NAME}", _RIGHTS)
+            lines = _lines(session, update, folder, staged, line, package)
+            session.progress(f"starting {_NAME} from {update['title']} as {account}")
+            state = once.start(lines, account, password, rights=_RIGHTS)
+    stop_if_call_only(hand)
+    if state.phase not in IDLE:
+        state = once.wait(state, limit)
+    # After an interrupted run the upgrade may already be finished.
+    return _conclude(once, updates, update, before, state, shipped, maps, limit)
+
+
+def clear(session: Session) -> bool:
+    """Delete the upgrade's job, and finally its note. Return False if there was nothing to delete."""
+    once = _once(session)
+    there = once.job.observe().phase != "none"
+    if there:
+        once.forget()
+    for name in facts()["files"].values():
+        session.delete(_path(session, name))
+    if read_json(session, NOTE) is None:
+        return there
+    # The note is deleted last, because an interrupted run is resumed only while it exists.
+    remove_json(session, NOTE)
+    return True
+
+
+def _check(session: Session, update: Mapping[str, Any], found: Mapping[str, Any], *, stated: bool) -> None:
+    """Raise Refused if the setup must not start now."""
+    if found["custom_maps"] is not False and not found["maps_given"] and not stated:
+        files = facts()["files"]
+        own = [f"{files[kind]} ({word})" for kind, word in found["maps"].items() if word != "shipped"]
+        raise Refused(
+            f"Active Directory Connector of {session.host} is not upgraded: its map files are, or may be, customised"
+            f" ({', '.join(own)}), and no new customised ones are set",
+            remedy=_UNMANNED,
+        )
+    busy = running_on(session, (*CONFLICTING, *update["processes"]))
+    if busy:
+        raise Refused(
+            f"the setup of Active Directory Connector is not started: {', '.join(busy)} runs on {session.host}",
+            remedy="Let it end, and start again.",
+        )
+
+
+def stage_maps(
+    session: Session,
+    maps: Mapping[str, str | None],
+    user: str | None = None,
+    password: str | None = None,
+    files: Session | None = None,
+) -> dict[str, str]:
+    """Copy the new customised map files to the job's folder, and return their paths there by file name.
+
+    ``maps``: paths for ``local`` and ``remote``. They are paths on the host or on a share, which ``user`` opens, or
+    full paths on the control node. The latter are copied by ``files``, a session to the same host that can copy. Raises
+    Refused if a file does not exist.
+    """
+    staged: dict[str, str] = {}
+    for kind, name in facts()["files"].items():
+        origin = maps.get(kind)
+        if not origin:
+            continue
+        session.make_dir(session.own(FOLDER))
+        staged[name] = _path(session, name)
+        if origin.startswith("/"):
+            # The file of an earlier run may differ only in the middle. A resumed copy would not detect that.
+            (files or session).delete(_path(session, name))
+            (files or session).put_file(origin, _path(session, name))
+            continue
+        if here := session.open_share_on_control_node(origin, user, password):
+            with here:
+                file = here.file(origin)
+                if file is None:
+                    raise _no_file(session, origin)
+                session.delete(_path(session, name))
+                session.put_files({_path(session, name): file})
+            continue
+        origin, target = check_name(origin, f"path of the customised {name}"), _path(session, name)
+        with OpenedShare(session, origin, user, password) as share:
+            share.read(partial(_copy, session, origin, target))
+    return staged
+
+
+def _no_file(session: Session, origin: str) -> Refused:
+    return Refused(
+        f"there is no file {origin} on {session.host}, or it cannot be read from there",
+        remedy="See the paths in mailops_exchange_connector_maps: of the host, or on a share that the share user may"
+        " read.",
+    )
+
+
+def _copy(session: Session, origin: str, target: str) -> None:
+    """Copy a small file on the host, and check its size."""
+    size = session.file_size(origin)
+    if size is None:
+        raise _no_file(session, origin)
+    session.change(
+        command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(target)), f"copying {origin} on {session.host}"
+    )
+    if session.file_size(target) != size:
+        raise CommandFailed(
+            f"{target} is not complete after it was copied on {session.host}", remedy="See whether the disk is full."
+        )
+
+
+def _lines(
+    session: Session,
+    update: Mapping[str, Any],
+    folder: str,
+    staged: Mapping[str, str],
+    line: str | None,
+    package: str | None,
+) -> list[str]:
+    """Return the lines of the job's command file: unpack if necessary, copy the customised maps, run the setup."""
+    setup = f"{folder}\\{facts()['setup']}"
+    lines = []
+    if session.file_size(setup) is None:
+        if not update["extract"] or package is None:
+            raise Refused(
+                f"there is no {setup} on {session.host}, and the service pack cannot be unpacked there",
+                remedy="Unpack it on the host and name its folder ADC\\I386 in mailops_exchange_connector_source, or"
+                " use the method operator.",
+            )
+        lines.append(fill(update["extract"], update, package, session.own(update["id"])))
+    lines += [
+        command("copy", Raw("/y"), Raw("/b"), quote(path), quote(f"{folder}\\{name}")) for name, path in staged.items()
+    ]
+    lines.append(fill_folder(line, folder, "Active Directory Connector", "mailops_exchange_connector_command"))
+    return [text.replace("%", "%%") for text in lines]
+
+
+def _by_operator(
+    session: Session,
+    update: Mapping[str, Any],
+    before: Mapping[str, Any],
+    folder: str,
+    staged: Mapping[str, str],
+    limit: Limit,
+    hand: OperatorOptions | None,
+) -> None:
+    """Call an operator to run the setup, and wait for the result."""
+    unpacked = session.file_size(f"{folder}\\{facts()['setup']}") is not None
+    if unpacked:
+        for name, path in staged.items():
+            _copy(session, path, f"{folder}\\{name}")
+    place = f"{folder}\\{facts()['setup']}" if unpacked else f"ADC\\I386\\{facts()['setup']} of {update['title']}"
+    steps = [
+        f"Log on to {session.host} as an Exchange Full Administrator.",
+        *([f"Copy {' and '.join(staged.values())} into the setup's folder."] if staged and not unpacked else []),
+        f"Run {place}.",
+        "Leave a restart for later, should the setup ask for one: it is listed as due then.",
+    ]
+    call = Call(
+        about=("connector", str(update["id"])),
+        computer=session.host,
+        task="run the setup of Active Directory Connector",
+        steps=steps,
+        given={"folder": folder} if unpacked else {},
+        after="leaves the connector as it is, and stops",
+        remedy=f"Run the setup of the connector from {update['title']} on the host by hand, then start again.",
+    )
+
+    def is_upgraded() -> bool | None:
+        program = before["program"] or _program(session)
+        return True if program and has_version(session.file_version(program), update) else None
+
+    wait_for_operator(session, call, session.own(FOLDER), is_upgraded, limit, hand, programs=[facts()["setup"]])
+
+
+def _conclude(
+    once: SetupJob,
+    updates: Sequence[Mapping[str, Any]],
+    update: Mapping[str, Any],
+    before: Mapping[str, Any],
+    state: JobState,
+    shipped: Sequence[str],
+    maps: Mapping[str, str | None] | None,
+    limit: Limit,
+) -> dict[str, Any]:
+    """Evaluate the setup: its exit code if there is one, the version, and whether the service runs as before."""
+    session = once.session
+    problems = once.problems(state, update["exit_codes"])
+    meaning = None if state.exit_code is None else update["exit_codes"].get(state.exit_code & 0xFFFFFFFF)
+    restart = bool(meaning and meaning["success"] and meaning["restart"])
+    note = read_json(session, NOTE) or {}
+    if note.get("ran") and not problems:
+        problems += _service_runs(session, min(max(limit.rest, 60.0), _SETTLING))
+    after = read_connector(session, updates, shipped, maps)
+    version = after["version"] if after else None
+    if not has_version(version, update):
+        what = f"adc.exe has the version {version or '(not known)'}, and {update['title']} brings a later one"
+        problems.append({"what": what, "remedy": AGAIN})
+    if problems and state.phase in ENDED:
+        once.report(f"exit code {state.exit_code}")
+    return _result(True, before, after, problems, state.exit_code, restart)
+
+
+def _service_runs(session: Session, timeout: float) -> list[dict[str, str]]:
+    """Return a problem if the connector's service, which ran before, does not run again in time."""
+    name = facts()["service"]
+
+    def runs() -> bool | None:
+        found = session.services([name]).get(name)
+        return True if found is not None and found.state == "running" else None
+
+    try:
+        session.wait(runs, what=f"the service {name} to run", timeout=timeout, tolerate=GONE)
+    except WaitTimeout:
+        what = f"the service {name} ran before the setup of the connector, and does not run now"
+        return [{"what": what, "remedy": "See the host's event logs, start the service, and start the run again."}]
+    return []
+
+
+def _program(session: Session) -> str | None:
+    key = rf"HKLM\SYSTEM\CurrentControlSet\Services\{facts()['service']}"
+    return program_of(session.registry_key(key))
+
+
+def _result(
+    changed: bool,
+    before: Mapping[str, Any] | None,
+    after: Mapping[str, Any] | None,
+    problems: list[dict[str, str]],
+    exit_code: int | None,
+    restart: bool,
+) -> dict[str, Any]:
+    return {
+        "changed": changed,
+        "success": not problems,
+        "problems": problems,
+        "exit_code": exit_code,
+        "restart_required": restart,
+        "before": dict(before) if before else None,
+        "after": dict(after) if after else None,
+    }
+
+
+def _path(session: Session, name: str) -> str:
+    return session.own(rf"{FOLDER}\{name}")
+
+
+def _once(session: Session) -> SetupJob:
+    return SetupJob(session, session.own(FOLDER), TASK, _NAME)

@@ -1,0 +1,145 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Installs a service pack on the node that owns the group of Exchange 5.5, which is an outage.
+
+Setup takes the services of that group offline, and brings them online again [V, KB 328839: C4, Q221393]. The times of
+the outage are recorded, and the group is checked afterwards.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ....exchange.installer.install import install
+from ....exchange.installer.virtual_server_troubles import explain_failures
+from ....hosts.computer import computer_name
+from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
+from ....hosts.session import Session
+from ....updates.kinds import kind_of
+from ....updates.procedures import procedure_for
+from ...cluster import operations
+from ...cluster.run_and_wait import STABLE, TRANSIENT
+from ...cluster.state_reader import SERVICE, read_cluster
+from .cluster55 import group_of, read_when_ready, services_of
+
+
+class Outage:
+    """Start and end of the group's outage, as shown by the states of its services on this node."""
+
+    def __init__(self, session: Session, group: str, services: Sequence[str]) -> None:
+        """Begin without an outage. ``services``: those behind the group's resources."""
+        self.group = group
+        self._session = session
+        self._services = list(services)
+        self._seen_up: float | None = None
+        self._down: float | None = None
+        self._up: float | None = None
+
+    def look(self) -> None:
+        """Read the services once. If the host does not respond now, the next call reads them."""
+        try:
+            found = self._session.services(self._services)
+        except (Unreachable, ConnectionLost):
+            raise
+        except HostError as error:
+            self._session.progress(f"the services of {self.group} are not seen: {error.message}")
+            return
+        now = self._session.clock.now()
+        if any(name not in found or found[name].state != "running" for name in self._services):
+            # The outage began after all of them were last seen running. It may get too long by that, but never too
+            # short.
+            self.begin(now if self._seen_up is None else self._seen_up)
+            self._up = None
+        elif self._down is None:
+            self._seen_up = now
+        elif self._up is None:
+            self._up = now
+
+    def begin(self, at: float) -> None:
+        """Record the start of the outage, also if no reading has seen it."""
+        self._down = at if self._down is None else self._down
+
+    def end(self) -> None:
+        """Record that the group is online again."""
+        self._up = self._session.clock.now() if self._up is None else self._up
+
+    @property
+    def is_ongoing(self) -> bool:
+        """True while the group is still offline."""
+        return self._down is not None and self._up is None
+
+    @property
+    def events(self) -> list[dict[str, Any]]:
+        """The events in the format of results."""
+        told = (("offline", self._down), ("online", self._up if self._down is not None else None))
+        return [{"virtual_server": self.group, "event": word, "at": at} for word, at in told if at is not None]
+
+
+def install_on_node(
+    session: Session,
+    update: Mapping[str, Any],
+    *,
+    peers: Sequence[Mapping[str, Any]] = (),
+    timeout: float = 7200,
+    **options: Any,
+) -> dict[str, Any]:
+    """Run ``install.install``. If this node owns the group of Exchange 5.5, record its outage and wait for the end.
+
+    ``peers``: current results of ``read_node`` on the other nodes of the cluster. The result, and the details of an
+    error, also contain ``events``. If a successful setup leaves the group offline, it is brought online on its current
+    node. Raises CommandFailed if that fails.
+    """
+    outage = _outage_to_watch(session, update)
+    if outage is None:
+        return {**install(session, update, peers=peers, timeout=timeout, **options), "events": []}
+    started = session.clock.now()
+    try:
+        result = install(session, update, peers=peers, timeout=timeout, watch=outage.look, **options)
+        if result["changed"] and result["success"] and result["before"] != result["after"]:
+            outage.begin(started)
+        rest = max(timeout - (session.clock.now() - started), 600.0)
+        if not _wait_until_online(session, outage, rest) and result["success"]:
+            session.progress(f"Setup has left {outage.group} offline; bringing it online on its current node")
+            with explain_failures(session, str(update["product"])):
+                operations.bring_online(session, outage.group, rest)
+            outage.end()
+    except HostError as error:
+        error.details["events"] = outage.events
+        if isinstance(error, WaitTimeout) and outage.is_ongoing:
+            error.remedy = f"{outage.group} is offline until the setup has ended: do this at once. {error.remedy}"
+        raise
+    return {**result, "events": outage.events}
+
+
+def _outage_to_watch(session: Session, update: Mapping[str, Any]) -> Outage | None:
+    """Return the outage to record if a service pack is installed on the node that owns the group, or else None."""
+    if procedure_for(update).frees_nodes or kind_of(update).cluster55 != "in_place":
+        return None
+    found = session.services([SERVICE]).get(SERVICE)
+    if found is None or found.state == "stopped":
+        return None
+    state = read_when_ready(session)
+    group = group_of(state.to_dict()) if state.service == "running" else None
+    if group is None or state.groups[group].owner.casefold() != computer_name(session).casefold():
+        return None
+    return Outage(session, group, services_of(state, group))
+
+
+def _wait_until_online(session: Session, outage: Outage, timeout: float) -> bool:
+    """Wait while the group's state is transient, and return whether it is online in the end. ``timeout``: seconds."""
+    equal: list[Any] = [None, 0]
+
+    def look() -> bool | None:
+        state = read_cluster(session)
+        states = {name: entry.state for name, entry in state.resources_of(outage.group).items()}
+        if state.service == "running" and state.groups[outage.group].state == "online":
+            outage.end()
+            return True
+        equal[:] = [states, equal[1] + 1 if equal[0] == states else 1]
+        moving = any(now in operations.UNDECIDED for now in states.values()) or not states
+        return False if not moving and equal[1] >= STABLE else None
+
+    return session.wait(look, what=f"{outage.group} to be online again", timeout=timeout, tolerate=TRANSIENT)

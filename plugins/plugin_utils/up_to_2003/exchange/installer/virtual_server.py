@@ -1,0 +1,385 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Upgrades an Exchange virtual server to the level of its current node.
+
+In Exchange 2003 only a menu entry of Cluster Administrator does that; no command line is documented. Therefore an
+operator does it while the run waits for the result, or the run starts a custom tool. In both cases the serial number of
+the virtual server in the directory shows the result.
+"""
+
+from __future__ import annotations
+
+import re
+import string
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any, Protocol
+
+from ....exchange.directory.entries import has_service_pack
+from ....exchange.directory.ldap_errors import DirectoryError
+from ....exchange.installer.operator_call import Call, OperatorOptions, wait_for_operator
+from ....exchange.installer.outcome import has_update
+from ....exchange.installer.setup_job import ENDED, Limit, SetupJob, check_account
+from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
+from ....exchange.servers.exchange_info import read_marks
+from ....hosts.computer import computer_name
+from ....hosts.console.commands import check_name
+from ....hosts.errors import CommandFailed, HostError, Refused, WaitTimeout
+from ....hosts.logs import line_counts, new_lines
+from ....hosts.session import Session
+from ....updates.procedures import procedure_for
+from ...cluster.configuration import SYSTEM_ATTENDANT
+from ...cluster.model import ClusterState
+from ...cluster.operations import KEPT_TYPES
+from ...cluster.state_reader import read_cluster
+from ..maintenance.offline_resources import state_of
+
+PLACEHOLDERS = frozenset({"group", "network_name", "node"})
+SETUP_LOG = r"C:\Exchange Server Setup Progress.log"
+"""Log of Setup ([V] Exchange team blog), also for the upgrade of a virtual server ([V] KB 887722, for 2000)."""
+_DTC = "Distributed Transaction Coordinator"
+_REPLICATION = 900.0
+"""Seconds to wait for the directory after a tool has succeeded, as it may have changed another domain controller."""
+_ABSENCE = 300.0
+"""Seconds without a response after which a node counts as lost while an operator works on it."""
+_OUTPUT = "output.txt"
+_REINSTALL = "run Exchange setup with Reinstall there. Its service pack is due again then: the next run installs it."
+NO_DIRECTORY = "without the directory it is unknown whether a virtual server has been upgraded"
+_CONFIGURE = "Configure the directory (address, user, password)."
+
+
+@dataclass(frozen=True)
+class Unmet:
+    """A precondition of the upgrade that is not met, and how to meet it."""
+
+    what: str
+    remedy: str
+
+
+class ServerDirectory(Protocol):
+    """The part of a directory client that is used here."""
+
+    def servers(self) -> dict[str, dict[str, Any]]:
+        """Return the Exchange servers by name in upper case."""
+
+
+def upgrade(
+    session: Session,
+    group: str,
+    update: Mapping[str, Any],
+    directory: ServerDirectory | None,
+    *,
+    method: str = "operator",
+    command: str | None = None,
+    account: str | None = None,
+    password: str | None = None,
+    hand: OperatorOptions | None = None,
+    timeout: float = 3600,
+) -> dict[str, Any]:
+    """Upgrade the virtual server of a group on the node that owns it, and wait until the directory shows the new level.
+
+    ``method``: with ``operator`` a person is called, as ``hand`` describes; with ``command`` that custom command line
+    runs once as ``account``, with the placeholders {group}, {network_name} and {node}. ``timeout``: seconds. Raises
+    Refused if a precondition is not met (see ``unmet``). Returns ``changed``, ``before`` and ``after`` (the directory's
+    entry), ``exit_code`` and ``instructions``.
+    """
+    if method not in ("command", "operator"):
+        raise Refused(f"{method} is no method to upgrade a virtual server", remedy="Use command or operator.")
+    if not update["upgrades_virtual_server"]:
+        raise Refused(f"{update['id']} does not ask for an upgrade of virtual servers", remedy="Leave the step out.")
+    if procedure_for(update).upgrade != "menu":
+        raise Refused(
+            f"a virtual server of Exchange {update['product']} upgrades itself",
+            remedy="Bring it online on an updated node.",
+        )
+    if directory is None:
+        raise Refused(NO_DIRECTORY, remedy=_CONFIGURE)
+    started = session.clock.now()
+    limit = Limit(session, timeout)
+    state = read_cluster(session)
+    if state.service != "running":
+        raise Refused(
+            f"the Cluster service of this node is {state.service}", remedy="Start the Cluster service on the node."
+        )
+    name = state.find_group(group)
+    if name is None:
+        raise Refused(
+            f"the cluster has no group {group}", remedy=f"Its groups are {', '.join(state.groups) or 'none'}."
+        )
+    network_name = state.groups[name].network_name
+    if not network_name:
+        raise Refused(f"{name} has no network name; it is no virtual server", remedy="Name the group of one.")
+    before = directory.servers().get(network_name.upper())
+    if has_service_pack(update, before):
+        return {"changed": False, "before": before, "after": before, "exit_code": None, "instructions": []}
+    if before is None:
+        raise Refused(
+            f"the directory does not know {network_name}",
+            remedy="See that the directory is the one of this organisation, and which servers it shows.",
+        )
+    node = computer_name(session)
+    missing = unmet(state, name, node, has_update(update, read_marks(session)))
+    if missing:
+        raise Refused(
+            f"{name} cannot be upgraded now: {'; '.join(entry.what for entry in missing)}",
+            remedy=" ".join(dict.fromkeys(entry.remedy for entry in missing)),
+            unmet=[{"what": entry.what, "remedy": entry.remedy} for entry in missing],
+        )
+    exit_code: int | None = None
+    call = None if method == "command" else _call(name, network_name, node, update)
+    written = line_counts(session, [SETUP_LOG])[0]
+
+    def evidence() -> dict[str, Any] | None:
+        return _evidence(directory, network_name, update)
+
+    try:
+        if call is None:
+            exit_code = _by_command(session, update, name, network_name, node, command, account, password, limit)
+            after = session.wait(
+                evidence,
+                what=f"the directory to show {network_name} upgraded",
+                timeout=min(_REPLICATION, timeout),
+                tolerate=(DirectoryError,),
+            )
+        else:
+            folder = session.own(update["id"])
+            after = wait_for_operator(
+                session, call, folder, evidence, limit, hand, tolerate=(DirectoryError,), absence=_ABSENCE
+            )
+    except (CommandFailed, WaitTimeout) as error:
+        _explain(error, session, update, started, written, by_hand=call is not None)
+        raise
+    return {
+        "changed": True,
+        "before": before,
+        "after": after,
+        "exit_code": exit_code,
+        "instructions": list(call.steps) if call else [],
+    }
+
+
+def verify(
+    session: Session,
+    group: str,
+    update: Mapping[str, Any],
+    directory: ServerDirectory | None,
+    *,
+    owner: str | None,
+    timeout: float,
+) -> dict[str, Any]:
+    """Check that a virtual server is online on ``owner``, and after a service pack that the directory shows its level.
+
+    ``timeout``: seconds to wait for the directory, as the change may have been made on another domain controller.
+    Returns owner, state and, if the update upgrades virtual servers, version. Raises CommandFailed with a remedy.
+    """
+    state = read_cluster(session, settle=timeout)
+    name = state.find_group(group)
+    if name is None:
+        raise Refused(f"the cluster has no group {group}, or its service does not run on this node")
+    found = state.groups[name]
+    seen: dict[str, Any] = {"owner": found.owner, "state": state_of(session, state, name)}
+    if seen["state"] != "online" or (owner is not None and found.owner.casefold() != owner.casefold()):
+        raise CommandFailed(
+            f"{name} is {found.state} on {found.owner}, and has to be online on {owner or 'one of its nodes'}",
+            remedy="See what happened to the group in the events of its node, then start the run again.",
+        )
+    if not update["upgrades_virtual_server"]:
+        return seen
+    network_name = found.network_name
+    if directory is None or not network_name:
+        raise Refused(NO_DIRECTORY, remedy=_CONFIGURE)
+    try:
+        entry = session.wait(
+            lambda: _evidence(directory, network_name, update),
+            what=f"the directory to show {network_name} upgraded",
+            timeout=min(timeout, _REPLICATION),
+            tolerate=(DirectoryError,),
+        )
+    except WaitTimeout as error:
+        raise CommandFailed(
+            f"{name} is online on {found.owner}, and the directory does not show it at the level of {update['title']}",
+            remedy="Read the events of MSExchangeCluster on the node (2146 and 2065: the account of the Cluster service"
+            " lacks rights), and compare the serial number of the server on other domain controllers.",
+        ) from error
+    return {**seen, "version": {"service_pack": entry["service_pack"], "build": entry["build"]}}
+
+
+def unmet(state: ClusterState, group: str, node: str, node_is_updated: bool) -> list[Unmet]:
+    """Return those of the article's preconditions that are not met.
+
+    The virtual server has to be on an updated node, which is this one. In its group the IP Address, Network Name and
+    Physical Disk resources have to be online, and all others offline, also the System Attendant. The Distributed
+    Transaction Coordinator has to be online.
+    """
+    found = state.groups[group]
+    missing = []
+    if found.owner.lower() != node.lower():
+        missing.append(Unmet(f"it is on {found.owner}, and this node is {node}", f"Move {group} to {node} first."))
+    if not node_is_updated:
+        missing.append(Unmet(f"{node} is not updated", f"Install the update on {node} first."))
+    kept = {kind.lower() for kind in KEPT_TYPES}
+    attendants = 0
+    for name, resource in state.resources_of(group).items():
+        attendants += resource.type == SYSTEM_ATTENDANT
+        wanted = "online" if resource.type.lower() in kept else "offline"
+        if resource.state != wanted:
+            what = f"{name} is {resource.state} and has to be {wanted}"
+            missing.append(Unmet(what, f"{'Bring' if wanted == 'online' else 'Take'} {name} {wanted}."))
+    if not attendants:
+        missing.append(Unmet("it has no System Attendant", "Name the group of a virtual server."))
+    if not any(entry.type == _DTC and entry.state == "online" for entry in state.resources.values()):
+        coordinators = [name for name, entry in state.resources.items() if entry.type == _DTC]
+        missing.append(
+            Unmet(
+                "no Distributed Transaction Coordinator resource of the cluster is online",
+                f"Bring {coordinators[0]} online." if coordinators else "Make such a resource in the cluster.",
+            )
+        )
+    return missing
+
+
+def _by_command(
+    session: Session,
+    update: Mapping[str, Any],
+    group: str,
+    network_name: str,
+    node: str,
+    template: str | None,
+    account: str | None,
+    password: str | None,
+    limit: Limit,
+) -> int | None:
+    """Run the custom command as a job, or wait for that of an interrupted run."""
+    if not template:
+        raise Refused(
+            "no command line that upgrades a virtual server is known",
+            remedy="Set one, or use the method operator.",
+        )
+    rights = "a local administrator of the node and Exchange Full Administrator"
+    check_account(account, password, "to upgrade a virtual server", rights)
+    line = fill_command(template, group, network_name, node)
+    folder = _folder(session, update, network_name)
+    short = folder.rpartition("\\")[2]
+    once = SetupJob(session, folder, f"mailops-{update['id']}-{short}", f"the upgrade of {network_name}")
+    state = once.job.observe()
+    if state.phase in ENDED:
+        # The job has ended, but the directory shows no upgrade. An earlier run has already reported this attempt.
+        once.forget()
+        state = once.job.observe()
+    if state.phase != "running":
+        session.progress(f"upgrading {network_name} on {node} as {account}")
+        # The parentheses separate this redirection from those in the custom command.
+        state = once.start([f'({line}) >"{once.path(_OUTPUT)}" 2>&1'], account, password, rights=rights)
+    state = once.wait(state, limit)
+    output = session.read_text(once.path(_OUTPUT)) or ""
+    once.forget()
+    if state.phase == "interrupted":
+        raise CommandFailed(
+            f"the upgrade of {network_name} was interrupted",
+            output=output[-2000:],
+            remedy="Look at the node; start again.",
+        )
+    if state.exit_code != 0 or recognise(Signs(text=output)):
+        raise CommandFailed(
+            f"the upgrade of {network_name} failed with {_code(state.exit_code)}",
+            exit_code=state.exit_code,
+            output=output[-2000:],
+            remedy="Read what the command said, and start again. Where Cluster Administrator does not show the entry"
+            ' "Upgrade Exchange Virtual Server" on this node either, the node was evicted from the cluster and added'
+            f" again: {_REINSTALL}",
+        )
+    return state.exit_code
+
+
+def _explain(
+    error: CommandFailed | WaitTimeout,
+    session: Session,
+    update: Mapping[str, Any],
+    started: float,
+    written: int,
+    *,
+    by_hand: bool,
+) -> None:
+    """Add a known cause to the error of a failed upgrade, from the events, Setup's log and the messages."""
+    if isinstance(error, WaitTimeout) and not by_hand:
+        error.remedy = "See what the command did, and whether the virtual server is upgraded on another controller."
+    if isinstance(error, CommandFailed) and by_hand:
+        error.remedy = (
+            f"Where the menu entry was missing, {_REINSTALL} Else start the run again: it brings the virtual server to"
+            " an updated node once more, and asks for the upgrade there."
+        )
+    lines = [getattr(error, "output", "")]
+    # A host that is lost cannot explain anything, and its loss has already been reported.
+    with suppress(HostError):
+        lines += new_lines(session, SETUP_LOG, written, known_words())
+    signs = Signs(
+        recent_events(session, started),
+        exit_code=getattr(error, "exit_code", None),
+        text="\n".join(lines),
+        timeout="upgrade" if by_hand and isinstance(error, WaitTimeout) else "",
+    )
+    trouble = recognise(signs, update["product"])
+    if trouble:
+        attach(error, trouble)
+
+
+def _folder(session: Session, update: Mapping[str, Any], network_name: str) -> str:
+    """Return the folder on the node for the upgrade of one virtual server."""
+    return f"{session.own(update['id'])}\\{re.sub(r'[^A-Za-z0-9-]', '-', network_name)}"
+
+
+def fill_command(template: str, group: str, network_name: str, node: str) -> str:
+    """Return the custom command line for a command file, with its placeholders replaced."""
+    values = {"group": group, "network_name": network_name, "node": node}
+    for key, value in values.items():
+        check_name(value, key)
+    try:
+        fields = {name for unused, name, spec, conversion in string.Formatter().parse(template) if name is not None}
+    except ValueError as error:
+        raise Refused(f"the command line cannot be read: {error}", remedy="Write a brace itself twice.") from error
+    if fields - PLACEHOLDERS:
+        raise Refused(
+            f"the command line contains unknown placeholders: {', '.join(sorted(fields - PLACEHOLDERS))}",
+            remedy="{group}, {network_name} and {node} are known; write a brace itself twice.",
+        )
+    return template.format(**values).replace("%", "%%")
+
+
+def _code(exit_code: int | None) -> str:
+    if exit_code is None:
+        return "no exit code"
+    return f"exit code {exit_code}" + (
+        f" (0x{exit_code & 0xFFFFFFFF:08x})" if exit_code < 0 or exit_code > 0xFFFF else ""
+    )
+
+
+def _evidence(directory: ServerDirectory, network_name: str, update: Mapping[str, Any]) -> dict[str, Any] | None:
+    entry = directory.servers().get(network_name.upper())
+    return entry if has_service_pack(update, entry) else None
+
+
+def _call(group: str, network_name: str, node: str, update: Mapping[str, Any]) -> Call:
+    """Return the steps for an operator in Cluster Administrator [V, KB 328839, windowsitpro 46335]."""
+    return Call(
+        about=("virtual_server", network_name),
+        computer=node,
+        task=f"upgrade the virtual server {network_name}",
+        away=f"There is no mail on {network_name} until this is done.",
+        steps=(
+            f"Log on to {node} as an Exchange Full Administrator and open Cluster Administrator there, only one.",
+            f"Open the group {group} and right-click its System Attendant resource, which is offline.",
+            'Choose "Upgrade Exchange Virtual Server" and wait until it says that it is done.',
+            f"Bring nothing online by hand: the run does that when the directory shows {update['title']}.",
+        ),
+        trouble=(
+            f'Where the entry "Upgrade Exchange Virtual Server" is missing, {node} was evicted from the cluster and'
+            f" added again. Say that it failed (see below), then {_REINSTALL}",
+            "Where it says c1037b44, it met a node without the service pack: Cluster Administrator was opened on"
+            f" another computer, or {group} was moved. Try once more on {node} itself; if that fails too, say so.",
+        ),
+        after=f"brings {network_name} back to service, on a node that can carry it, and stops",
+        remedy="Start the run again when an operator is available: it resumes here.",
+    )

@@ -1,0 +1,32 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Resources of a virtual server that were offline before a run, such as unused protocols. They stay offline."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from ....hosts.errors import Unreadable
+from ....hosts.session import Session
+from ...cluster.model import ClusterState
+from ..state_files.owners import read_note
+
+
+def left_offline(session: Session, group: str) -> list[str]:
+    """Return the resources that were offline before the run, from the note on the host, or none if it is unreadable."""
+    note = None
+    with suppress(Unreadable):
+        note = read_note(session)
+    return list((note or {}).get("offline", {}).get(group, []))
+
+
+def state_of(session: Session, state: ClusterState, group: str) -> str:
+    """Return the state of a group. It is ``online`` even if resources that were offline before the run still are."""
+    found = state.groups[group].state
+    if found != "partially_online":
+        return found
+    left = left_offline(session, group)
+    others = {entry.state for name, entry in state.resources_of(group).items() if name not in left}
+    return "online" if others == {"online"} else found

@@ -1,0 +1,149 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The data of real servers that become an estate. tests/lab/test_dress_rehearsal.py tests how well it matches them."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import yaml
+
+from ansible_collections.mailops.exchange.lab.estate.rules import REACHING, REACHING_TOO
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import LEFT_OVER
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import groups, machines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.anonymise import anonymise_estate
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.document import document
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.estate import not_modelled
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.observed_servers import (
+    Names,
+    ObservedServers,
+    plain,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.settings import (
+    REPLACED,
+    SAID_OTHERWISE,
+    model_settings,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
+
+ESTATE: dict[str, Any] = {
+    "domain": "acme.test",
+    "settings": {
+        f"{PREFIX}statements": [
+            {
+                "gate": "release_notes",
+                "who": "Ada Acme",
+                "when": "2026-11-20",
+                "what": "Asked Zoe",
+                "hosts": ["acme-a.acme.test"],
+            }
+        ],
+        f"{PREFIX}dead_members": ["ACME-B"],
+    },
+    "hosts": {
+        "acme-a": {"inventory_name": "acme-a.acme.test", "site": "Acme HQ", "load_balanced": "acme web"},
+        "acme-b": {"node_state": "down", "backups": {"databases": 6}},
+    },
+    "dags": {
+        "ACMEDAG": {
+            "members": ["acme-a", "acme-b"],
+            "witness": "acme-fs",
+            "databases": {
+                "Acme 1": {"copies": ["acme-b", "acme-a"], "states": {"acme-b": "Failed"}, "active": "acme-a"}
+            },
+        }
+    },
+    "organizations": {"Acme": ["acme-a", "acme-b"]},
+    "hub_sites": ["Acme HQ"],
+    "send_connectors": {"Acme Internet": ["acme-a"]},
+}
+
+
+def test_an_estate_to_give_away_has_no_name_and_the_same_structure() -> None:
+    found = anonymise_estate(ESTATE)
+    assert not re.search("acme|ada|zoe", document(found, [], when="", name=""), re.IGNORECASE)
+    first, second = found["hosts"]
+    group = found["dags"]["DAG1"]
+    assert group["members"] == [first, second] == next(iter(found["organizations"].values()))
+    assert group["databases"]["DB1"] == {"copies": [second, first], "states": {second: "Failed"}, "active": first}
+    assert found["settings"][f"{PREFIX}statements"][0]["hosts"] == [first]
+    assert found["settings"][f"{PREFIX}dead_members"] == [second]
+
+
+def test_the_file_says_what_the_estate_does() -> None:
+    assert yaml.safe_load(document(ESTATE, ["A difference."], when="now", name="estate.yml")) == ESTATE
+
+
+def test_what_a_server_says_stays_a_text() -> None:
+    class Unsafe(str):
+        """Text that is no template, as ansible-core 2.18 marks it."""
+
+    said = "x\n  hosts: {{ 7 * 6 }}\x07\u2028y"
+    estate = {**ESTATE, "settings": {f"{PREFIX}statements": [{"who": Unsafe(said)}]}}
+    text = document(estate, [said], when="now", name="estate.yml")
+    assert yaml.safe_load(text) == estate
+    assert "# - x hosts: (( 7 * 6 )) y\n" in text
+
+
+def test_names_of_the_inventory_lead_to_those_of_the_computers() -> None:
+    computers = {"ex1": "EX1", "ex2.acme.test": "EX2", "third": "MAIL_3", "4711": "4711"}
+    hosts = {
+        name: {"exchange": {"installed": True, "computer_name": it, "clustered": False}}
+        for name, it in computers.items()
+    }
+    names = Names(ObservedServers(hosts=hosts, controllers={"ex2.acme.test": {}, "dc_1": {}}))
+    assert list(names.hosts.values()) == ["ex1", "ex2", "mail-3", "h4711"]
+    assert names.controllers == {"ex2.acme.test": "ex2", "dc_1": "dc-1"}
+    assert names.all_of(["MAIL_3", "NOBODY", "ex2"]) == ["mail-3", "ex2"]
+    assert plain("a" * 20) == "a" * 15
+
+
+def test_a_member_that_was_not_read_is_left_out_and_told() -> None:
+    """As with --limit, the group continues without it, and so do the databases with copies elsewhere."""
+    copy = {"preference": 1, "status": "Healthy", "activation_suspended": False, "lag": 0}
+    databases = {
+        "DB1": {"active": "EX2", "copies": {"EX1": copy, "EX2": {**copy, "preference": 2}}},
+        "DB2": {"active": "EX2", "copies": {"EX2": copy}},
+    }
+    dags = {"DAG1": {"members": {"EX1": {}, "EX2": {}}, "manager": "EX2", "databases": databases}}
+    seen = ObservedServers(
+        hosts={"ex1": {"exchange": {"installed": True, "computer_name": "EX1", "clustered": False}}}, dags=dags
+    )
+    found = groups.groups(seen, Names(seen))["DAG1"]
+    assert (found["members"], found["databases"]) == (["ex1"], {"DB1": {"copies": ["ex1"]}})
+    assert "DAG1 is in the model without EX2, of which this run reads nothing." in not_modelled(seen)
+
+
+def test_no_secret_and_no_way_to_a_server_goes_along() -> None:
+    """A new setting is included automatically, unless it holds a secret or a path."""
+    said = {name: "x" for name in settings()}
+    common, own = model_settings(
+        ObservedServers(hosts={"ex1": {"exchange": {"installed": True, "clustered": False}}}, said={"ex1": said})
+    )
+    assert own == {"ex1": {}} and common
+    assert not [name for name in common if settings()[name].secret or settings()[name].type == "path"]
+    # The lab refuses settings that could lead it to a real server, but accepts these.
+    assert not REACHING & set(common) and not [name for name in common if name.startswith(REACHING_TOO)]
+    assert {f"{PREFIX}{name}" for name in (*SAID_OTHERWISE, *REPLACED)} <= set(settings())
+
+
+def test_what_cannot_be_stopped_cannot_be_stopped_on_the_model() -> None:
+    def found(display: str) -> dict[str, str]:
+        return {"display_name": display, "state": "running", "start_type": "auto"}
+
+    names = {"ekrn": "ESET Antivirus", "SmcService": "SmcService", "SNMP": "SNMP", "WinDefend": "Defender Antivirus"}
+    services = {name: found(display) for name, display in names.items()}
+    read = {"facts": {"services": services}, "interfering": {"held": {"ekrn": "it refuses to be stopped"}}}
+    assert machines.services(read, modern=True) == {
+        "ekrn": {"state": "running", "display_name": "ESET Antivirus", "refuses": "protected"},
+        "SmcService": {"state": "running", "refuses": "protected"},
+        "SNMP": "running",
+    }, "and Defender is on the model by itself"
+
+
+def test_old_files_hide_no_restart_that_is_needed() -> None:
+    renames = "files are to be renamed at the next start"
+    for pending, mark in (([], None), ([LEFT_OVER], "left_over"), ([LEFT_OVER, renames], "renames")):
+        assert machines.restart({"pending_restart": pending}) == mark
