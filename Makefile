@@ -43,7 +43,7 @@ endif
 .venv/legacy.ready: requirements/legacy.txt .venv/run.ready
 	@requirements/install.sh legacy .venv
 
-.venv/dev.ready: requirements/dev.txt requirements/awx.txt requirements/uv.txt requirements/install.sh
+.venv/dev.ready: requirements/dev.txt requirements/collections.txt requirements/uv.txt requirements/install.sh
 	@requirements/install.sh dev .venv
 
 .cache/importer/importer.ready: requirements/importer.txt requirements/uv.txt requirements/install.sh
@@ -207,7 +207,9 @@ nightly: night .venv/dev.ready ## Everything that .ci/run leaves out; it takes h
 # Without one of them its tests would be skipped, and the night would pass.
 peers: .venv/dev.ready
 	@.ci/packages check
-	@test -d .cache/tree/ansible_collections/awx || { echo "awx.awx is missing. Run make clean setup." >&2; exit 1; }
+	@for name in awx/awx ansible/windows microsoft/ad; do \
+		test -d .cache/tree/ansible_collections/$$name || { echo "$${name/\//.} is missing. Run make clean setup." >&2; exit 1; }; \
+	done
 	@$(MAKE) kerberos $(if $(shell command -v pwsh),,powershell)
 
 all-rehearsals: peers ## Every other test of the lab, also with AWX's modules, PowerShell, Samba, OpenLDAP and MIT Kerberos

@@ -45,6 +45,7 @@ legacy=${2:-}
 [ ! -e "$folder/venv/legacy.ready" ] || legacy=legacy
 requirements/install.sh run "$folder/venv"
 [ -z "$legacy" ] || requirements/install.sh legacy "$folder/venv"
+requirements/install.sh windows "$folder/venv"
 
 # PyPI has the libraries for Kerberos only as sources. conda-forge has compiled ones. They come with a Python that is not used,
 # because they work with any Python of the same version.

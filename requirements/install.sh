@@ -6,6 +6,7 @@
 # install.sh SET DIRECTORY: create a virtual environment in DIRECTORY with the packages of requirements/SET.txt, and make the
 # checkout importable as the collection mailops.exchange. The Makefile calls it when necessary.
 # install.sh SET DIRECTORY REQUIREMENT: the same with another ansible-core than the pinned one ('ansible-core==2.18.*').
+# install.sh windows DIRECTORY: add the collection ansible.windows to that environment.
 # install.sh check DIRECTORY: print "yes" if the environment still fits this checkout and PYTHON=...
 # install.sh python: print the path of the newest usable Python.
 # install.sh python 3.12: print the path of that version. If this machine does not have it, micromamba gets it.
@@ -148,21 +149,25 @@ fits() {
   [ "${wanted#* }" = "${made_for[1]:-}" ]
 }
 
-# Install the collection awx.awx for the playbook mailops.exchange.awx. The linter checks the arguments of its modules, and a
-# test runs them. It comes from PyPI's package "ansible", which has it up to version 13, because Galaxy may not be reachable.
-# Without the collection the test is skipped.
-awx_collection() {
-  local target=.cache/tree/ansible_collections/awx folder
-  [ ! -e "$target" ] || return 0
-  folder=$(mktemp -d .cache/awx.XXXXXX)
-  if pip_in "$environment" download --no-deps --only-binary :all: -d "$folder" -r requirements/awx.txt >/dev/null 2>&1; then
-    (cd "$folder" && "$root/$environment/bin/python" -c '
-import glob, zipfile
-wheel = zipfile.ZipFile(glob.glob("*.whl")[0])
-wheel.extractall(members=[name for name in wheel.namelist() if name.startswith("ansible_collections/awx/")])
-') && mv "$folder/ansible_collections/awx" "$target"
+# collections FOLDER NAMESPACE/NAME...: put those of these collections into FOLDER/ansible_collections that it does not have yet.
+# They come from requirements/collections.txt. If that cannot be downloaded, say so and go on: most work needs none of them.
+collections() {
+  local target=$1/ansible_collections folder name missing=()
+  shift
+  for name; do [ -e "$target/$name" ] || missing+=("$name"); done
+  [ ${#missing[@]} -gt 0 ] || return 0
+  folder=$(mktemp -d "$environment/collections.XXXXXX")
+  if pip_in "$environment" download --no-deps --only-binary :all: -d "$folder" -r requirements/collections.txt >/dev/null 2>&1; then
+    "$environment/bin/python" -c '
+import glob, sys, zipfile
+wheel, wanted = zipfile.ZipFile(glob.glob(sys.argv[1] + "/*.whl")[0]), tuple(f"ansible_collections/{name}/" for name in sys.argv[2:])
+wheel.extractall(sys.argv[1], [name for name in wheel.namelist() if name.startswith(wanted)])
+' "$folder" "${missing[@]}"
+    for name in "${missing[@]}"; do
+      mkdir -p "$target/${name%/*}" && mv "$folder/ansible_collections/$name" "$target/$name"
+    done
   else
-    say "the collection awx.awx is not available, continuing without it"
+    say "Continuing without these collections, which could not be downloaded: ${missing[*]//\//.}"
   fi
   rm -rf "$folder"
 }
@@ -174,6 +179,12 @@ fi
 if [ "$set_name" = python ]; then
   if [ -n "${2:-}" ]; then get_python "$2"; else choose_python; fi
   echo "$python"
+  exit 0
+fi
+
+# Ansible searches the environment last, so a copy that the site has installed itself has priority.
+if [ "$set_name" = windows ]; then
+  collections "$(echo "$environment"/lib/python*/site-packages)" ansible/windows
   exit 0
 fi
 
@@ -211,7 +222,7 @@ find_uv
 choose_list
 [ "$set_name" != dev ] || rm -rf "$environment"/lib/python*/site-packages/impacket-*.dist-info # to get its programs again
 by_uv || { [ -z "$uv" ] || say "uv failed: trying pip"; by_pip; }
-[ "$set_name" != dev ] || awx_collection
+[ "$set_name" != dev ] || collections .cache/tree awx/awx ansible/windows microsoft/ad
 printf '%s\n%s\n' "$root" "$python" >"$environment/made-for"
 touch "$environment/$set_name.ready"
 [ "$set_name" != dev ] || touch "$environment/"{run,legacy}.ready # dev holds all of these
