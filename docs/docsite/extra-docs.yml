@@ -3,5 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The guides are Markdown, in docs/ beside this folder.
-sections: []
+sections:
+  - title: Guides
+    toctree:
+      - guide
