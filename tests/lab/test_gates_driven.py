@@ -234,3 +234,16 @@ def test_setup_breaks_off_where_somebody_has_gone_past_the_gate(tmp_path: Path) 
         run = lab.run()
     (problem,) = run.record["problems"]
     assert run.outcome == "stopped" and "FixInstallerCache" in problem["remedy"], problem
+
+
+def test_each_server_is_checked_with_its_own_settings(tmp_path: Path) -> None:
+    strict = {"mailops_exchange_disk_space": 20000, "mailops_exchange_clock_tolerance": 10}
+    server = {"product": "se", "free_mb": 5000}
+    hosts = {"ex1": server | {"settings": strict}, "ex2": server, "ex3": server | {"settings": strict}}
+    with bench(complete({"update": "exchange-2026-10-su", "speed": 0, "hosts": hosts}), tmp_path) as lab:
+        for host in hosts:
+            lab.world.hosts[host].clock_skew = 200
+        rows = lab.run("preflight").record["gates"]
+    for gate in ("clock", "disk_space"):
+        results = [(row["host"], row["result"]) for row in rows if row["id"] == gate]
+        assert results == [("ex1", "failed"), ("ex2", "passed"), ("ex3", "failed")], gate

@@ -10,6 +10,7 @@ The pages decide in which table a setting is, and at which position.
 from __future__ import annotations
 
 import re
+import sys
 from pathlib import Path
 from typing import Any
 
@@ -30,15 +31,30 @@ def options() -> dict[str, dict[str, Any]]:
     return found
 
 
+def scope(name: str) -> str:
+    """Return whether a setting holds for the whole run, or may differ between servers."""
+    # As a script, this file finds the collection only after it has started.
+    from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import scopes
+
+    short = name.removeprefix("mailops_exchange_")
+    return (
+        "run"
+        if short in scopes.RUN
+        else "both"
+        if any(each.startswith(f"{short}.") for each in scopes.RUN)
+        else "server"
+    )
+
+
 def row(name: str, option: dict[str, Any]) -> str:
-    """Return the row of a setting: name, default, description and other choices."""
+    """Return the row of a setting: name, default, scope, description and other choices."""
     default = option.get("default")
     shown = "none" if default is None else f"`{str(default).lower() if isinstance(default, bool) else default}`"
     text = re.sub(r"[CMV]\(([^)]*)\)", r"`\1`", option["description"])
     others = [f"`{choice}`" for choice in option.get("choices", ()) if choice != default and f"`{choice}`" not in text]
     if others:
         text += f" Also {' or '.join(filter(None, [', '.join(others[:-1]), others[-1]]))}."
-    return f"| `{name}` | {shown} | {text} |"
+    return f"| `{name}` | {shown} | {scope(name)} | {text} |"
 
 
 def without_row() -> set[str]:
@@ -64,5 +80,6 @@ def renewed(guides: list[str]) -> list[str]:
 
 
 if __name__ == "__main__":
+    sys.path.insert(0, str(ROOT / ".cache" / "tree"))
     for guide, text in zip(GUIDES, renewed([each.read_text(encoding="utf-8") for each in GUIDES]), strict=True):
         guide.write_text(text, encoding="utf-8")

@@ -14,7 +14,10 @@ preflight_statements: >-
 preflight_overrides: "{{ mailops_exchange_overrides | default(none) | mailops.exchange.setting('overrides') }}"
 preflight_backup_age: "{{ mailops_exchange_backup_age | default(none) | mailops.exchange.setting('backup_age') }}"
 preflight_setup_trial: "{{ mailops_exchange_setup_trial | default(none) | mailops.exchange.setting('setup_trial') }}"
-preflight_controller_timeout: "{{ mailops_exchange_controller_timeout | default(none) | mailops.exchange.setting('controller_timeout') }}"
+# A domain controller is not in the group of the servers, where this is usually set
+preflight_controller_timeout: >-
+  {{ [mailops_exchange_controller_timeout | default(none), preflight_first_server.mailops_exchange_controller_timeout | default(none)]
+  | reject('in', [none, '']) | first | default(none) | mailops.exchange.setting('controller_timeout') }}
 # Whether a job on the host runs the connector's setup, by a custom command line
 preflight_connector_by_job: >-
   {{ mailops_exchange_connector_method | default(none) | mailops.exchange.setting('connector_method') != 'operator'

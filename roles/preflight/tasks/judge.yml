@@ -48,6 +48,7 @@
     setup_account_complete: "{{ preflight_setup_account_complete }}"
     accounts: "{{ [ansible_user | default('', true)] | select | list }}"
     connector_by_job: "{{ preflight_connector_by_job }}"
+    host_options: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_own_options', {}) }}"
     languages: "{{ preflight_languages }}"
     refuse: false
   register: preflight_judged

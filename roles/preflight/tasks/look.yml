@@ -9,3 +9,17 @@
     rolespec_validate: false
   vars:
     exchange_roll_lookback: "{{ preflight_lookback }}"
+
+# One task evaluates the checks for all servers, and would see only the variables of the first one.
+- name: Record the settings of this server for the preflight checks
+  ansible.builtin.set_fact:
+    preflight_own_options: >-
+      {{ {'catalogue': mailops_exchange_catalogue | default(none) | mailops.exchange.setting('catalogue'),
+      'verify': preflight_verify_package,
+      'clock_tolerance': mailops_exchange_clock_tolerance | default(none) | mailops.exchange.setting('clock_tolerance'),
+      'disk_space': mailops_exchange_disk_space | default(none) | mailops.exchange.setting('disk_space'),
+      'setup_account': mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user'),
+      'setup_account_complete': preflight_setup_account_complete,
+      'connector_by_job': preflight_connector_by_job,
+      'interfering_services': mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services'),
+      'keep_services': mailops_exchange_keep_services | default(none) | mailops.exchange.setting('keep_services')} }}

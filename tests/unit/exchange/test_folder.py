@@ -242,10 +242,15 @@ def test_a_site_describes_a_new_one_by_build_and_medium(tmp_path: Path) -> None:
     assert (entry["title"], entry["kind"]) == ("Exchange Subscription Edition CU2", "cumulative_update")
 
 
-def test_a_hash_of_the_site_is_held_to(packages: Path, tmp_path: Path) -> None:
-    site = tmp_path / "site.yml"
-    site.write_text(f"exchangese-rtm-kb5128895: {{package: {{sha256: '{'ab' * 32}'}}}}", encoding="utf-8")
-    assert load([str(packages), str(site)])["exchangese-rtm-kb5128895"]["package"]["sha256"] == "ab" * 32
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize("given", ["ab" * 32, "su.sha256"])
+def test_a_hash_of_the_site_counts_in_any_order(packages: Path, tmp_path: Path, order: int, given: str) -> None:
+    site = tmp_path / "site" / "site.yml"
+    site.parent.mkdir()
+    site.write_text(f"exchangese-rtm-kb5128895: {{package: {{sha256: '{given}'}}}}", encoding="utf-8")
+    site.with_name("su.sha256").write_text("ab" * 32, encoding="utf-8")
+    package = load([str(packages), str(site)][::order])["exchangese-rtm-kb5128895"]["package"]
+    assert (package["sha256"], Path(package["path"]).parent) == ("ab" * 32, packages)
 
 
 def test_it_is_looked_at_once(packages: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -50,7 +50,7 @@ def load(
     ``needed``: updates of the run, whose packages have to exist if they are given by a relative path.
     """
     own = _own()
-    files = [own]
+    files, written = [own], []
     for path in paths:
         if Path(path).is_dir():
             before: dict[str, dict[str, Any]] = {}
@@ -60,6 +60,7 @@ def load(
             files.append(read_folder(path, described_ones, (folders or Folders()).memory))
         else:
             files.append(read(path, dict.fromkeys(key for file in files for key in file.entries)))
+            written.append(files[-1])
     known = {key for file in files for key in file.entries}
     answers = site_choices(file.entries for file in files[1:])
     updates: dict[str, dict[str, Any]] = {key: _own_copy(update) for key, update in _ready().items()}
@@ -68,6 +69,10 @@ def load(
         entry: Any = {}
         for file in having:
             entry = merge(entry, file.entries[key])
+        # The hash in a file is a demand on the package, which the hash of a folder's package does not replace.
+        hashed = [file for file in written if _hash_in(file.entries.get(key, {}))]
+        if hashed and isinstance(entry["package"], Mapping):
+            entry["package"]["sha256"] = _hash_in(hashed[-1].entries[key])
         try:
             update = _complete(key, apply_site_choices(complete_new_entry(key, entry), answers), known)
         except Mistake as error:
@@ -80,9 +85,14 @@ def load(
                     key, f"this update is not known{suggest_key(key, own.entries)}; {needed}"
                 ) from None
             raise source.not_as(error.key, error.expected) from None
-        source = next((file for file in reversed(having) if file.has(f"{key}.package.path")), having[-1])
+        source = next((file for file in reversed(having) if file.has(f"{key}.package.path")), (hashed or having)[-1])
         updates[key] = with_files(source, update, folders or Folders(), needed=key in needed)
     return updates
+
+
+def _hash_in(entry: Mapping[str, Any]) -> Any:
+    package = entry.get("package")
+    return package.get("sha256") if isinstance(package, Mapping) else None
 
 
 @cache
