@@ -5,6 +5,9 @@
 requires_ansible: ">=2.18.0"
 action_groups:
   exchange:
+    - adc_info
+    - adc_schema_maps
+    - adc_upgrade
     - approved_plan
     - backup_due
     - capture
@@ -15,9 +18,6 @@ action_groups:
     - cluster_resource
     - cluster_service
     - connection_doctor
-    - connector_info
-    - connector_maps
-    - connector_upgrade
     - dag_hold
     - dag_info
     - database_info
@@ -30,10 +30,11 @@ action_groups:
     - exchange_info
     - exchange_services
     - first_inventory
+    - hook_state
     - host_look
     - host_note
     - host_restart
-    - host_standing
+    - host_status
     - interfering_services
     - mail_test
     - nlb_info
@@ -54,3 +55,31 @@ action_groups:
     - update_package
     - virtual_server
     - web_test
+  # The modules that take the options of the Exchange Management Shell
+  shell:
+    - dag_hold
+    - dag_info
+    - database_info
+    - database_move
+    - organization_info
+    - server_check
+    - server_maintenance
+plugin_routing:
+  action:
+    connector_info:
+      redirect: mailops.exchange.adc_info
+    connector_maps:
+      redirect: mailops.exchange.adc_schema_maps
+    connector_upgrade:
+      redirect: mailops.exchange.adc_upgrade
+    host_standing:
+      redirect: mailops.exchange.host_status
+  modules:
+    connector_info:
+      redirect: mailops.exchange.adc_info
+    connector_maps:
+      redirect: mailops.exchange.adc_schema_maps
+    connector_upgrade:
+      redirect: mailops.exchange.adc_upgrade
+    host_standing:
+      redirect: mailops.exchange.host_status

@@ -76,6 +76,9 @@ options:
       - Seconds for each cmdlet.
     type: int
     default: 600
+notes:
+  - Use C(group/mailops.exchange.shell) in C(module_defaults) to give the options of the shell to all modules that take
+    them.
 """
 
     OPTION = r"""

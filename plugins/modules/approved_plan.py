@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: approved_plan
-short_description: Save the approved plan on a server, for a run that continues it
+short_description: "Internal: Save the approved plan on a server, for a run that continues it"
 version_added: 1.0.0
 description:
   - Writes the plan that a run carries out into a file on the host (C(C:\Windows\mailops\roll\approved.json)), reads it,

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: backup_due
-short_description: Note that a full backup is due after a service pack, and check whether it was made
+short_description: "Internal: Note that a full backup is due after a service pack, and check whether it was made"
 version_added: 1.0.0
 description:
   - After a service pack, earlier backups can no longer be restored to the server, so a new full backup of all databases

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: capture
-short_description: Write the responses of servers to a file, without names and secrets
+short_description: "Internal: Write the responses of servers to a file, without names and secrets"
 version_added: 1.0.0
 description:
   - Writes every read request of this run, and its response, to a text file that only its owner may read. C(python -m

@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: dress_rehearsal
-short_description: Rehearse an update on a model of the servers
+short_description: "Internal: Rehearse an update on a model of the servers"
 version_added: 1.0.0
 description:
   - Starts the lab of this collection with an estate, and runs the whole update on it, with the same playbooks as on

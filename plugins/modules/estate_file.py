@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: estate_file
-short_description: Write the servers of a run to an estate of the lab
+short_description: "Internal: Write the servers of a run to an estate of the lab"
 version_added: 1.0.0
 description:
   - Writes a file from which the lab makes a model of these servers. It contains versions, sites, clusters and

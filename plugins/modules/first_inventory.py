@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: first_inventory
-short_description: Write a first inventory from Active Directory
+short_description: "Internal: Write a first inventory from Active Directory"
 version_added: 1.0.0
 description:
   - Reads the Exchange servers of a forest from a domain controller, and writes the files that the playbooks of this

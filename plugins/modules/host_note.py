@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: host_note
-short_description: Note on a host which node owns which cluster group before an update
+short_description: "Internal: Note on a host which node owns which cluster group before an update"
 version_added: 1.0.0
 description:
   - Writes, or removes, a small file on the host (C(C:\Windows\mailops\roll\owners.json)) with the owners of the cluster

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: preflight_facts
-short_description: Read the data of a host that the gates before an update need
+short_description: "Internal: Read the data of a host that the gates before an update need"
 version_added: 1.0.0
 description:
   - Reads the clock, the evidence of backups in the event log, all services, the processes, the free space of the

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: rolling_plan
-short_description: Plan the updates of all servers from their current state
+short_description: "Internal: Plan the updates of all servers from their current state"
 version_added: 1.0.0
 description:
   - Makes the ordered steps that install one or several updates on all servers, with as little outage as the procedure

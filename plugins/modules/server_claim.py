@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: server_claim
-short_description: Claim a server for a run
+short_description: "Internal: Claim a server for a run"
 version_added: 1.0.0
 description:
   - Writes or removes a small file on the server (C(C:\Windows\mailops\roll\run.json)) that says which run is working

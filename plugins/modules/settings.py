@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: settings
-short_description: Find all mistakes in the settings of a run before it begins
+short_description: "Internal: Find all mistakes in the settings of a run before it begins"
 version_added: 1.0.0
 description:
   - Checks every variable that begins with C(mailops_exchange_), wherever it was set (inventory, C(-e), a survey), for

@@ -9,7 +9,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: setup_trial
-short_description: Test on a host what the installers of its updates will need
+short_description: "Internal: Test on a host what the installers of its updates will need"
 version_added: 1.0.0
 description:
   - Tests the logon of the setup account, by a scheduled task that does nothing and is removed at once (over

@@ -287,7 +287,7 @@ def test_a_playbook_asks_twice(exchange: tuple[Site, RealShells], shell: Exchang
     shell.close()
     site = exchange[0]
     way = {"servers": [site.addresses["ex1"]], "port": site.http, "transport": "negotiate", "scheme": "http"}
-    defaults = {"group/mailops.exchange.exchange": {**way, "user": ADMIN, "password": PASSWORD}}
+    defaults = {"group/mailops.exchange.shell": {**way, "user": ADMIN, "password": PASSWORD}}
     told = "{{ organization.msg }} {{ group.msg }}"
     tasks: list[dict[str, Any]] = [
         {"mailops.exchange.organization_info": {"aspects": ["components"]}, "register": "organization"},

@@ -27,8 +27,8 @@ TASKS: dict[str, dict[str, Any]] = {
     "servers is missing": {"dag_info": {"password": NAMED}},
     "password is a mapping": {"dag_info": {"servers": "ex1", "port": NAMED, "password": {"is": NAMED}}},
     "user is a mapping": {"dag_info": {"servers": "ex1", "port": NAMED, "user": {"password": NAMED}}},
-    "shell.pasword is not known": {"host_standing": {"shell": {"servers": "ex1", "pasword": NAMED}}},
-    "shell is of another form": {"host_standing": {"shell": NAMED}},
+    "shell.pasword is not known": {"host_status": {"shell": {"servers": "ex1", "pasword": NAMED}}},
+    "shell is of another form": {"host_status": {"shell": NAMED}},
     "mutually exclusive": {"database_move": {"servers": "ex1", "password": NAMED, "moves": [], "steps": []}},
     # Right as it is written, and found wrong by the action.
     "needs user and password": {"dag_info": {"servers": "ex1", "transport": "basic", "password": NAMED}},

@@ -22,7 +22,7 @@ from ..exchange.maintenance.maintenance_base import read_maintenance_note
 from ..exchange.servers import certificates, setup_prerequisites
 from ..exchange.servers.exchange_info import read_exchange
 from ..exchange.servers.other_roles import other_work
-from ..exchange.state_files import backups_due, run_claim
+from ..exchange.state_files import backups_due, pending_hooks, run_claim
 from ..exchange.state_files.note_files import question
 from ..exchange.state_files.server_record import GROUP, MISSING, OTHER_SERVICES, questions, read_entry
 from ..hosts.console import machine
@@ -95,7 +95,9 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
     the time for which the cluster keeps this host out. Each is None if unknown.
 
     ``at_work``: the claim of another run, as ``ObservedClaim``, or None. ``other_work``: other tasks of the host
-    besides Exchange. ``connector``: as in connector_info.
+    besides Exchange. ``connector``: as in adc_info.
+
+    ``pending_hooks``: see ``state_files/pending_hooks.py``.
 
     ``unwell``: ``services`` and ``databases`` that have not recovered after an update, or None.
 
@@ -160,7 +162,7 @@ def _around(session: Session, wanted: Wanted, exchange: Mapping[str, Any]) -> di
     asked = questions_of_facts() if judged else {"values": [], "trees": []}
     session.ask_ahead(
         [
-            *(question(session, name) for name in (backups_due.NOTE, run_claim.NOTE)),
+            *(question(session, name) for name in (backups_due.NOTE, run_claim.NOTE, pending_hooks.NOTE)),
             *questions(session, OTHER_SERVICES, *([MISSING] if security.parts(exchange["build"]) else [])),
             *(machine.questions() if judged else []),
             *setup["lines"],
@@ -178,6 +180,7 @@ def _around(session: Session, wanted: Wanted, exchange: Mapping[str, Any]) -> di
     balanced = wanted.set_name if exchange["role"] != TOOLS else None
     found = {
         "at_work": run_claim.read(session),
+        "pending_hooks": pending_hooks.read(session),
         "other_work": other_work(services),
         "rotation": read_rotation(session, balanced, wanted.method, wanted.said) if balanced else None,
         "interfering": read_interfering(session, wanted.extra, wanted.keep, services),

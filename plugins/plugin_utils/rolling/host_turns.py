@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from ..updates import levels
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
 from .data_format import Turn
@@ -174,6 +175,8 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         "armed": "An earlier run has prepared the installation.",
         "finished": "An earlier run has begun the installation; the server does not have the update.",
     }.get(host.phases.get(key, ""), "")
+    if host.phases.get(key) == "finished" and levels.has(entry, host.level):
+        reason = "The server has the update; the hook after_installation has not finished."
     if not reason and entry.get("prerequisite"):
         reason = "Another update of this run needs it on the server first."
     after = draft.updates.level_after(key, host.level).words

@@ -83,8 +83,19 @@ def find_needs(name: str, found: Mapping[str, Any], updates: Updates, problems: 
         problems.add(name, *cumulative.broken_off("by hand"))
     phases = _phases(name, found, updates, problems)
     level = _level(found, updates, phases)
-    chain = Chain(name, updates, exchange, level, phases, problems)
+    chain = Chain(name, updates, exchange, level, phases, problems, _before_hook(found))
     return Needs(level, phases, chain.find(), frozenset(chain.required), chain.missing)
+
+
+def _before_hook(found: Mapping[str, Any]) -> frozenset[str]:
+    """Return the updates whose installer has ended without a reported failure, and whose hook has not finished."""
+    return frozenset(
+        key
+        for key, row in (found.get("installations") or {}).items()
+        if f"after_installation {key}" in (found.get("pending_hooks") or ())
+        and (row or {}).get("phase") == "finished"
+        and not row.get("reported")
+    )
 
 
 def _level(found: Mapping[str, Any], updates: Updates, phases: Mapping[str, str]) -> Level:
@@ -142,6 +153,8 @@ class Chain:
     """The level of the host now, or after its next restart."""
     phases: Mapping[str, str]
     problems: Problems
+    before_hook: frozenset[str] = frozenset()
+    """Updates that stay in the chain for their hook ``after_installation``, which may need maintenance mode."""
 
     def __post_init__(self) -> None:
         """Start with the current state of the host."""
@@ -201,10 +214,13 @@ class Chain:
             self.problems.add(self.host, *missing)
         elif self.level.unfinished and (not way or self.exchange["unfinished_setup"] == "install"):
             self.problems.add(self.host, *cumulative.broken_off(str(self.exchange["unfinished_setup"])))
-        return [entry for entry in whole if entry not in way and self._phase(entry) == "running"] + way
+        return [entry for entry in whole if entry not in way and self._in_progress(entry)] + way
 
     def _phase(self, entry: Update) -> str:
         return self.phases.get(str(entry["id"]), "none")
+
+    def _in_progress(self, entry: Update) -> bool:
+        return self._phase(entry) == "running" or entry["id"] in self.before_hook
 
     def _has_begun(self, entry: Update) -> bool:
         return self._phase(entry) in BEGUN
@@ -213,7 +229,7 @@ class Chain:
         """Return whether the update is missing. It also is while it is being installed, whatever the registry shows."""
         if entry["id"] in self.found:
             return False
-        if self._phase(entry) == "running":
+        if self._in_progress(entry):
             return True
         if not levels.for_edition(entry, self.exchange):
             return not self._served_otherwise(entry)

@@ -259,7 +259,7 @@ def directory(lab: Lab) -> str:
         ("mailops.exchange.connection_doctor", "connection", 2),
         # With a module of Ansible, only the workers load this collection.
         ("ansible.builtin.raw", "connection", 2),
-        ("mailops.exchange.host_standing", "cmdlets", 1),
+        ("mailops.exchange.host_status", "cmdlets", 1),
     ],
 )
 def test_all_servers_at_once_with_a_wrong_password(
@@ -272,7 +272,7 @@ def test_all_servers_at_once_with_a_wrong_password(
         shell = {**cmdlets(lab)["mailops_exchange_shell"], "password": WRONG}
         arguments = {
             "ansible.builtin.raw": "ver",
-            "mailops.exchange.host_standing": json.dumps({"shell": shell}),
+            "mailops.exchange.host_status": json.dumps({"shell": shell}),
             "mailops.exchange.connection_doctor": directory(lab),
         }
         password = lab.password("exadmin") if wrong == "cmdlets" else WRONG

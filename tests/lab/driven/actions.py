@@ -19,6 +19,8 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+import yaml
+
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
@@ -28,6 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder import RunFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.session import Endpoint
+from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT
 from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import DirectRpcSession, Killed, servers
 from ansible_collections.mailops.exchange.tests.lab.driven.winrm_messages import WinrmMessages
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock, LabSession
@@ -101,7 +104,8 @@ class Link:
 
 @cache
 def _action(name: str) -> type[Any]:
-    module = name.removeprefix("mailops.exchange.")
+    routing = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))["plugin_routing"]["action"]
+    module = routing.get(name.rpartition(".")[2], {}).get("redirect", name).removeprefix("mailops.exchange.")
     found = importlib.import_module(f"ansible_collections.mailops.exchange.plugins.action.{module}")
     return found.ActionModule
 

@@ -21,8 +21,8 @@ from ansible.plugins.loader import inventory_loader
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import (
+    adc_schema_maps,
     connection_doctor,
-    connector_maps,
     directory_info,
     first_inventory,
 )
@@ -97,7 +97,7 @@ def test_no_action_tries_ntlm(reader: dict[str, str], protocols: list[str], tmp_
     setup = {"setup_account": "CONTOSO\\exsetup", "setup_password": "any"}
     for module, arguments in (
         (directory_info, reader),
-        (connector_maps, {"directory": reader, "host": "n1", "state": "exported", "folder": str(tmp_path)}),
+        (adc_schema_maps, {"directory": reader, "host": "n1", "state": "exported", "folder": str(tmp_path)}),
         (connection_doctor, {"directory": reader, **setup}),
     ):
         result = run(module, arguments, **CHOSEN)

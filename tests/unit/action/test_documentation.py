@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible.plugins.loader import action_loader, module_loader
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import organization, server_health
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import WIDTH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options import OPTIONS
@@ -80,6 +81,35 @@ def test_action_group_holds_every_action() -> None:
     assert runtime["requires_ansible"] == ">=2.18.0"
 
 
+def test_the_group_shell_has_the_modules_that_take_the_options_of_the_shell() -> None:
+    runtime = yaml.safe_load((ROOT / "meta/runtime.yml").read_text(encoding="utf-8"))
+    options = fragment("shell")["options"].keys()
+    assert runtime["action_groups"]["shell"] == [name for name in NAMES if options <= specification(name).keys()]
+
+
+@pytest.mark.parametrize(
+    ("released", "name"),
+    [
+        ("connector_info", "adc_info"),
+        ("connector_maps", "adc_schema_maps"),
+        ("connector_upgrade", "adc_upgrade"),
+        ("host_standing", "host_status"),
+    ],
+)
+def test_ansible_finds_a_module_by_its_released_name(released: str, name: str) -> None:
+    for loader in (action_loader, module_loader):
+        assert (
+            loader.find_plugin_with_context(f"mailops.exchange.{released}").resolved_fqcn == f"mailops.exchange.{name}"
+        )
+
+
+def test_the_reference_lists_all_modules_that_are_not_internal() -> None:
+    page = (ROOT / "docs/reference.md").read_text(encoding="utf-8").partition("\n## Modules\n")[2].partition("\n## ")[0]
+    listed = re.findall(r"`(\w+)`", "".join(line for line in page.splitlines() if line.startswith("|")))
+    public = [name for name in NAMES if not own_documentation(name)["short_description"].startswith("Internal: ")]
+    assert sorted(listed) == public
+
+
 @pytest.mark.parametrize("name", NAMES)
 def test_options_are_the_same(name: str) -> None:
     assert said(documented_options(name), "suboptions") == said(specification(name), "options")
@@ -128,7 +158,7 @@ def test_secrets_are_marked(name: str) -> None:
 def test_head(name: str) -> None:
     documentation = own_documentation(name)
     assert documentation["module"] == name
-    assert documentation["version_added"] == "1.0.0"
+    assert documentation["version_added"] in ("1.0.0", "1.1.0")
     assert documentation["author"] == ["the mailops.exchange contributors (@mailops-exchange)"]
     assert not documentation["short_description"].endswith(".")
 

@@ -17,8 +17,8 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import connector_maps
-from ansible_collections.mailops.exchange.plugins.action.connector_maps import ActionModule
+from ansible_collections.mailops.exchange.plugins.action import adc_schema_maps
+from ansible_collections.mailops.exchange.plugins.action.adc_schema_maps import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import (
     Directory,
     DirectoryError,
@@ -185,7 +185,7 @@ def test_nobody_is_told_to_apply_what_somebody_else_can_have_written(
     policy[ONE] = ["another"]
     assert "ldapmodify" in way()
     # In AWX all jobs can write to the folder, mostly as the same user.
-    monkeypatch.setattr(connector_maps, "load_extra_vars", lambda loader: {"awx_job_id": 7})
+    monkeypatch.setattr(adc_schema_maps, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     assert "ldapmodify" not in way()
 
 

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import host_standing
+from ansible_collections.mailops.exchange.plugins.action import host_status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status import (
     read_host_status as how_it_stands,
 )
@@ -52,7 +52,7 @@ def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
 def standing(lab: Lab, name: str) -> dict[str, Any]:
     """Return the state of a machine. The action never fails."""
     with session_to(lab, name) as session:
-        action = make(host_standing.ActionModule, {})
+        action = make(host_status.ActionModule, {})
         action._connection = FakeConnection(session)
         found = action.run(task_vars={"inventory_hostname": name})
     assert (found["failed"], found["changed"], found.get("unreachable")) == (False, False, None)

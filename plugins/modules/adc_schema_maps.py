@@ -2,13 +2,13 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Documentation of the action connector_maps, which runs on the control node."""
+"""Documentation of the action adc_schema_maps, which runs on the control node."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 ---
-module: connector_maps
+module: adc_schema_maps
 short_description: Export the schema maps of Active Directory Connector, and compare them afterwards
 version_added: 1.0.0
 description:
@@ -91,7 +91,7 @@ extends_documentation_fragment:
   - mailops.exchange.attributes.CONTROL
   - mailops.exchange.step
 seealso:
-  - module: mailops.exchange.connector_upgrade
+  - module: mailops.exchange.adc_upgrade
   - module: mailops.exchange.directory_info
 author:
   - the mailops.exchange contributors (@mailops-exchange)
@@ -100,7 +100,7 @@ author:
 EXAMPLES = r"""
 ---
 - name: Export the schema maps
-  mailops.exchange.connector_maps:
+  mailops.exchange.adc_schema_maps:
     state: exported
     host: mbx1
     folder: ./mailops-exchange-record

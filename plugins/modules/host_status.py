@@ -2,14 +2,14 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Documentation of the action host_standing, which runs on the control node."""
+"""Documentation of the action host_status, which runs on the control node."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 ---
-module: host_standing
-short_description: Read the current state of a mail server
+module: host_status
+short_description: "Internal: Read the current state of a mail server"
 version_added: 1.0.0
 description:
   - Reads once whether Exchange runs, where virtual servers are online, and which services are stopped although they
@@ -52,7 +52,7 @@ author:
 EXAMPLES = r"""
 ---
 - name: Test the mail flow
-  mailops.exchange.host_standing:
+  mailops.exchange.host_status:
   register: now
 """
 

@@ -2,13 +2,13 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Documentation of the action connector_info, which runs on the control node."""
+"""Documentation of the action adc_info, which runs on the control node."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 ---
-module: connector_info
+module: adc_info
 short_description: Read whether a host has Active Directory Connector, and whether its map files are customised
 version_added: 1.0.0
 description:
@@ -54,8 +54,8 @@ extends_documentation_fragment:
   - mailops.exchange.reach
   - mailops.exchange.update.CATALOGUE
 seealso:
-  - module: mailops.exchange.connector_maps
-  - module: mailops.exchange.connector_upgrade
+  - module: mailops.exchange.adc_schema_maps
+  - module: mailops.exchange.adc_upgrade
   - plugin: mailops.exchange.winrm
     plugin_type: connection
 author:
@@ -65,7 +65,7 @@ author:
 EXAMPLES = r"""
 ---
 - name: Read the connector
-  mailops.exchange.connector_info:
+  mailops.exchange.adc_info:
     updates:
       - exchange2003-sp2
   register: found

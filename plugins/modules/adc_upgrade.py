@@ -2,13 +2,13 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Documentation of the action connector_upgrade, which runs on the control node."""
+"""Documentation of the action adc_upgrade, which runs on the control node."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 ---
-module: connector_upgrade
+module: adc_upgrade
 short_description: Upgrade Active Directory Connector from a service pack, exactly once
 version_added: 1.0.0
 description:
@@ -129,8 +129,8 @@ extends_documentation_fragment:
   - mailops.exchange.step
   - mailops.exchange.update.CATALOGUE
 seealso:
-  - module: mailops.exchange.connector_info
-  - module: mailops.exchange.connector_maps
+  - module: mailops.exchange.adc_info
+  - module: mailops.exchange.adc_schema_maps
   - plugin: mailops.exchange.winrm
     plugin_type: connection
 author:
@@ -140,13 +140,13 @@ author:
 EXAMPLES = r"""
 ---
 - name: Upgrade the connector by an operator
-  mailops.exchange.connector_upgrade:
+  mailops.exchange.adc_upgrade:
     updates:
       - exchange2003-sp2
     method: operator
 
 - name: Upgrade it by a custom command, with customised maps
-  mailops.exchange.connector_upgrade:
+  mailops.exchange.adc_upgrade:
     updates:
       - exchange2003-sp2
     command: '"{folder}\setup.exe" /our-answers'
@@ -177,7 +177,7 @@ after:
   sample:
     due: false
 connector:
-  description: The connector after the task, see M(mailops.exchange.connector_info).
+  description: The connector after the task, see M(mailops.exchange.adc_info).
   returned: with O(state=upgraded)
   type: dict
   sample:

@@ -1,0 +1,35 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: save on a server which hooks are pending there."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import pending_hooks
+
+
+class ActionModule(HostAction):
+    """Writes the state file. This does not count as a change of the server."""
+
+    def observe(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+        """Return the pending hooks."""
+        return _result(pending_hooks.read(session))
+
+    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+        """Add and remove pending hooks. A hook may have restarted the server, so wait for it."""
+        if session.read_only:
+            return self.observe(session, options)
+        return _result(
+            self.reach(
+                session,
+                lambda: pending_hooks.update(session, options["pending"], options["finished"]),
+                options["reach_timeout"],
+            )
+        )
+
+
+def _result(pending: list[str]) -> dict[str, Any]:
+    return {"pending": pending, "msg": f"Pending hooks: {', '.join(pending) or 'none'}."}

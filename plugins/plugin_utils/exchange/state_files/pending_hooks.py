@@ -1,0 +1,46 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""State file with the hooks that a run still has to finish on a server. The next run runs them after an interruption.
+
+An entry is the place of a hook, followed by the key of an update or the number of a wave if the place has one:
+``after_installation KEY``. It is written before the work that the hook follows, and removed after its success.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from ...hosts.errors import Unreadable
+from ...hosts.session import Session
+from .note_files import path_of, read_json, remove_json, write_json
+
+NOTE = "hooks.json"
+
+
+def read(session: Session) -> list[str]:
+    """Return the pending hooks. Raises Unreadable if the file is not valid."""
+    pending = (read_json(session, NOTE) or {}).get("pending", [])
+    if not isinstance(pending, list) or not all(isinstance(each, str) for each in pending):
+        raise Unreadable(
+            f"{path_of(session, NOTE)} of {session.host} is not a list of hooks",
+            remedy="Delete the file, and check whether your hooks have finished on that server",
+        )
+    return pending
+
+
+def configured(pending: Collection[str], places: Collection[str]) -> list[str]:
+    """Return those of the pending hooks for whose places the site still has task files."""
+    return [each for each in pending if each.partition(" ")[0] in places]
+
+
+def update(session: Session, add: Collection[str], remove: Collection[str]) -> list[str]:
+    """Add and remove pending hooks, and return those that are left. A place alone removes all of its entries."""
+    before = read(session)
+    kept = [each for each in before if each not in remove and each.partition(" ")[0] not in remove]
+    after = list(dict.fromkeys([*kept, *add]))
+    if after and after != before:
+        write_json(session, NOTE, {"pending": after})
+    elif before and not after:
+        remove_json(session, NOTE)
+    return after
