@@ -26,7 +26,7 @@ requirements:
   - impacket on the control node
 notes:
   - Set C(gather_facts) to V(false) for plays on these hosts.
-  - C(become) is not possible; the account of the connection must be an administrator of the host.
+  - The account must be an administrator of the host. The actions ignore C(become), M(ansible.builtin.raw) refuses it.
   - In check mode the session changes nothing. Command lines that only read, such as those for the state of a cluster,
     still run in a temporary service.
   - On Windows 2000 and Server 2003 the service Remote Registry must be running.

@@ -31,14 +31,14 @@ attributes:
   become:
     support: none
     description: Is usable alongside C(become) keywords.
-    details: The module acts as the user of the connection.
+    details: The module ignores it, and acts as the user of the connection.
   bypass_host_loop:
     support: none
     description: Forces a global task that does not execute per host.
   connection:
     support: full
     description: Uses the target's configured connection information.
-    details: The connection must be one of this collection, such as P(mailops.exchange.winrm#connection).
+    details: Beside Ansible's winrm, psrp or ssh the module opens P(mailops.exchange.winrm#connection) by itself.
   delegation:
     support: full
     description: Can be used in conjunction with C(delegate_to) and related keywords.

@@ -54,9 +54,9 @@ options:
     description:
       - Address of a domain controller. C(ldap://) is encrypted by the logon (Kerberos, or else NTLM), or by StartTLS if
         there is a O(ca_file). C(ldaps://) is encrypted by TLS.
-      - NTLM is not tried if Kerberos is chosen for the servers (C(mailops_exchange_transport)), in O(vars), in the
-        C(group_vars) of C(all) or C(exchange_servers) beside this file, as an extra variable, in the environment or in
-        C(ansible.cfg).
+      - NTLM is not tried if Kerberos is chosen (C(mailops_exchange_transport), C(ansible_psrp_auth),
+        C(ansible_winrm_transport)) in O(vars), for any group in an earlier source or in the C(group_vars) beside this
+        file, as an extra variable, in the environment or in C(ansible.cfg).
       - This option and O(user), O(password) and O(ca_file) may be templates.
     type: str
     required: true
@@ -165,11 +165,14 @@ cache_timeout: 3600
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from fnmatch import fnmatchcase
+from functools import partial
 from pathlib import Path
 from typing import Any, cast
 
 from ansible.errors import AnsibleError, AnsibleParserError
+from ansible.inventory.group import Group
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
 from ansible.release import __version__ as ansible_version
 from ansible.utils.vars import load_extra_vars
@@ -263,17 +266,29 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
             raise AnsibleParserError(printable.lines(f"{error.message}.{remedy}")) from None
 
     def _is_kerberos_chosen(self, path: str) -> bool:
-        """Return whether the variables that all servers will have choose Kerberos."""
-        groups = [self._data.groups[name] for name in ("all", ALL)]
-        variables = {**groups[0].get_vars(), **groups[1].get_vars()}
-        try:
-            variables |= get_vars_from_path(self.loader, str(Path(path).absolute().parent), groups, "all")
-        except AnsibleError:
-            # ansible-inventory --graph needs no password for a vault there. A playbook stops at the same file.
-            self.display.warning(f"{self.NAME}: group_vars cannot be read, so a choice of Kerberos there is not seen.")
-        variables |= load_extra_vars(cast("Any", self.loader))
-        templar = self.templar.copy_with_new_env(available_variables=variables)
-        return is_kerberos_chosen(lambda name: variables.get(name) and templar.template(variables[name]))
+        """Return whether the variables of any group choose Kerberos: those of a server are not known yet."""
+        folder, known = Path(path).absolute().parent, self._data.groups
+        files = [each.name if each.is_dir() else each.stem for each in sorted(folder.glob("group_vars/[!.]*"))]
+        found: dict[str, dict[str, Any]] = {}
+        for name in dict.fromkeys([*known, *files]):
+            group = known.get(name) or Group(name)
+            found[name] = dict(group.get_vars())
+            try:
+                found[name] |= get_vars_from_path(self.loader, str(folder), [group], "all")
+            except AnsibleError:
+                # ansible-inventory --graph needs no password for a vault there. A playbook stops at the same file.
+                self.display.warning(
+                    f"{self.NAME}: group_vars cannot be read, so a choice of Kerberos there is not seen."
+                )
+        usual, extra = found.pop("all") | found[ALL], load_extra_vars(cast("Any", self.loader))
+        return is_kerberos_chosen(*(partial(self._variable, usual | own | extra) for own in found.values()))
+
+    def _variable(self, variables: dict[str, Any], name: str) -> Any:
+        """Return the value of a group's variable, or None if it is not set or depends on the host."""
+        with suppress(AnsibleError):
+            value = variables.get(name)
+            return value and self.templar.copy_with_new_env(available_variables=variables).template(value)
+        return None
 
     def _option(self, name: str) -> Any:
         """Return an option's value. The operator may have written a template."""

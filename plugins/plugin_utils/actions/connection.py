@@ -91,14 +91,6 @@ class HostConnection(ConnectionBase):
                 raise
             raise AnsibleError(cleaned) from None
 
-    def set_become_plugin(self, plugin: Any) -> None:
-        """Refuse become."""
-        if plugin is not None:
-            raise AnsibleError(
-                f"become is not possible over {self.transport}: connect with an account that is an administrator"
-            )
-        self.become = None
-
     # ---- sessions ----------------------------------------------------------------------------------
 
     @abstractmethod
@@ -164,6 +156,10 @@ class HostConnection(ConnectionBase):
         """Run a command line for ansible.builtin.raw. Return the exit code and both outputs, as UTF-8."""
         if in_data:
             self._refuse()
+        if self.become is not None:
+            raise AnsibleError(
+                f"become is not possible over {self.transport}: give this task the variable ansible_become: false"
+            )
         line = str(cmd).strip()
         if "\n" in line:
             raise AnsibleError("ansible.builtin.raw runs one line here: put several commands on it with & or &&")

@@ -21,27 +21,21 @@ from ansible.plugins.inventory import expand_hostname_range
 
 from ..files import limits
 from ..hosts.errors import Refused
+from ..hosts.winrm.ansible_winrm_options import USERS, short_name
 
 TRANSPORTS = "mailops.exchange."
-USERS = ("ansible_user", "ansible_winrm_user", "mailops_exchange_user")
 PASSWORDS = (
     *("ansible_password", "ansible_winrm_pass", "ansible_winrm_password", "mailops_exchange_password"),
-    "mailops_exchange_certificate_key_password",
+    *("ansible_psrp_certificate_key_password", "mailops_exchange_certificate_key_password"),
 )
 CREDENTIALS = frozenset(
     {
         *(name for name in (*USERS, *PASSWORDS) if name.startswith("ansible_")),
-        *("ansible_ssh_user", "ansible_ssh_pass", "ansible_become_pass", "ansible_become_password"),
+        *("ansible_ssh_user", "ansible_ssh_pass", "ansible_ssh_password"),
+        *("ansible_become_pass", "ansible_become_password", "ansible_runas_pass"),
     }
 )
 """Variables that Ansible evaluates before any task of a host, whatever connection the host has."""
-# Other values of `ansible_connection`, and why they cannot work.
-_FOREIGN = {
-    "ssh": ", which Ansible takes where ansible_connection is not set",
-    "winrm": ", Ansible's own, which needs PowerShell on the server",
-    "psrp": ", Ansible's own, which needs PowerShell on the server",
-    "local": ", which would act on the control node instead",
-}
 _WHOLE = re.compile(r"\s*\{\{(?:(?!\}\}).)*\}\}\s*", re.DOTALL)
 _BRACES = re.compile(r"\{[{%#]")
 _LOST = (
@@ -53,11 +47,13 @@ _LOST = (
 
 
 def foreign_connection(transport: str) -> Refused:
-    """Return the error for a host whose connection is not from this collection."""
-    name = transport.removeprefix("ansible.builtin.")
+    """Return the error for a host with a connection that the actions cannot use."""
+    name = short_name(transport)
+    local = ", which would act on the control node instead" if name == "local" else ""
     return Refused(
-        f"the connection of this host is {name or 'unknown'}{_FOREIGN.get(name, '')}",
-        remedy=f"set ansible_connection to {TRANSPORTS}winrm, or to {TRANSPORTS}rpc for a server without WinRM",
+        f"the connection of this host is {name or 'unknown'}{local}",
+        remedy=f"set ansible_connection to psrp, winrm or {TRANSPORTS}winrm, or to {TRANSPORTS}rpc for a server without"
+        " WinRM",
     )
 
 

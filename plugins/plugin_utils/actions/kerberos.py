@@ -1,16 +1,18 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Kerberos configuration of a run: that of the system, and the custom file next to the inventory."""
+"""Kerberos in a run: whether it is chosen, whether there is a ticket, and the custom file next to the inventory."""
 
 from __future__ import annotations
 
+import importlib
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from ansible import constants
+from ansible import constants, context
+from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible.utils.display import Display
 
@@ -18,8 +20,10 @@ from ..files import limits
 from ..files.text import decode
 from ..hosts.errors import Refused
 from ..hosts.realms import EVERYBODYS, VARIABLE, told_by_dns
+from ..hosts.winrm.ansible_winrm_options import logon_of
 from ..settings import kerberos_file
 from .folders import folders
+from .own_connection import WINRM
 
 ONE_ALONE = (
     "{} names one domain controller, and Kerberos asks no other while that one is away. `ansible-playbook"
@@ -27,20 +31,29 @@ ONE_ALONE = (
 )
 
 
-def is_kerberos_chosen(variable: Callable[[str], Any]) -> bool:
-    """Return whether the operator has chosen Kerberos as the only logon. ``variable``: returns one of a server.
+def logons(*servers: Callable[[str], Any]) -> Iterator[str]:
+    """Yield the logon of each server, as the connection chooses it. Each of ``servers`` returns a variable of one.
 
-    As for the connection winrm, the environment and ansible.cfg count, too, and more than Ansible's own variables.
+    The environment and ansible.cfg count, too, and more than Ansible's own variables.
     """
-    plugin: Any = connection_loader.get("mailops.exchange.winrm", class_only=True)
-    chosen = (
-        str(variable("mailops_exchange_transport") or "").strip()
-        or constants.config.get_config_value("transport", plugin_type="connection", plugin_name=plugin._load_name)
-        or variable("ansible_winrm_transport")
-        or variable("ansible_psrp_auth")
-    )
-    listed = chosen if isinstance(chosen, list | tuple) else [chosen]
-    return [str(each).strip().lower() for each in listed] == ["kerberos"]
+    connection: Any = connection_loader.get(WINRM, PlayContext())
+    for variable in servers:
+        own = str(variable("mailops_exchange_transport") or "").strip().lower() or connection.get_option("transport")
+        yield own or logon_of(variable, context.CLIARGS.get("remote_user"))
+
+
+def is_kerberos_chosen(*servers: Callable[[str], Any]) -> bool:
+    """Return whether the operator has chosen Kerberos as the only logon for any of the servers. See ``logons``."""
+    return "kerberos" in logons(*servers)
+
+
+def has_ticket() -> bool:
+    """Return whether the operator has a valid ticket, or a keytab from which Kerberos gets one by itself."""
+    try:
+        return bool(importlib.import_module("gssapi").Credentials(usage="initiate").lifetime != 0)
+    except Exception:
+        # The library is missing, or has found no ticket.
+        return False
 
 
 def know_realm() -> None:

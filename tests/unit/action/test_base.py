@@ -250,25 +250,18 @@ def test_secrets_are_hidden_everywhere(capsys: pytest.CaptureFixture[str]) -> No
     assert "hunter" not in shown
 
 
-@pytest.mark.parametrize("transport", ["ssh", "winrm", "psrp", "local", "ansible.builtin.winrm", ""])
+@pytest.mark.parametrize("transport", ["local", "ansible.builtin.local", "docker", ""])
 def test_a_foreign_connection_is_named_with_the_one_to_write(transport: str) -> None:
     action = make(Move, {"node": "N2"}, transport=transport)
     result = action.run(task_vars={})
     assert result["unreachable"] is True and action._connection.opened == []
     assert f"is {transport.rpartition('.')[2] or 'unknown'}" in result["msg"]
-    assert result["remedy"].startswith("Set ansible_connection to mailops.exchange.winrm")
+    assert result["remedy"].startswith("Set ansible_connection to psrp, winrm or mailops.exchange.winrm")
 
 
-@pytest.mark.parametrize(("method", "by_task"), [("runas", False), ("sudo", True)])
-def test_become_is_refused(method: str, by_task: bool) -> None:
-    action = make(Move, {"node": "N2"}, become=SimpleNamespace(name=method))
-    action._task.become = by_task
-    with pytest.raises(AnsibleActionFail, match="does not support become"):
-        action.run(task_vars={})
-
-
-def test_sudo_that_the_inventory_gives_to_all_hosts_is_not_for_windows() -> None:
-    assert not run(Move, {"node": "N2"}, standing_on("N1"), become=SimpleNamespace(name="sudo"))["failed"]
+@pytest.mark.parametrize("method", ["runas", "sudo"])
+def test_become_is_left_to_other_modules(method: str) -> None:
+    assert not run(Move, {"node": "N2"}, standing_on("N1"), become=SimpleNamespace(name=method))["failed"]
 
 
 def test_async_is_refused() -> None:

@@ -77,6 +77,9 @@ def run(module: Any, arguments: dict[str, Any], **variables: Any) -> Any:
         ({"ansible_winrm_transport": ["Kerberos"]}, True),
         ({"ansible_winrm_transport": "kerberos,ntlm"}, False),
         ({"ansible_psrp_auth": "kerberos"}, True),
+        ({"ansible_connection": "psrp", "ansible_psrp_auth": "kerberos", "ansible_winrm_transport": "ntlm"}, True),
+        ({"ansible_connection": "ansible.builtin.winrm", "ansible_user": "exadmin@contoso.example"}, True),
+        ({"ansible_connection": "psrp", "ansible_user": "exadmin@contoso.example"}, False),
         ({"ansible_winrm_transport": "kerberos", "mailops_exchange_transport": "ntlm"}, False),
     ],
 )
@@ -115,7 +118,16 @@ def test_begin_follows_the_servers_of_an_inventory(
     assert protocols == ["kerberos"]
 
 
-@pytest.mark.parametrize("place", ["vars", "all", "exchange_servers"])
+@pytest.mark.parametrize("named", [{}, {"mailops_exchange_hosts": "mail"}])
+def test_a_task_on_the_control_node_follows_servers_of_another_group(
+    reader: dict[str, str], protocols: list[str], named: dict[str, str]
+) -> None:
+    inventory = {"groups": {"all": ["ex1"], "mail": ["ex1"]}, "hostvars": {"ex1": {"ansible_psrp_auth": "kerberos"}}}
+    assert NOT_TRIED in run(directory_info, reader, inventory_hostname="localhost", **inventory, **named)["msg"]
+    assert protocols == ["kerberos"]
+
+
+@pytest.mark.parametrize("place", ["vars", "all", "exchange_servers", "windows", "exchange_se"])
 def test_the_inventory_plugin_follows_the_variables_of_its_servers(
     reader: dict[str, str], protocols: list[str], tmp_path: Path, place: str
 ) -> None:

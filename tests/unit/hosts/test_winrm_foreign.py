@@ -39,7 +39,9 @@ def taken(own: dict[str, Any] | None = None, **theirs: Any) -> dict[str, Any]:
         ({"server_cert_validation": "ignore"}, {"cert_validation": "ignore"}),
         ({"ca_trust_path": "legacy_requests"}, {}),
         ({"ca_trust_path": "/ca.pem"}, {"ca_trust_path": "/ca.pem"}),
-        ({"message_encryption": "never", "scheme": "https"}, {"message_encryption": "auto", "scheme": "https"}),
+        ({"message_encryption": "never", "scheme": "https"}, {"scheme": "https"}),
+        ({"transport": "kerberos,ntlm"}, {"transport": "negotiate"}),
+        ({"transport": ["credssp", "kerberos"], "kinit_env_vars": ["KRB5_CONFIG"]}, {"transport": "kerberos"}),
         ({"kerberos_delegation": "yes"}, {"kerberos_delegation": True}),
         ({"kinit_mode": "manual"}, {"has_ticket": True}),
         ({"connection_timeout": "60"}, {"operation_timeout": 60, "read_timeout": 70}),
@@ -56,15 +58,12 @@ def test_what_means_the_same_is_taken_over(theirs: dict[str, Any], means: dict[s
     [
         ({"transport": "basic"}, "transport", "would give the password to the server"),
         ({"transport": "credssp"}, "transport", "set mailops_exchange_transport"),
-        ({"transport": "kerberos,ntlm"}, "transport", "no second logon"),
         ({"transport": "ssl"}, "transport", "set mailops_exchange_transport"),
-        ({"message_encryption": "never"}, "message_encryption", "always encrypted"),
         ({"server_cert_validation": "no"}, "server_cert_validation", "write validate or ignore"),
         ({"kerberos_delegation": "maybe"}, "kerberos_delegation", "write true or false"),
         ({"operation_timeout_sec": "1m"}, "operation_timeout_sec", "a number of seconds"),
         ({"proxy": "http://proxy:3128"}, "proxy", "without a proxy"),
-        ({"realm": "EXAMPLE.COM"}, "realm", "name@EXAMPLE.COM"),
-        ({"kinit_cmd": "/opt/kinit"}, "kinit_cmd", "a kinit of your own"),
+        ({"kinit_cmd": "/opt/kinit"}, "kinit_cmd", "runs no kinit"),
         ({"server_cert_validaton": "ignore"}, "server_cert_validaton", "write ansible_winrm_server_cert_validation"),
     ],
 )
@@ -107,49 +106,38 @@ def endpoint(more: dict[str, Any] | None = None, **psrp: Any) -> Any:
 
 
 @pytest.mark.parametrize(
-    ("psrp", "remedy"),
+    ("psrp", "means"),
     [
-        ({"auth": "kerberos"}, "set mailops_exchange_transport"),
-        ({"protocol": "https"}, "set mailops_exchange_scheme"),
-        ({"cert_validation": "ignore"}, "set mailops_exchange_scheme: https"),
-        ({"port": 5986}, "set mailops_exchange_port"),
-        ({"host": "ex1.dmz.example"}, "set mailops_exchange_host"),
-        ({"user": "CONTOSO\\other"}, "set mailops_exchange_user"),
-        ({"message_encryption": "always"}, "set mailops_exchange_message_encryption"),
-        ({"proxy": "socks5h://me:Zirkel@proxy:1080", "auth": "credssp"}, "make it empty"),
+        ({"auth": "kerberos", "negotiate_service": "host"}, {"auth": "kerberos", "kerberos_service": "host"}),
+        ({"auth": "ntlm"}, {"scheme": "http", "port": 5985}),
+        ({"protocol": "https"}, {"scheme": "https", "port": 5986, "cert_validation": True}),
+        ({"cert_validation": "ignore"}, {"scheme": "https", "cert_validation": False}),
+        ({"port": 8443}, {"scheme": "https", "port": 8443}),
+        ({"user": "CONTOSO\\other"}, {"user": "CONTOSO\\other"}),
+        ({"message_encryption": "always", "read_timeout": "90"}, {"message_encryption": "always", "read_timeout": 90}),
     ],
 )
-def test_what_psrp_would_do_otherwise_is_refused_by_its_name(psrp: dict[str, Any], remedy: str) -> None:
-    with pytest.raises(Refused) as refused:
-        endpoint(**psrp)
-    assert all(PSRP + name in refused.value.message for name in psrp) and remedy in refused.value.remedy
-    assert "Zirkel" not in refused.value.message + refused.value.remedy
+def test_variables_of_psrp_are_adopted(psrp: dict[str, Any], means: dict[str, Any]) -> None:
+    found = endpoint(**psrp)
+    assert {name: getattr(found, name) for name in means} == means
 
 
-@pytest.mark.parametrize(
-    ("more", "psrp", "warned"),
-    [
-        ({}, {"auth": "ntlm", "protocol": "http", "port": "5985", "user": "exadmin@contoso.example", "proxy": ""}, []),
-        ({"ansible_port": 5986}, {"protocol": "https", "cert_validation": "validate"}, []),
-        ({"_extras": {"ansible_winrm_transport": "kerberos"}}, {"auth": "kerberos"}, []),
-        ({"mailops_exchange_transport": "ntlm", "mailops_exchange_port": 80}, {"auth": "credssp", "port": 5986}, []),
-        (
-            {"ansible_port": 5985},
-            {"cert_validation": "ignore", "read_timeout": 90},
-            ["cert_validation", "read_timeout"],
-        ),
-    ],
-)
-def test_variables_of_psrp_that_lose_no_protection_can_stay(
-    monkeypatch: pytest.MonkeyPatch, more: dict[str, Any], psrp: dict[str, Any], warned: list[str]
-) -> None:
+def test_a_variable_of_winrm_does_not_weaken_one_of_psrp() -> None:
+    assert endpoint({"_extras": {"ansible_winrm_transport": "kerberos"}}, auth="ntlm").auth == "kerberos"
+    with pytest.raises(Refused, match=r"ansible_winrm_transport contradicts .* kerberos"):
+        endpoint({"_extras": {"ansible_winrm_transport": "ntlm"}}, auth="kerberos")
+
+
+def test_a_variable_without_effect_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     said: list[str] = []
     monkeypatch.setattr(winrm.display, "warning", said.append)
-    assert endpoint(more, **psrp) == endpoint(more)
-    assert [text.split()[0].removeprefix(PSRP) for text in said] == warned
+    assert endpoint(max_envelope_size=500000, message_encryption="never", proxy="") == endpoint()
+    assert sorted(text.split()[0].removeprefix(PSRP) for text in said) == ["max_envelope_size", "message_encryption"]
 
 
-def test_every_variable_of_psrp_reaches_the_check() -> None:
+def test_every_variable_of_psrp_is_known() -> None:
     source = Path(connection_loader.find_plugin("ansible.builtin.psrp")).read_text(encoding="utf-8")
-    declared = {each["name"] for each in yaml.safe_load(winrm.DOCUMENTATION)["options"]["psrp"]["vars"]}
-    assert {PSRP + name for name in PSRP_SETTINGS} == declared >= {*re.findall(rf"name: ({PSRP}\w+)", source)}
+    options = yaml.safe_load(winrm.DOCUMENTATION)["options"]
+    assert {PSRP + name for name in PSRP_SETTINGS} == {each["name"] for each in options["psrp"]["vars"]}
+    declared = {each["name"] for option in options.values() for each in option["vars"]}
+    assert declared >= {*re.findall(rf"name: ({PSRP}\w+)", source)}

@@ -1,103 +1,129 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Settings of Ansible's own connection winrm (``ansible_winrm_*``): adopted with the same meaning, or refused.
+"""Settings of Ansible's own connections winrm and psrp: adopted with the same meaning, or refused by their name.
 
-None is ignored silently: an operator who asks for Kerberos must not be logged on by NTLM. An equivalent setting of this
-collection wins, so that a variable that other servers need can stay where it is.
-
-Those of the connection psrp (``ansible_psrp_*``) are not adopted, but compared with what is in force.
+None is weakened: an operator who asks for Kerberos must not be logged on by NTLM. An equivalent setting of this
+collection wins, so that a variable that other modules need can stay where it is.
 """
 
 from __future__ import annotations
 
 import difflib
-from collections.abc import Callable, Collection, Mapping
-from typing import Any
+from collections.abc import Callable, Mapping
+from typing import Any, NamedTuple
 
-from ..accounts import same_account
 from ..errors import Refused
 
 PREFIX, PSRP = "ansible_winrm_", "ansible_psrp_"
+USERS = ("ansible_user", f"{PSRP}user", f"{PREFIX}user", "mailops_exchange_user")
+"""Variables for the account. A later one has priority."""
 _TRUE, _FALSE = ("1", "1.0", "yes", "on", "true", "y", "t"), ("0", "0.0", "no", "off", "false", "n", "f")
-_LOGONS = ("ntlm", "kerberos", "certificate")
+_LOGONS = ("ntlm", "kerberos", "negotiate", "certificate")
+_STRICT = {
+    "transport": ("kerberos", "certificate"),
+    "scheme": ("https",),
+    "cert_validation": ("validate",),
+    "message_encryption": ("always",),
+}
+"""Values that a variable of the other connection must not replace."""
+NO_PROXY = "the control node has to reach the server without a proxy: use one that does, and remove it there"
+Reader = Callable[[Any, Mapping[str, Any]], Any]
+
+
+class Beside(NamedTuple):
+    """Ansible's own connection of a host, and what it uses whether a variable says so or not."""
+
+    name: str
+    port: int | None = None
+    service: str | None = None
+    """Service part of the host's Kerberos principal."""
+    proxy: str | None = None
+    """Variable by which ssh uses a jump host."""
 
 
 class _Unsupported(Exception):
     """A value that has no meaning here. The text says what to write."""
 
 
-def translate_options(theirs: Mapping[str, Any], own: Mapping[str, Any]) -> dict[str, Any]:
+class _NoEffect(Exception):
+    """A variable that changes nothing here, and whose loss weakens nothing."""
+
+
+def short_name(connection: Any) -> str:
+    """Return the name of one of Ansible's own connections without its collection. Other names stay as they are."""
+    name = str(connection or "").removeprefix("ansible.builtin.").removeprefix("ansible.legacy.")
+    return "ssh" if name == "smart" else name
+
+
+def translate_options(
+    theirs: Mapping[str, Any], own: Mapping[str, Any], no_effect: Callable[[str], None] = lambda name: None
+) -> dict[str, Any]:
     """Return the values of ``theirs`` by the names of this connection's options, without options that ``own`` sets.
 
-    ``theirs``: variable -> value. ``own``: option -> value, None if it is not set. Raises Refused, which names the
-    variable.
+    ``theirs``: variable -> value; those of winrm have priority over those of psrp. ``own``: option -> value, None if
+    it is not set. ``no_effect`` gets the names of harmless variables that are not used. Raises Refused, which names
+    the variable, but not its value: a proxy may have a password.
     """
     found: dict[str, Any] = {}
-    given = {name.removeprefix(PREFIX): value for name, value in theirs.items() if value not in (None, "", [])}
-    for name, value in given.items():
-        option, read = SETTINGS.get(name, (None, None))
-        if option and own.get(option) is not None:
-            continue
-        if read is None:
-            raise _refusal(name, _unknown(name))
-        try:
-            found |= _by_option(option, read(value, given))
-        except _Unsupported as error:
-            raise _refusal(name, str(error)) from None
+    for prefix, table in ((PSRP, PSRP_SETTINGS), (PREFIX, SETTINGS)):
+        given = {
+            name.removeprefix(prefix): value
+            for name, value in theirs.items()
+            if name.startswith(prefix) and value not in (None, "", [])
+        }
+        for name, value in given.items():
+            option, read = table.get(name) or (None, _never(_unknown(name)))
+            if option and own.get(option) is not None:
+                continue
+            try:
+                adopted = _by_option(option, read(value, given))
+            except _NoEffect:
+                no_effect(prefix + name)
+                continue
+            except _Unsupported as error:
+                raise Refused(f"{prefix}{name}, as it is set, cannot be honoured", remedy=str(error)) from None
+            if option in adopted and adopted[option] != found.get(option) in _STRICT.get(option, ()):
+                raise Refused(
+                    f"{prefix}{name} contradicts a variable {PSRP}* that asks for {found[option]}",
+                    remedy=f"set mailops_exchange_{option}",
+                )
+            found |= adopted
     return found
 
 
-def check_psrp_options(theirs: Mapping[str, Any], in_force: Mapping[str, Any], own: Collection[str]) -> list[str]:
-    """Return a warning for each variable of psrp that has no effect, and whose loss weakens nothing.
+def default_logon(connection: str, user: str | None, certificate: Any = None) -> str:
+    """Return the logon of a host whose variables choose none. ``connection``: its short name.
 
-    ``theirs``: variable -> value. ``in_force``: this connection's values, by the names of its settings without their
-    prefix, and ``has_port``: whether a port was given. ``own``: the settings that the operator has made. Raises
-    Refused, which names all other variables that differ, without their values: a proxy may have a password.
+    Ansible's winrm takes Kerberos for name@domain, and otherwise a client certificate or Basic [V, winrm.py of
+    ansible-core]. NTLM replaces Basic, which would give the password to the server.
     """
-    given = {name.removeprefix(PSRP): value for name, value in theirs.items() if value not in (None, "", [])}
-    # [V, psrp.py of ansible-core] Without a protocol, psrp uses TLS on every port but 5985.
-    chosen = "protocol" in given or "port" in given or "scheme" in own or in_force["has_port"]
-    plain = in_force["scheme"] == "http" and not chosen
-    refused, warnings = {}, []
-    for name, value in given.items():
-        setting, harmless = PSRP_SETTINGS[name]
-        word = str(value).strip().casefold()
-        if plain and setting in ("cert_validation", "ca_trust_path"):
-            refused[name] = f"set mailops_exchange_scheme: https, and mailops_exchange_{setting}"
-        elif setting in own or (setting and _says_the_same(setting, word, in_force[setting])):
-            continue
-        elif harmless is _ANY or word in harmless:
-            instead = f"; the setting here is mailops_exchange_{setting}" if setting else ""
-            warnings.append(f"{PSRP}{name} has no effect on the connection mailops.exchange.winrm{instead}.")
-        else:
-            refused[name] = f"set mailops_exchange_{setting}" if setting else "remove it, or make it empty for this run"
-    if refused:
-        raise Refused(
-            "this connection does not use the variables of Ansible's connection psrp, and would not do what these ask"
-            f" for: {', '.join(PSRP + name for name in refused)}",
-            remedy="; ".join(f"for {PSRP}{name} {remedy}" for name, remedy in refused.items()),
-        )
-    return warnings
+    if connection != "winrm":
+        return "negotiate" if connection in ("psrp", "ssh") else "ntlm"
+    return "kerberos" if "@" in (user or "") else "certificate" if certificate else "ntlm"
 
 
-def _says_the_same(setting: str, word: str, in_force: Any) -> bool:
-    if isinstance(in_force, bool):
-        return word in (_TRUE if in_force else _FALSE)
-    return same_account(word, in_force) if setting == "user" else word == str(in_force).casefold()
+def logon_of(variable: Callable[[str], Any], user: str | None = None) -> str:
+    """Return the logon that Ansible's variables choose for a host, or an empty text if they are refused.
+
+    ``variable`` returns the value of one, or None. ``user``: the account if no variable has one.
+    """
+    connection = short_name(variable("ansible_connection"))
+    unread = {"winrm": PSRP, "psrp": PREFIX}.get(connection, " ")
+    names = (f"{PREFIX}transport", f"{PREFIX}cert_pem", f"{PSRP}auth")
+    try:
+        found = translate_options({name: variable(name) for name in names if not name.startswith(unread)}, {})
+    except Refused:
+        return ""
+    if "transport" not in found and connection == "winrm":
+        user = next(filter(None, (variable(name) for name in USERS[::-1] if not name.startswith(unread))), user)
+    return str(found.get("transport") or default_logon(connection, str(user), found.get("certificate_pem")))
 
 
 def _by_option(option: str | None, value: Any) -> dict[str, Any]:
     if isinstance(value, dict):
         return value
     return {} if option is None or value is None else {option: value}
-
-
-def _refusal(name: str, remedy: str) -> Refused:
-    return Refused(
-        f"{PREFIX}{name}, a setting of Ansible's own connection winrm, has no meaning here as it stands",
-        remedy=remedy,
-    )
 
 
 def _unknown(name: str) -> str:
@@ -123,7 +149,7 @@ def _boolean(value: Any, given: Mapping[str, Any]) -> bool:
     return word in _TRUE
 
 
-def _one_of(*words: str) -> Callable[[Any, Mapping[str, Any]], str]:
+def _one_of(*words: str) -> Reader:
     def read(value: Any, given: Mapping[str, Any]) -> str:
         word = str(value).strip().lower()
         if word not in words:
@@ -134,32 +160,28 @@ def _one_of(*words: str) -> Callable[[Any, Mapping[str, Any]], str]:
 
 
 def _logon(value: Any, given: Mapping[str, Any]) -> str:
-    """Return the logon. Raises _Unsupported for a list of several, which Ansible would try in turn.
+    """Return the first logon of a list that is offered here. Kerberos and NTLM together are ``negotiate``.
 
     ``ssl`` is only accepted with a client certificate. Without one it would give the password to the server.
     """
     listed = value if isinstance(value, (list, tuple)) else str(value).split(",")
     words = [str(each).strip().lower() for each in listed if str(each).strip()]
-    if words == ["ssl"] and given.get("cert_pem"):
-        return "certificate"
-    if len(words) == 1 and words[0] in _LOGONS:
-        return words[0]
-    shown = ", ".join(words)
-    if len(words) > 1:
-        raise _Unsupported(
-            f"set mailops_exchange_transport to one of {shown}: here no second logon is tried after the first"
-        )
+    offered = ["certificate" if word == "ssl" and given.get("cert_pem") else word for word in words]
+    offered = [word for word in offered if word in _LOGONS]
+    if offered:
+        return "negotiate" if offered[0] != "certificate" and {"kerberos", "ntlm"} <= {*offered} else offered[0]
     raise _Unsupported(
-        f"set mailops_exchange_transport to {', '.join(_LOGONS)}: {shown} is not offered, as it would give the password"
-        " to the server"
+        f"set mailops_exchange_transport to one of {', '.join(_LOGONS)}, which counts for this collection alone:"
+        f" {', '.join(words)} is not offered, as it would give the password to the server"
     )
 
 
-def _encryption(value: Any, given: Mapping[str, Any]) -> str | None:
+def _encryption(value: Any, given: Mapping[str, Any]) -> str:
     word = _one_of("auto", "always", "never")(value, given)
-    if word == "never" and str(given.get("scheme", "")).lower() != "https":
-        raise _Unsupported("remove it: without TLS the messages are always encrypted by the logon's keys")
-    return "auto" if word == "never" else word
+    if word == "never":
+        # Without TLS the messages are always encrypted by the logon's keys.
+        raise _NoEffect
+    return word
 
 
 def _both_timeouts(value: Any, given: Mapping[str, Any]) -> dict[str, Any]:
@@ -179,19 +201,32 @@ def _ticket(value: Any, given: Mapping[str, Any]) -> dict[str, Any]:
 
 def _no_proxy(value: Any, given: Mapping[str, Any]) -> None:
     if str(value) != "legacy_requests":
-        raise _Unsupported("remove it: the control node has to reach the server without a proxy")
+        raise _Unsupported(NO_PROXY)
 
 
-def _never(remedy: str) -> Callable[[Any, Mapping[str, Any]], None]:
+def _endpoint(value: Any, given: Mapping[str, Any]) -> None:
+    """Refuse a session configuration other than PowerShell's own: it may restrict the account, and cmd.exe does not."""
+    if not str(value).lower().startswith(("microsoft.powershell", "powershell.7")):
+        raise _Unsupported("remove it for these servers: the collection needs the account's full rights in cmd.exe")
+
+
+def _never(remedy: str) -> Reader:
     def read(value: Any, given: Mapping[str, Any]) -> None:
         raise _Unsupported(remedy)
 
     return read
 
 
-_KINIT = "remove it, and get the ticket by a kinit of your own before the run; ansible_password is left out then"
+def _no_effect(value: Any, given: Mapping[str, Any]) -> None:
+    raise _NoEffect
+
+
+_KINIT = (
+    "set mailops_exchange_transport: kerberos. This collection then runs no kinit: it gets its ticket with the"
+    " password, or uses yours if there is no password"
+)
 # Name without its prefix -> option of this connection (None: none, or several), and the function that reads the value.
-SETTINGS: dict[str, tuple[str | None, Callable[[Any, Mapping[str, Any]], Any]]] = {
+SETTINGS: dict[str, tuple[str | None, Reader]] = {
     "scheme": ("scheme", _one_of("http", "https")),
     "path": ("path", _text),
     "transport": ("transport", _logon),
@@ -204,44 +239,35 @@ SETTINGS: dict[str, tuple[str | None, Callable[[Any, Mapping[str, Any]], Any]]] 
     "kerberos_hostname_override": ("kerberos_hostname_override", _text),
     "kerberos_delegation": ("kerberos_delegation", _boolean),
     "kinit_mode": (None, _ticket),
-    "kinit_cmd": (None, _never(_KINIT)),
-    "kinit_args": (None, _never(_KINIT)),
-    "kinit_env_vars": (None, _never("remove it: the environment of ansible-playbook counts as it is")),
-    "keytab": (None, _never(_KINIT)),
-    "realm": (None, _never("remove it, and write the realm in ansible_user: name@EXAMPLE.COM")),
+    "kinit_cmd": ("transport", _never(_KINIT)),
+    "kinit_args": ("transport", _never(_KINIT)),
     "connection_timeout": (None, _both_timeouts),
     "operation_timeout_sec": ("operation_timeout", _seconds),
     "read_timeout_sec": ("read_timeout", _seconds),
     "send_cbt": ("send_cbt", _boolean),
     "proxy": (None, _no_proxy),
-    "credssp_disable_tlsv1_2": (None, _never("remove it: CredSSP is not offered")),
+    # The whole environment counts here. pywinrm does not use realm and keytab either [V, its protocol.py].
+    **dict.fromkeys(("kinit_env_vars", "realm", "keytab"), (None, _no_effect)),
+    **dict.fromkeys(
+        ("credssp_auth_mechanism", "credssp_disable_tlsv1_2", "credssp_minimum_version"), (None, _no_effect)
+    ),
 }
-
-_ANY = ("any value",)
-# Name without its prefix -> the setting of this collection, if any, and the values that ask for no more than it gives.
-PSRP_SETTINGS: dict[str, tuple[str, tuple[str, ...]]] = {
-    "host": ("host", ()),
-    "port": ("port", ()),
-    "user": ("user", ()),
-    "protocol": ("scheme", ("http",)),
-    "path": ("path", ()),
-    # negotiate allows NTLM.
-    "auth": ("transport", ("negotiate", "ntlm")),
-    "cert_validation": ("cert_validation", ("ignore",)),
-    "ca_cert": ("ca_trust_path", ()),
-    "cert_trust_path": ("ca_trust_path", ()),
-    "message_encryption": ("message_encryption", ("auto", "never")),
-    "certificate_pem": ("certificate_pem", ()),
-    "certificate_key_pem": ("certificate_key_pem", ()),
-    "certificate_key_password": ("certificate_key_password", ()),
-    "negotiate_hostname_override": ("kerberos_hostname_override", ()),
-    "negotiate_service": ("kerberos_service", ("host", "http", "wsman")),
-    "negotiate_delegate": ("kerberos_delegation", _ANY),
-    "proxy": ("", ()),
-    # Another endpoint may restrict the account, and the shell of cmd.exe does not.
-    "configuration_name": ("", ("microsoft.powershell",)),
-    **{name: (name, _ANY) for name in ("connection_timeout", "operation_timeout", "read_timeout")},
-    **dict.fromkeys(("negotiate_send_cbt", "ignore_proxy", "max_envelope_size", "no_profile"), ("", _ANY)),
-    **dict.fromkeys(("reconnection_retries", "reconnection_backoff", "connection_backoff"), ("", _ANY)),
-    **dict.fromkeys(("credssp_auth_mechanism", "credssp_disable_tlsv1_2", "credssp_minimum_version"), ("", _ANY)),
+# The same for psrp. Its address, port, user and key password are variables of this connection's own options.
+PSRP_SETTINGS: dict[str, tuple[str | None, Reader]] = {
+    **{name: entry for name, entry in SETTINGS.items() if name.startswith(("path", "message_", "credssp_"))},
+    "protocol": SETTINGS["scheme"],
+    "auth": SETTINGS["transport"],
+    "cert_validation": SETTINGS["server_cert_validation"],
+    **dict.fromkeys(("cert_trust_path", "ca_cert"), SETTINGS["ca_trust_path"]),
+    "certificate_pem": SETTINGS["cert_pem"],
+    "certificate_key_pem": SETTINGS["cert_key_pem"],
+    "negotiate_hostname_override": SETTINGS["kerberos_hostname_override"],
+    "negotiate_service": SETTINGS["service"],
+    "negotiate_delegate": SETTINGS["kerberos_delegation"],
+    "negotiate_send_cbt": SETTINGS["send_cbt"],
+    **{name: (name, _seconds) for name in ("connection_timeout", "operation_timeout", "read_timeout")},
+    "proxy": (None, _never(NO_PROXY)),
+    "configuration_name": (None, _endpoint),
+    **dict.fromkeys(("ignore_proxy", "max_envelope_size", "no_profile"), (None, _no_effect)),
+    **dict.fromkeys(("reconnection_retries", "reconnection_backoff", "connection_backoff"), (None, _no_effect)),
 }

@@ -118,8 +118,10 @@ def test_one_line_and_no_become(connection: Any) -> None:
         connection.exec_command("ver\nver")
     with pytest.raises(AnsibleError, match="modules cannot run"):
         connection.exec_command("ver", in_data=b"x")
-    with pytest.raises(AnsibleError, match="become"):
-        connection.set_become_plugin(object())
+    connection.set_become_plugin(object())
+    with pytest.raises(AnsibleError, match="ansible_become: false"):
+        connection.exec_command("ver")
+    connection.set_become_plugin(None)
 
 
 def test_what_a_host_says_is_text_to_a_terminal(connection: Any) -> None:

@@ -1,0 +1,75 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The collection's connection beside Ansible's winrm, psrp or ssh, which the host keeps for all other modules."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+
+from ansible import errors
+from ansible.plugins.loader import connection_loader
+
+from ..hosts.accounts import domain_of
+from ..hosts.winrm.ansible_winrm_options import PREFIX, PSRP, Beside, short_name
+
+WINRM = "mailops.exchange.winrm"
+# Ansible's connection -> its options for address, user and password, and the variables that it does not read.
+_THEIRS = {
+    "winrm": (("remote_addr", "remote_user", "remote_password"), (PSRP,)),
+    "psrp": (("remote_addr", "remote_user", "remote_password"), (PREFIX,)),
+    "ssh": (("host", "remote_user", "password"), ()),
+}
+_SSH_ARGUMENTS = ("ssh_args", "ssh_common_args", "ssh_extra_args")
+_JUMP = re.compile(r"(?i:Proxy(?:Jump|Command)[\s=]+(?!none\b)[^\s=])|(?:^|\s)-J")
+"""Arguments by which ssh reaches a host through another one [V, ssh(1), ssh_config(5)]."""
+# ansible-core 2.18 has no such error.
+_OMITTED = getattr(errors, "AnsibleValueOmittedError", ())
+
+
+def can_go_beside(name: Any) -> bool:
+    """Return whether the collection opens its own connection beside Ansible's connection of this name."""
+    return short_name(name) in _THEIRS
+
+
+def is_wanted(theirs: Any, *, contacts_host: bool) -> bool:
+    """Return whether a task needs the collection's connection beside the one that Ansible has given it.
+
+    A task that does not contact its host only needs the account. Over ssh that host may be any Linux machine, whose own
+    accounts mean nothing to Windows.
+    """
+    name = short_name(getattr(theirs, "transport", ""))
+    if name == "ssh" and not contacts_host:
+        return bool(domain_of(str(theirs.get_option("remote_user") or "")))
+    return name in _THEIRS
+
+
+def open_beside(theirs: Any, play_context: Any, variables: Mapping[str, Any], templar: Any, own: Any = None) -> Any:
+    """Return the collection's connection to the host of ``theirs``. Nothing is sent yet.
+
+    ``variables``: those of that host. ``own``: the connection of the loop's previous item, to be used again.
+    """
+    name = short_name(theirs.transport)
+    options, foreign = _THEIRS[name]
+    own = own or connection_loader.get(WINRM, play_context)
+    declared = {each["name"] for option in own.option_definitions.values() for each in option.get("vars") or ()}
+    templar = templar.copy_with_new_env(available_variables=variables)
+    given: dict[str, Any] = {"_extras": {}}
+    for key in variables:
+        if (key in declared or key.startswith(PREFIX)) and not key.startswith((*foreign, "ansible_port")):
+            with suppress(_OMITTED):
+                (given if key in declared else given["_extras"])[key] = templar.template(variables[key])
+    # Only their connection has what was given by -u and -k, by a credential of AWX, or by a keyword.
+    for key, option in zip(("ansible_host", "ansible_user", "ansible_password"), options, strict=True):
+        given[key] = theirs.get_option(option)
+    own.set_options(var_options=given)
+    if name == "ssh":
+        jump = next((each for each in _SSH_ARGUMENTS if _JUMP.search(theirs.get_option(each) or "")), None)
+        own.beside = Beside(name, proxy=jump and f"ansible_{jump}")
+    else:
+        service = theirs.get_option("negotiate_service") if name == "psrp" else None
+        own.beside = Beside(name, port=theirs.get_option("port"), service=service)
+    return own

@@ -1,0 +1,147 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Beside Ansible's real winrm, psrp and ssh, the actions reach the host as those would, and weaken nothing."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+from typing import Any, ClassVar
+
+import pytest
+
+from ansible.playbook.play_context import PlayContext
+from ansible.plugins.loader import connection_loader
+from ansible_collections.mailops.exchange.plugins.action import carry_out
+from ansible_collections.mailops.exchange.plugins.connection import winrm
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction, HostAction
+
+from .runner import make
+
+ACCOUNT = {"inventory_hostname": "ex1", "ansible_user": "CONTOSO\\exadmin", "ansible_password": "secret"}
+TEMPLAR: Any = SimpleNamespace(template=lambda value: value, copy_with_new_env=lambda **unused: TEMPLAR)
+
+
+class Where(HostAction):
+    """Action that returns how it would log on, and sends nothing."""
+
+    spec: ClassVar[dict[str, Any]] = {}
+    sessions: ClassVar[list[Any]] = []
+
+    def perform(self, session: Any, options: dict[str, Any]) -> dict[str, Any]:
+        self.sessions.append(session)
+        return {"way": f"{session.endpoint.url} {session.endpoint.auth} {session.endpoint.user}"}
+
+
+class Who(ControlAction):
+    """Action on the control node that returns the account of its host."""
+
+    spec: ClassVar[dict[str, Any]] = {}
+
+    def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
+        return {"user": self.own_account().user}
+
+
+def run(name: str, variables: dict[str, Any], kind: Any = Where, keys: Any = None, **task: Any) -> Any:
+    """Run an action as Ansible would with its connection ``name``. ``keys``: what the command line gives."""
+    action = make(kind, {})
+    vars(action._task).update(task)
+    action._connection = connection_loader.get(name, PlayContext())
+    action._connection.set_options(task_keys=keys, var_options=variables)
+    action._play_context, action._templar = PlayContext(), TEMPLAR
+    seen = variables
+    if action._task.delegate_to:
+        seen = {"ansible_psrp_auth": "ntlm", "ansible_delegated_vars": {action._task.delegate_to: variables}}
+    try:
+        return action.run(task_vars=seen)
+    finally:
+        action.cleanup()
+
+
+@pytest.mark.parametrize(
+    ("name", "variables", "way"),
+    [
+        ("psrp", {}, "https://ex1:5986/wsman negotiate CONTOSO\\exadmin"),
+        ("ansible.builtin.psrp", {"ansible_port": 5985}, "http://ex1:5985/wsman negotiate"),
+        ("psrp", {"ansible_psrp_port": 8080, "ansible_psrp_path": "x"}, "https://ex1:8080/x"),
+        ("psrp", {"ansible_psrp_protocol": "http", "ansible_psrp_auth": "ntlm"}, "http://ex1:5985/wsman ntlm"),
+        ("psrp", {"ansible_psrp_host": "a", "ansible_psrp_user": "X\\b"}, "https://a:5986/wsman negotiate X\\b"),
+        ("psrp", {"ansible_winrm_transport": "basic", "ansible_winrm_port": 80}, "https://ex1:5986/wsman negotiate"),
+        ("psrp", {"ansible_psrp_auth": "credssp", "mailops_exchange_transport": "ntlm"}, "https://ex1:5986/wsman ntlm"),
+        ("winrm", {}, "https://ex1:5986/wsman ntlm"),
+        ("ansible.legacy.winrm", {"ansible_user": "a@b.example"}, "https://ex1:5986/wsman kerberos a@B.EXAMPLE"),
+        ("winrm", {"ansible_winrm_transport": "kerberos,ntlm"}, "https://ex1:5986/wsman negotiate"),
+        ("winrm", {"ansible_port": 5985, "ansible_psrp_proxy": "http://p"}, "http://ex1:5985/wsman ntlm"),
+        ("winrm", {"mailops_exchange_scheme": "http", "ansible_winrm_typo": 1}, "http://ex1:5985/wsman ntlm"),
+        ("ssh", {"ansible_port": 22, "ansible_ssh_user": "X\\b"}, "http://ex1:5985/wsman negotiate X\\b"),
+        ("ssh", {"ansible_winrm_port": 5986, "ansible_ssh_common_args": "-o ProxyJump=none"}, "https://ex1:5986/"),
+    ],
+)
+def test_the_variables_and_defaults_of_ansibles_connection_count(name: str, variables: Any, way: str) -> None:
+    result = run(name, ACCOUNT | variables)
+    assert result.get("way", "").startswith(way), result
+
+
+@pytest.mark.parametrize(
+    ("name", "variable", "value"),
+    [
+        ("psrp", "ansible_psrp_auth", "credssp"),
+        ("psrp", "ansible_psrp_proxy", "socks5h://me:Zirkel@proxy:1080"),
+        ("psrp", "ansible_psrp_configuration_name", "Helpdesk"),
+        ("psrp", "ansible_psrp_ca_cert", "/nowhere.pem"),
+        ("winrm", "ansible_winrm_transport", "credssp"),
+        ("winrm", "ansible_winrm_proxy", "http://me:Zirkel@proxy"),
+        ("ssh", "ansible_ssh_common_args", "-o ProxyCommand='ssh -W %h:%p jump'"),
+        ("ssh", "ansible_ssh_extra_args", "-J jump"),
+    ],
+)
+def test_what_cannot_be_honoured_is_refused_by_its_name(name: str, variable: str, value: str) -> None:
+    result = run(name, {**ACCOUNT, variable: value})
+    assert result["unreachable"] and variable in result["msg"] and "Zirkel" not in str(result)
+
+
+@pytest.mark.parametrize("name", ["psrp", "winrm", "ssh"])
+def test_the_account_of_the_command_line_or_of_awx_counts(name: str) -> None:
+    run(name, {"inventory_hostname": "ex1"}, keys={"remote_user": "CONTOSO\\typed", "password": "typed-secret"})
+    endpoint = Where.sessions[-1].endpoint
+    assert (endpoint.user, endpoint.password) == ("CONTOSO\\typed", "typed-secret")
+
+
+def test_a_delegated_task_uses_the_variables_of_the_delegate() -> None:
+    variables = {**ACCOUNT, "ansible_host": "ex2", "ansible_psrp_auth": "kerberos"}
+    assert run("psrp", variables, delegate_to="ex2")["way"].startswith("https://ex2:5986/wsman kerberos")
+
+
+def test_the_service_principal_is_that_of_psrp() -> None:
+    run("psrp", ACCOUNT)
+    assert Where.sessions[-1].endpoint.kerberos_service in ("host", "WSMAN")
+
+
+def test_winrm_instead_of_ssh_is_said(monkeypatch: pytest.MonkeyPatch) -> None:
+    said: list[str] = []
+    monkeypatch.setattr(winrm.display, "warning", said.append)
+    run("psrp", {**ACCOUNT, "ansible_psrp_reconnection_retries": 3})
+    run("ssh", ACCOUNT)
+    assert len(said) == 1 and "use WinRM with the same account" in said[0]
+
+
+def test_a_key_for_ssh_is_not_enough(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(winrm, "has_ticket", lambda: False)
+    assert "needs ansible_password" in run("ssh", {**ACCOUNT, "ansible_password": None})["msg"]
+
+
+def test_the_account_of_a_linux_machine_is_none_for_windows() -> None:
+    assert run("ssh", {**ACCOUNT, "ansible_user": "deploy"}, Who)["user"] is None
+    assert run("ssh", ACCOUNT, Who)["user"] == "CONTOSO\\exadmin"
+
+
+@pytest.mark.parametrize(("loop", "shared"), [({}, False), ({"last": False}, True)])
+def test_items_of_a_loop_share_a_session_if_its_end_is_known(
+    monkeypatch: pytest.MonkeyPatch, loop: dict[str, bool], shared: bool
+) -> None:
+    monkeypatch.setattr(carry_out, "_action", lambda module: Where)
+    monkeypatch.setattr(carry_out, "_kept", [])
+    for item in (loop, {"last": True}):
+        run("psrp", {**ACCOUNT, "ansible_loop": item}, carry_out.ActionModule, args={"module": "server_check"})
+    assert (Where.sessions[-1] is Where.sessions[-2]) is shared
+    assert not carry_out._kept[0].connected, "the last item has closed it"
