@@ -20,7 +20,7 @@
     ansible_connection: mailops.exchange.winrm
     ansible_host: "{{ server | default('localhost', true) }}"
   tasks:
-    - name: Read the servers, and write the files for the next commands
+    - name: Find the Exchange servers, and write the inventory
       mailops.exchange.first_inventory:
         controller: "{{ controller | default('', true) }}"
         server: "{{ server | default('', true) }}"

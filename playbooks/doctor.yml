@@ -1,8 +1,8 @@
 ---
-# For the first hour with the collection: checks each server step by step, reports what is missing, and changes nothing.
+# Checks the connection, the accounts and the prerequisites of each server, and reports the problems. Changes nothing.
 # Begin with one server: ansible-playbook mailops.exchange.doctor --limit mbx1
 
-- name: Check that the inventory names Exchange servers
+- name: Check that the inventory has Exchange servers
   hosts: "{{ 'localhost' | mailops.exchange.start_check | mailops.exchange.recorded(capture | default('')) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -13,12 +13,12 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Check that the inventory names Exchange servers
+    - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: servers
         rolespec_validate: false
 
 # With -e capture=FILE, the responses of the servers are also saved, for somebody who has no such servers.
-- name: Check whether the servers can be managed
+- name: Check the connection to each server
   import_playbook: "{{ 'parts/doctor_look.yml' if (capture | default('', true) | string | length == 0) else 'parts/doctor_capture.yml' }}"

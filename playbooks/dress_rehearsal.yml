@@ -1,8 +1,8 @@
 ---
-# Rehearses the night on a model of the servers. They are read as by mailops.exchange.preflight, and not changed. The
-# data becomes an estate of the lab, on which the same updates are rolled.
+# Rehearses the update on a model of the servers. It reads them as mailops.exchange.preflight does, builds the model
+# in the lab, and installs the same updates there. The real servers are not changed.
 
-- name: Check that the inventory names Exchange servers
+- name: Check that the inventory has Exchange servers
   hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -13,7 +13,7 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Check that the inventory names Exchange servers
+    - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: servers
@@ -55,8 +55,8 @@
         tasks_from: controller
         rolespec_validate: false
 
-# Unreachable servers stay in this play. The gates report them, and nothing is begun.
-- name: Read the servers, judge the gates and make the plan
+# Unreachable servers stay in this play. The preflight checks report them.
+- name: Read the servers, run the preflight checks and make the plan
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -75,19 +75,20 @@
         tasks_from: look
         rolespec_validate: false
 
-    - name: Judge the gates
+    - name: Run the preflight checks
       ansible.builtin.import_role:
         name: mailops.exchange.preflight
         tasks_from: judge
         rolespec_validate: false
       vars:
-        # A closed gate is a result here, like the plan.
+        # Failed checks do not stop a rehearsal. Its report lists them.
         preflight_only_judges: true
+        preflight_show_problems: false
         # Nothing is created on a server, not even for a moment.
         preflight_setup_trial: false
 
     # This comes before the plan. If no plan is possible, the estate helps to find out why.
-    - name: Write the servers to an estate of the lab
+    - name: Write a model of the servers
       ansible.builtin.import_role:
         name: mailops.exchange.dress_rehearsal
         tasks_from: estate
@@ -98,8 +99,11 @@
         name: mailops.exchange.exchange_roll
         tasks_from: plan
         rolespec_validate: false
+      vars:
+        # The playbook plan has usually just shown it.
+        exchange_roll_plan_known: true
 
-    - name: Rehearse the night on a model of the servers
+    - name: Rehearse the update on the model
       ansible.builtin.import_role:
         name: mailops.exchange.dress_rehearsal
         rolespec_validate: false

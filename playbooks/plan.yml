@@ -2,7 +2,7 @@
 # Reads the servers and shows what `apply` would do, in which order and why. Changes nothing. The plan is also saved
 # next to the change record, as plan.md, plan.html and plan.json.
 
-- name: Check that the inventory names Exchange servers
+- name: Check that the inventory has Exchange servers
   hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -13,7 +13,7 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Check that the inventory names Exchange servers
+    - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: servers

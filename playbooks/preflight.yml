@@ -1,8 +1,8 @@
 ---
-# Checks all conditions of an update, and gives one verdict. It only reads, and can run at any time before the night.
-# Unreachable servers stay in the plays, so that the gates can report them.
+# Runs the preflight checks of an update. It only reads, and can run at any time before the maintenance window.
+# Unreachable servers stay in the plays, so that the checks can report them.
 
-- name: Check that the inventory names Exchange servers
+- name: Check that the inventory has Exchange servers
   hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -13,7 +13,7 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Check that the inventory names Exchange servers
+    - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: servers
@@ -55,7 +55,7 @@
         tasks_from: controller
         rolespec_validate: false
 
-- name: Read the servers and judge the gates
+- name: Read the servers and run the preflight checks
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -74,14 +74,14 @@
         tasks_from: look
         rolespec_validate: false
 
-    - name: Judge the gates
+    - name: Run the preflight checks
       ansible.builtin.import_role:
         name: mailops.exchange.preflight
         tasks_from: judge
         rolespec_validate: false
 
-    # Their age counts. Hours or days can pass until the plan is approved and its night begins.
-    - name: Pass on to the next jobs of a workflow in AWX when the statements were made
+    # Their age counts. Hours or days can pass until the plan is approved and its window opens.
+    - name: Pass the time of the confirmations on to the next jobs of an AWX workflow
       ansible.builtin.set_stats:
         data:
           stated_at: "{{ now().timestamp() }}"

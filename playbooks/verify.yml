@@ -1,8 +1,8 @@
 ---
-# Reads the servers and shows what each of them lacks. Fails for servers that miss an update of the run, and lists full
+# Shows the missing updates of each server. Fails for servers that lack one of the specified updates, and lists full
 # backups that are still due after a service pack. Changes nothing.
 
-- name: Check that the inventory names Exchange servers
+- name: Check that the inventory has Exchange servers
   hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -13,13 +13,13 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Check that the inventory names Exchange servers
+    - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: servers
         rolespec_validate: false
 
-- name: Check that the updates are complete
+- name: Verify the updates
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false

@@ -76,4 +76,4 @@ unset ANSIBLE_COLLECTIONS_PATH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import AT_FIRST
 print(AT_FIRST, end="")
 ' >"$folder/ansible.cfg"
-printf 'Ready. Go on with:\n  cd %q && . venv/bin/activate\n' "$folder"
+printf 'Ready. Next:\n  cd %q && . venv/bin/activate\n' "$folder"

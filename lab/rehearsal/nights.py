@@ -29,7 +29,7 @@ from .run import BROKEN, GOOD, RECORD, REFEREE, STOPPED, VIOLATION, Request, Say
 REPORT, OUTPUT, FAULTS = "nights.json", "output.txt", "faults.yml"
 WELL = "night"
 #: Real seconds between two checks of a run's progress.
-_LOOK = 15.0
+_LOOK = 30.0
 
 
 @dataclass
@@ -72,8 +72,8 @@ def play(
     played = (hooks or {}) if sealed else {}
     first = GOOD
     for number, night in enumerate(every, 1):
-        said = f"{night.mishap}" if night.mishap else "everything goes well"
-        say(f"Night {number} of {len(every)}: {said}")
+        said = f"{night.mishap}" if night.mishap else "no faults"
+        say(f"Scenario {number} of {len(every)}: {said}")
         folder = (out / night.name).resolve()
         folder.mkdir(parents=True, exist_ok=True)
         path = folder / FAULTS if night.faults else None
@@ -114,9 +114,9 @@ def _row(night: Night, folder: Path) -> dict[str, Any]:
 
 def _ended(row: dict[str, Any]) -> str:
     if row["outcome"] is None:
-        return f"it ended without a record; {OUTPUT} in {row['name']} says why"
+        return f"the run ended without a record; see {OUTPUT} in {row['name']}"
     away = "; ".join(row["not_back"])
-    return f"{row['outcome']}; " + (f"not back in service: {away}" if away else "everybody is back in service")
+    return f"{row['outcome']}; " + (f"not back in service: {away}" if away else "all servers are back in service")
 
 
 def _read(path: Path) -> dict[str, Any]:

@@ -63,14 +63,14 @@ def load(estate: Path, faults: Path | None) -> tuple[dict[str, Any], list[dict[s
 def _check_rolled(request: Request, estate: dict[str, Any]) -> None:
     """Refuse an estate without updates. Raises EstateError."""
     if not estate["updates"]:
-        what = "update: none is named, and the lab has none for these versions of Exchange"
+        what = "update: none is specified, and the lab has none for these versions of Exchange"
         raise EstateError(f"{request.estate}: {what}; expected the key of one (`make lab` needs none)")
 
 
 def _go_past(estate: dict[str, Any], gates: tuple[str, ...]) -> None:
     """Treat these gates as resolved. Those that the lab cannot resolve are overridden in the inventory."""
     resolve_gates(estate, gates)
-    said = [{"gate": gate, "reason": "It is closed now, and will be seen to before the night."} for gate in gates]
+    said = [{"gate": gate, "reason": "The check fails now, and will be fixed before the update."} for gate in gates]
     if said:
         own = estate["settings"].get(OVERRIDES) or []
         estate["settings"] = {**estate["settings"], OVERRIDES: [*own, *said]}
@@ -110,7 +110,9 @@ def rehearse(request: Request, say: Say = print) -> int:
                 estate["weather"] = "calm" if numbered else request.weather
             lab.world.weather = chosen(estate)
             if lab.world.weather is not None:
-                say(f"The servers answer in weather {lab.world.weather} (`weather:` in an estate).")
+                say(
+                    f"Simulated network noise: weather {lab.world.weather} (set `weather:` in the estate to repeat it)."
+                )
             lab.world.clock.step()
             attendance = RunningTasks(out)
             attendance.watch(lab.world)
@@ -153,7 +155,7 @@ def _run(request: Request, lab: Lab, playbook: Playbook, out: Path, say: Say) ->
     arguments = [*password, *(["--check"] if request.check else []), *request.extra]
     lab.world.referee.run_started()
     if playbook.run(out / INVENTORY, arguments):
-        say("The playbook was killed by a fault. It is started again.")
+        say("An injected fault has killed the playbook. It is rerun.")
         (out / RECORD).unlink(missing_ok=True)
         lab.world.referee.run_started()
         playbook.run(out / INVENTORY, arguments)
@@ -174,21 +176,22 @@ def _report(lab: Lab, outcome: str | None, judgement: dict[str, Any], out: Path,
     say("")
     say(f"Outcome: {outcome or 'the playbook wrote no record'}")
     for server, numbers in judgement["availability"].items():
-        say(f"Offline: {server} {numbers['times']} times, {round(numbers['seconds'])} s in all")
+        times = "once" if numbers["times"] == 1 else f"{numbers['times']} times"
+        say(f"Offline: {server} {times}, {round(numbers['seconds'])} s in total")
     for line in judgement["not_back"]:
         say(f"Not back in service: {line}")
     for violation in violations:
         say(f"VIOLATION of rule {violation['rule']} at {violation['time']}, {violation['host']}: {violation['what']}")
     if not violations:
-        say("The referee saw no violation.")
+        say("The referee found no rule violation.")
     say(told(lab.world))
     for fault in lab.world.faults.faults:
         if not fault.struck:
-            say(f"This fault did not strike: {fault}")
+            say(f"This fault was never triggered: {fault}")
     say(f"Record and journal: {out}")
     problems = [*lab.world.journal.problems, *lab.trouble]
     if problems:
-        say(f"The lab itself could not do what it should: {problems[0].strip().splitlines()[-1]}")
+        say(f"Internal error of the lab: {problems[0].strip().splitlines()[-1]}")
     if violations:
         return VIOLATION
     if problems:

@@ -2,7 +2,7 @@
 # The doctor, and then all reads of preflight and plan, to record them. A failure is recorded like any other response,
 # and the file is always written.
 
-- name: Check whether the servers can be managed
+- name: Check the connection to each server
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -61,7 +61,7 @@
         tasks_from: look
         rolespec_validate: false
 
-    - name: Judge the gates
+    - name: Run the preflight checks
       ansible.builtin.import_role:
         name: mailops.exchange.preflight
         tasks_from: judge
@@ -77,7 +77,7 @@
       vars:
         exchange_roll_plan_documents: false
 
-    - name: Write the responses of the servers, without names and secrets
+    - name: Save the servers' responses, without names and secrets
       mailops.exchange.capture:
         path: "{{ capture }}"
       delegate_to: localhost

@@ -1,7 +1,7 @@
 ---
 # Only the doctor.
 
-- name: Check whether the servers can be managed
+- name: Check the connection to each server
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false

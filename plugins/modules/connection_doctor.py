@@ -17,8 +17,8 @@ description:
   - The steps are the host's name and port, the service that responds there, the logon, rights, clock, code page,
     Windows, the programs on the host, Exchange with its remote shell, disk space, the setup account, the packages and
     their share, the directory, and the libraries on the control node.
-  - Shows a table on the terminal, and fails if a step has failed. A host that does not respond is a failed step, not an
-    unreachable host.
+  - Shows warnings and failures on the terminal, and all steps with C(-v) or in AWX. Fails if a step has failed. A host
+    that does not respond is a failed step, not an unreachable host.
   - Nothing stays on the host. A scheduled task that does nothing tests the logon of the setup account, and the share is
     connected. Both are removed again, and check mode does neither.
 options:
@@ -139,6 +139,18 @@ options:
       - Result of an earlier task whose failure was ignored. Nothing is checked then. The task fails if a step failed
         there, with the first remedy and without the list of all steps.
     type: dict
+  report:
+    description:
+      - Results of an earlier task, by host. Nothing is checked then. The task shows the warnings and failures of all
+        hosts, each only once, and how many hosts are ready.
+    type: dict
+    version_added: 1.1.0
+  show_problems:
+    description:
+      - Whether this task shows warnings and failures. Turn it off if a task with O(report) does that.
+    type: bool
+    default: true
+    version_added: 1.1.0
 extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.READS
@@ -167,7 +179,12 @@ msg:
   description: The result, in a sentence.
   returned: always
   type: str
-  sample: The host has everything that this collection needs.
+  sample: The host is ready.
+reported:
+  description: Whether a task with O(report) shows the failure, so that the collection's callbacks do not repeat it.
+  returned: with O(judged)
+  type: bool
+  version_added: 1.1.0
 checks:
   description: Every step in order.
   returned: always

@@ -293,12 +293,12 @@ def test_a_folder_that_cannot_be_written_leaves_the_summary(site: Path) -> None:
     (site / "mailops-exchange-record").write_text("in the way")
     done = run(site, plays)
     assert done.returncode == 0
-    why = f"there is no file, it could not be written: {site / 'mailops-exchange-record'} is not a folder"
+    why = f"it could not be written: {site / 'mailops-exchange-record'} is not a folder"
     last = done.stdout[done.stdout.index("CHANGE RECORD") :]
     assert "full backup due" in last
     assert f"  Record: {why}\n" in last
     # Ansible wraps a warning, even within a long path.
-    assert "".join(done.stderr.split()).count("".join(f"The change record: {why}. The run goes on.".split())) == 1
+    assert "".join(done.stderr.split()).count("".join(f"The change record: {why}. The run continues.".split())) == 1
 
 
 @pytest.mark.parametrize(

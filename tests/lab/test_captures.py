@@ -75,8 +75,8 @@ def replaying(folder: Path, capture: Path, *, whole: bool = False) -> Iterator[R
 
 
 def gates(run: Run) -> set[tuple[str, str]]:
-    """Return result and gate for each line of the table, except for gates that depend on statements or trials."""
-    found = re.findall(r"^(failed|warning|passed|information) +(\w+) ", run.output, re.MULTILINE)
+    """Return the results of the preflight checks, except for those that depend on confirmations or trials."""
+    found = [(row["result"], row["id"]) for row in run.record["gates"]]
     left_out = ("package", "setup_account", "release_notes", "backup_system_state")
     return {(result, gate) for result, gate in found if gate not in left_out}
 

@@ -50,7 +50,7 @@ def test_plan_apply_again_and_verify(tmp_path: Path, capsys: pytest.CaptureFixtu
         capsys.readouterr()
         second = lab.run()
         assert (second.outcome, [entry for entry in second.calls if entry["changes"]]) == ("done", [])
-        assert "Nothing is to be done" in capsys.readouterr().out
+        assert "Nothing to do" in capsys.readouterr().out
         assert lab.run("verify").record["problems"] == []
 
 

@@ -171,6 +171,6 @@ def test_a_person_rehearses_the_night_and_a_mishap(tmp_path: Path) -> None:
     assert not switched.exists() and (not sealed or str(tmp_path / "hook.yml") in well["hooks"][0])
     assert (well["not_back"], well["violations"], mishap["violations"]) == ([], [], [])
     assert mishap["faults"] and mishap["mishap"] in run.output
-    assert "The model's plan is that of the real servers, step by step" in run.output
+    assert "The model has the same plan as the real servers" in run.output
     record = json.loads((folder / "night/record.json").read_text(encoding="utf-8"))
     assert list(record["hosts"]) == ["ex1.contoso.example"]

@@ -53,7 +53,7 @@ def test_the_example_from_the_first_look_to_the_record(tmp_path: Path) -> None:
     # For a move, the terminal also shows the reason.
     assert {(int(number), words.partition(". ")[0]) for number, words in told} == numbered
     assert {(step["index"] + 1, step["words"]) for step in run.record["steps"]} == numbered
-    assert "Users will notice:" in run.output and "only a test follows" in run.output
+    assert "User impact:" in run.output and "failover test of its virtual servers" in run.output
     page = (tmp_path / "run" / "record.html").read_text(encoding="utf-8")
     assert "<svg" in page and "EVS1" in page
 

@@ -72,7 +72,7 @@ def test_the_gate_fails_alone_and_nothing_is_changed(tmp_path: Path, gate: str) 
     for problem in run.record["problems"]:
         assert problem["what"].startswith(f"{gate}: ") and problem["remedy"]
     assert run.record["steps"] == [] and run.changing == []
-    assert f"failed      {gate}" in run.output and "The gates are closed" in run.output
+    assert f"failed      {gate}" in run.output and "The preflight checks failed" in run.output
 
 
 def test_every_gate_that_can_fail_has_its_estate(tmp_path: Path) -> None:
@@ -87,7 +87,7 @@ def test_every_gate_that_can_fail_has_its_estate(tmp_path: Path) -> None:
     seen = list(dict.fromkeys(row["id"] for row in run.record["gates"]))
     assert seen == [gate for gate in known if gate not in ELSEWHERE]
     page = (tmp_path / "lab" / "record0" / "record.html").read_text(encoding="utf-8")
-    assert "<h2>Gates</h2>" in page and "release_notes" in page
+    assert "<h2>Preflight checks</h2>" in page and "release_notes" in page
 
 
 def test_statements_and_unreachable_machines(tmp_path: Path) -> None:

@@ -103,7 +103,7 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
         assert status == 0, said
 
         status, said = play("verify")
-        assert status == 0 and "All 2 servers have the updates" in said, said
+        assert status == 0 and "All 2 servers have the specified updates" in said, said
 
     referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
     assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})

@@ -111,7 +111,7 @@ def test_exit_status_without_violation(
     journal = [json.loads(line) for line in (request.out / "journal.jsonl").read_text().splitlines()]
     assert [(row["host"], row["call"], row["exit_code"]) for row in journal] == [("mbx1", "ver", 0)]
     assert set(journal[0]) == {"time", "host", "channel", "call", "exit_code", "changes"}
-    assert "The referee saw no violation." in lines
+    assert "The referee found no rule violation." in lines
     assert any(str(request.out) in line for line in lines)
 
 
@@ -192,7 +192,7 @@ record("done")
     assert rehearse(request, say) == 0
     assert time.monotonic() - began < 20
     assert len((request.out / "runs").read_text().splitlines()) == 2
-    assert any("started again" in line for line in lines)
+    assert any("It is rerun" in line for line in lines)
     first = int((request.out / "worker0").read_text())
     stat = Path(f"/proc/{first}/stat")
     assert not stat.exists() or stat.read_text().rpartition(")")[2].split()[0] == "Z"
@@ -354,8 +354,8 @@ def test_a_fault_that_did_not_strike_is_named(
     lines, say = said()
     faults = "- {host: mbx1, on: call 1, do: drop}\n- {host: mbx2, on: install, do: exit, code: 1603}\n"
     assert rehearse(request_for(faults=faults), say) == 0
-    named = [line for line in lines if "did not strike" in line]
-    assert named == ["This fault did not strike: {host: mbx2, on: install, do: exit, code: 1603}"]
+    named = [line for line in lines if "never triggered" in line]
+    assert named == ["This fault was never triggered: {host: mbx2, on: install, do: exit, code: 1603}"]
 
 
 @pytest.mark.parametrize(
@@ -385,4 +385,4 @@ def test_the_weather_is_said(
     assert json.loads((request.out / "referee.json").read_text())["weather"] == {"number": number, "befell": {}}
     told = "Weather: calm" if number is None else f"Weather {number}: nothing befell anybody"
     assert told in lines
-    assert bool(number) == any(f"in weather {number} " in line for line in lines)
+    assert bool(number) == any(f"noise: weather {number} " in line for line in lines)

@@ -77,9 +77,9 @@ def test_a_failure_is_said_once_and_tasks_are_not(site: Path) -> None:
         ": Install it on n1",
         f"  - {WHY}",
         "    What to do: Pause the antivirus.",
-        f"  All that the task has returned: {file}",
+        f"  Full result of the task: {file}",
     ]
-    assert WHY not in record and "said above" in record
+    assert WHY not in record and "shown above" in record
     assert json.loads(file.read_text())["services"] == FAILED["services"]
     assert "hunter2" not in file.read_text() + done.stdout + done.stderr
 

@@ -12,10 +12,11 @@ from functools import partial
 from typing import Any, ClassVar, TypeVar, cast
 
 from ansible.constants import LOCALHOST
-from ansible.errors import AnsibleActionFail
+from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import connection_loader, filter_loader
 from ansible.utils.display import Display
+from ansible.utils.vars import load_extra_vars
 
 from ..exchange.catalogue import load as catalogue
 from ..exchange.catalogue.load import CatalogueError
@@ -41,10 +42,12 @@ from .account_options import (
     fill_from_connection,
 )
 from .arguments import drop_empty_strings, find_mistakes, secrets_written, validate_arguments
+from .awx import awx_variable
 from .awx_events import Page, split_output_into_events
 from .credential_hints import TRANSPORTS, foreign_connection, hints
 from .folders import with_authority
 from .kerberos import is_kerberos_chosen, know_realm
+from .own_connection import is_wanted, open_beside
 from .reachability import changed_lately, note_change, read_when_reachable
 from .restarts import wait_after_restart
 from .results import Times, after_repetition, failure, hide, plain, predict_step, recorded_step, sentence
@@ -54,7 +57,7 @@ from .specification import specification, stand_ins
 from .unmasked_results import store_unmasked_result
 
 # Added to the remedy for an unreachable host.
-DOCTOR = "The playbook mailops.exchange.doctor says at which step it fails."
+DOCTOR = "The playbook mailops.exchange.doctor shows which step fails."
 IN_TURN = "exchange_roll_in_turn"
 """Fact of a host that has its turn in a roll. If such a host becomes unreachable, the task fails like any other, so
 that what was taken away is restored: after Ansible's UNREACHABLE no `rescue` runs."""
@@ -96,6 +99,9 @@ class ControlAction(ActionBase):
     accounts: ClassVar[tuple[Logon, ...]] = ()
     """Options that default to the account of the connection. It is also the default of ``directory``."""
 
+    _beside: Any = None
+    """The connection that this action has opened beside Ansible's, and has to close."""
+
     def __init_subclass__(cls, **keywords: Any) -> None:
         """Read the specification while ansible-playbook loads the action. The workers are forks, and inherit it."""
         super().__init_subclass__(**keywords)
@@ -110,8 +116,8 @@ class ControlAction(ActionBase):
         own = (task_vars or {}).get("inventory_hostname") or "localhost"
         self._in_turn = bool((task_vars or {}).get(IN_TURN))
         self._host_name = str(self._task.delegate_to or own)
-        delegated = ((task_vars or {}).get("ansible_delegated_vars") or {}).get(self._host_name)
-        self._inventory: Mapping[str, Any] = delegated or task_vars or {}
+        self._inventory = self._variables_of_host(self._task_variables)
+        self._beside = self._go_beside(self._inventory) or self._beside
         self._progress_lines: list[str] = []
         # Messages may ask for the secrets before the arguments are known.
         self._secrets: list[str] = []
@@ -145,13 +151,26 @@ class ControlAction(ActionBase):
         return store_unmasked_result(found, task_vars or {}, self._templar, self._task.delegate_to or "")
 
     def cleanup(self, force: bool = False) -> None:
-        """Keep Ansible from showing the task's source next to a failure, because it may contain a password.
+        """Close the action's own connection, and keep Ansible from showing the task's source next to a failure.
 
-        Since ansible-core 2.19, Ansible shows the arguments of an ad-hoc command, and the lines around a playbook's
-        task.
+        It may contain a password. Since ansible-core 2.19, Ansible shows the arguments of an ad-hoc command, and the
+        lines around a playbook's task.
         """
         super().cleanup(force)
         cast("Any", self._task)._ds = None
+        if self._beside:
+            self._beside.close()
+
+    def _variables_of_host(self, variables: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the variables of the host to which the task is delegated, or else the task's own."""
+        return (variables.get("ansible_delegated_vars") or {}).get(self._task.delegate_to) or variables
+
+    def _go_beside(self, variables: Mapping[str, Any], own: Any = None) -> Any:
+        """Change to the collection's connection if the host has winrm, psrp or ssh. Return it, or else None."""
+        if not is_wanted(self._connection, contacts_host=self._requires_connection):
+            return None
+        self._connection = open_beside(self._connection, self._play_context, variables, self._templar, own)
+        return self._connection
 
     def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
         """Do the work. Every subclass implements this."""
@@ -199,21 +218,33 @@ class ControlAction(ActionBase):
     def directory_options(self, given: Mapping[str, Any]) -> dict[str, Any]:
         """Return the options of a domain controller with the account and logon of the task's host. Raises Refused.
 
-        If that is the control node, the logon of the Exchange servers counts, too.
+        If that is the control node or another machine without Windows, the logon of the Exchange servers counts, too.
         """
         found = add_directory_reader(given, self.own_account())
         if not found.get("uri"):
             return found
 
-        def variable(name: str) -> Any:
-            value = self._inventory.get(name)
-            return value and self._templar.template(value)
+        hosts = [partial(self._variable, self._inventory)]
+        if self._host_name in LOCALHOST or not str(getattr(self._connection, "transport", "")).startswith(TRANSPORTS):
+            hosts += [partial(self._variable, self._task_variables), *map(self._reader_of, self._servers())]
+        return {**found, "kerberos_only": is_kerberos_chosen(*hosts)}
 
-        hosts = [variable]
-        if self._host_name in LOCALHOST:
-            servers = self._task_variables.get("groups", {}).get("exchange_servers", ())
-            hosts += [self._task_variables["hostvars"][server].get for server in servers]
-        return {**found, "kerberos_only": any(map(is_kerberos_chosen, hosts))}
+    def _servers(self) -> Sequence[str]:
+        """Return the Exchange servers. If no group is known to have them, any host of the inventory may be one."""
+        groups = self._task_variables.get("groups") or {}
+        named = self._variable(self._task_variables, "mailops_exchange_hosts") or "exchange_servers"
+        return groups.get(str(named)) or groups.get("all") or ()
+
+    def _reader_of(self, host: str) -> Callable[[str], Any]:
+        """Return a function that reads a variable of another host."""
+        return lambda name: self._variable(self._task_variables["hostvars"][host], name)
+
+    def _variable(self, variables: Mapping[str, Any], name: str) -> Any:
+        """Return the value of a variable, or None if it is not set or its template has no value."""
+        with suppress(AnsibleError):
+            value = variables.get(name)
+            return value and self._templar.template(value)
+        return None
 
     def _option(self, name: str) -> str | None:
         """Return an option of the connection, or None if it is blank or the connection has no option of that name."""
@@ -255,6 +286,11 @@ class ControlAction(ActionBase):
     def _concerns_all_hosts(self) -> bool:
         """True if the task concerns all hosts of its play, though Ansible runs it for the first one only."""
         return bool(getattr(self._task, "run_once", False)) and not self._requires_connection
+
+    @property
+    def _shows_everything(self) -> bool:
+        """True with -v, and in a job of AWX, whose readers cannot rerun it with -v or open the HTML pages."""
+        return bool(display.verbosity or awx_variable(load_extra_vars(self._loader), "job_id"))
 
     def _page_width(self, wanted: int) -> int:
         """Return the wanted width of a page, or the width of the terminal if that is smaller."""
@@ -386,12 +422,6 @@ class HostAction(ControlAction):
         transport = str(getattr(self._connection, "transport", ""))
         if not transport.startswith(TRANSPORTS):
             return self._unreachable(foreign_connection(transport))
-        become = getattr(self._connection, "become", None)
-        # An `ansible_become` for the whole inventory is meant for hosts with sudo. Windows has only runas.
-        if become is not None and (getattr(self._task, "become", False) or become.name == "runas"):
-            raise AnsibleActionFail(
-                f"{self._task.action} does not support become: it acts as the user of the connection."
-            )
         step = options.get("step")
         if self._task.check_mode and step:
             times = Times(Clock())

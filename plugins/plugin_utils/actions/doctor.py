@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The doctor's steps that do not depend on the channel, such as Exchange and accounts, and the table of all steps."""
+"""The doctor's checks that do not depend on the channel, such as Exchange and accounts."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Any
 
-from ..dag.names import wrap_keeping_names
 from ..exchange.catalogue.modern_exchange import EDGE, TOOLS, describe_version
 from ..exchange.directory.controller import Directory
 from ..exchange.installer.package import WHOSE_PATH, missing_here
@@ -26,6 +25,7 @@ from ..hosts.libraries import LIBRARIES, installing, version_of
 from ..hosts.session import Session
 from ..hosts.winrm.diagnosis import kerberos
 from ..hosts.winrm.winrm_errors import WITHOUT_NTLM
+from ..record.runbook import count
 from ..updates.downloads import to_download
 from ..updates.security import parts
 from ..updates.unreadable_directory import without_exchange
@@ -50,8 +50,6 @@ _TITLES = {
     "share": "Package share",
     "copying": "Port 445",
 }
-WIDTH = 110
-_RESULT, _TITLE = 8, 22
 
 
 def libraries(channel: str, *, directory: bool) -> Iterator[Finding]:
@@ -96,7 +94,7 @@ def exchange(found: Mapping[str, Any]) -> Finding:
     if found["installed"] and parts(found["build"]):
         return Finding("exchange", "Exchange", "ok", describe_version(found))
     if not found["installed"]:
-        remedy = "Take the host out of exchange_servers, unless Exchange is still to be installed."
+        remedy = "Remove the host from exchange_servers, unless Exchange is yet to be installed."
         return Finding("exchange", "Exchange", "warning", "Exchange is not installed", remedy)
     pack = f"service pack {found['service_pack']}" if found["service_pack"] else "no service pack"
     node = ", a cluster node" if found["clustered"] else ""
@@ -114,7 +112,7 @@ def check_other_run(found: Mapping[str, Any] | None) -> Finding | None:
     """Return a warning about another run that is working on the host, or None. ``found``: from ``other_run``."""
     if found is None or found["over"]:
         return None
-    remedy = "That run may have caused other findings: start again when it has ended."
+    remedy = "That run may explain other findings. Rerun the doctor when it has finished."
     return Finding("other_runs", _TITLES["other_runs"], "warning", found["words"], remedy)
 
 
@@ -123,7 +121,7 @@ def disk(drives: Mapping[str, Mapping[str, Any]], least: int) -> Finding:
     free = {drive: entry["free"] // 2**20 for drive, entry in sorted(drives.items()) if entry["free"] is not None}
     seen = ", ".join(f"{drive} {room} MB free" for drive, room in free.items())
     if short := [drive for drive, room in free.items() if room < least]:
-        remedy = f"Make room on {', '.join(short)} (old packages, logs of backed-up transactions, temporary files)."
+        remedy = f"Free up space on {', '.join(short)} (old packages, logs of backed-up transactions, temporary files)."
         return Finding("disk", "Disk", "failed", f"{seen}; {least} MB are needed", remedy)
     return Finding("disk", "Disk", "ok" if free else "warning", seen or "the free space is unknown")
 
@@ -165,8 +163,8 @@ def _try_cmdlets(name: str, options: Mapping[str, Any], trace: Callable[[str], N
         return of_error(id_, title, error)
     if missing:
         remedy = "Make the account a member of Organization Management."
-        return Finding(id_, title, "failed", f"the account may not use {', '.join(missing)}", remedy)
-    return Finding(id_, title, "ok", f"{shell.server} answers, and the account may take servers out of service")
+        return Finding(id_, title, "failed", f"the account is not allowed to run {', '.join(missing)}", remedy)
+    return Finding(id_, title, "ok", f"{shell.server} responds, and the account can put servers into maintenance mode")
 
 
 def setup_job(session: Session, found: Mapping[str, Any], trial: Callable[[], Mapping[str, Any] | None]) -> Finding:
@@ -177,27 +175,27 @@ def setup_job(session: Session, found: Mapping[str, Any], trial: Callable[[], Ma
     """
     title = _TITLES["setup_account"]
     if found["role"] in (EDGE, TOOLS):
-        whose = "that of the connection" if found["role"] == EDGE else "an account of the domain"
-        seen = f"Windows' own account installs security updates here, {whose} cumulative ones"
+        whose = "the connection's account" if found["role"] == EDGE else "a domain account"
+        seen = f"security updates run as SYSTEM here, cumulative updates as {whose}"
         return Finding("setup_account", title, "ok", seen)
     tried = trial()
     if tried is None:
         today = parts(found["build"])
         rights = "a local administrator" + ("" if today else " and Exchange Full Administrator")
-        remedy = f"Give mailops_exchange_setup_user and mailops_exchange_setup_password: {rights}."
-        seen = "no account with a password is known for the setup, which needs one for its job"
+        remedy = f"Set mailops_exchange_setup_user and mailops_exchange_setup_password to {rights}."
+        seen = "Setup runs as a scheduled task, which needs an account with a password, and none is set"
         return Finding("setup_account", title, "failed" if today else "skipped", seen, remedy)
     account = tried["name"]
     if tried.get("problem"):
         seen = f"{account} cannot log on for the job that runs setup: {tried['problem']}"
         return Finding("setup_account", title, "failed", seen, tried["remedy"])
     if tried.get("sees") is False:
-        remedy = f"Let {account} read the share and the files on it."
-        return Finding("setup_account", title, "failed", f"{account} does not see {tried['file']}", remedy)
+        remedy = f"Grant {account} read access to the share and its files."
+        return Finding("setup_account", title, "failed", f"{account} cannot read {tried['file']}", remedy)
     if tried.get("administrator"):
-        seen = f"{account} has logged on for a job, with the rights of an administrator"
+        seen = f"{account} can run a scheduled task with administrator rights"
         return Finding("setup_account", title, "ok", seen)
-    return setup_rights(session, account, tried.get("left_out") or "its job has logged on")
+    return setup_rights(session, account, tried.get("left_out") or "it can run a scheduled task")
 
 
 def setup_rights(session: Session, account: str, rest: str) -> Finding:
@@ -215,20 +213,20 @@ def setup_rights(session: Session, account: str, rest: str) -> Finding:
         seen = f"{account} is an administrator of the host if it belongs to {' or '.join(groups)}; {rest}"
         return Finding("setup_account", title, "ok", seen)
     remedy = "Make the setup account a member of the host's local Administrators group."
-    return Finding("setup_account", title, "failed", f"{account} is no administrator of the host", remedy)
+    return Finding("setup_account", title, "failed", f"{account} is not an administrator of the host", remedy)
 
 
 def package_share(session: Session, share: str | None, user: str | None, password: str | None) -> Finding:
     """Check that the host can read the share with the packages as the share user."""
     title = _TITLES["share"]
     if not share:
-        return Finding("share", title, "skipped", "no share with packages is given")
+        return Finding("share", title, "skipped", "no package share is configured")
     try:
         problem = share_is_readable(session, share, user, password)
     except ReadOnlyViolation:
-        return Finding("share", title, "skipped", "in check mode the share is not connected to")
+        return Finding("share", title, "skipped", "check mode does not connect to the share")
     if problem:
-        remedy = "See the path, the account that opens the share, and its rights on the share and on the files."
+        remedy = "Check the path, the share account, and its share and NTFS permissions."
         return Finding("share", title, "failed", problem, remedy)
     return Finding("share", title, "ok", f"{share} can be read{f' as {user}' if user else ''}")
 
@@ -245,19 +243,19 @@ def packages(updates: Sequence[Mapping[str, Any]]) -> Finding | None:
         wanted = [each for each in updates if each["id"] in missing]
         by_job = any(each.get("command") for each in wanted)
         remedy = (
-            f"{to_download(wanted)} Put that into a folder that mailops_exchange_catalogue names, or give package.path"
+            f"{to_download(wanted)} Save it in a folder listed in mailops_exchange_catalogue, or set package.path"
             " and package.sha256 in a catalogue file."
         )
-        seen = f"no package is given for {', '.join(missing)}"
+        seen = f"no package was found for {', '.join(missing)}"
         return Finding("catalogue", title, "failed" if by_job else "warning", seen, remedy)
     return Finding("catalogue", title, "ok", ", ".join(paths.values()))
 
 
 def copying(files: AbstractContextManager[Session]) -> Finding:
-    """Check that packages of the control node can be copied to the host. ``files``: a session that can copy."""
+    """Check that packages can be copied from the control node. ``files``: a session that can copy."""
     with files as session:
         session.try_copying()
-    return Finding("copying", _TITLES["copying"], "ok", "packages of the control node can be copied to the host")
+    return Finding("copying", _TITLES["copying"], "ok", "packages can be copied from the control node")
 
 
 def asked_by_each(options: Mapping[str, Any]) -> Directory:
@@ -270,8 +268,8 @@ def asked_by_each(options: Mapping[str, Any]) -> Directory:
 def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Finding:
     """Check that the control node can read the directory. ``old``: for Exchange 5.5, which has its own directory."""
     if not options or not options.get("uri"):
-        remedy = "Set mailops_exchange_directory where clusters or Active Directory Connector are to be updated."
-        return Finding("directory", "Directory", "skipped", "no directory is given", remedy)
+        remedy = "Set mailops_exchange_directory to update clusters or the Active Directory Connector."
+        return Finding("directory", "Directory", "skipped", "no domain controller is configured", remedy)
     try:
         asked = asked_by_each(options)
         servers = asked.servers()
@@ -279,17 +277,15 @@ def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Findin
     except HostError as error:
         return of_error("directory", "Directory", error)
     if not servers and old:
-        seen = f"{options['uri']} answers; it shows no Exchange server, and Exchange 5.5 has a directory of its own"
+        seen = f"{options['uri']} responds and lists no Exchange server; Exchange 5.5 has its own directory"
         return Finding("directory", "Directory", "ok", seen)
     if not there:
         return Finding("directory", "Directory", "failed", *without_exchange())
     if not servers:
-        remedy = f"See whether {asked.user} may read the whole configuration of Exchange."
-        seen = f"{options['uri']} shows an Exchange organisation, and no server in it"
+        remedy = f"Check that {asked.user} can read the whole Exchange configuration."
+        seen = f"{options['uri']} has an Exchange organisation without any server"
         return Finding("directory", "Directory", "failed", seen, remedy)
-    return Finding(
-        "directory", "Directory", "ok", f"{options['uri']} shows {_format_count(len(servers), 'Exchange server')}"
-    )
+    return Finding("directory", "Directory", "ok", f"{options['uri']} shows {count(len(servers), 'Exchange server')}")
 
 
 def without_ntlm(found: Sequence[Finding]) -> list[Finding]:
@@ -319,7 +315,7 @@ def setup_logon(
             "Set mailops_exchange_directory, mailops_exchange_setup_user (DOMAIN\\name) and "
             "mailops_exchange_setup_password."
         )
-        seen = "no directory, or no setup account of a domain, is given"
+        seen = "this needs a domain controller and a setup account of the domain"
         yield Finding("setup_logon", title, "skipped", seen, remedy)
         return
     try:
@@ -333,12 +329,12 @@ def setup_logon(
         return
     if problem:
         remedy = (
-            "Put the account right in the domain, or correct mailops_exchange_setup_user and "
+            "Fix the account in Active Directory, or correct mailops_exchange_setup_user and "
             "mailops_exchange_setup_password."
         )
-        yield Finding("setup_logon", title, "failed", f"the domain does not let {account} in: {problem}", remedy)
+        yield Finding("setup_logon", title, "failed", f"the domain refuses the logon of {account}: {problem}", remedy)
         return
-    yield Finding("setup_logon", title, "ok", f"the domain lets {account} in")
+    yield Finding("setup_logon", title, "ok", f"the domain accepts the logon of {account}")
     if any(asked_by(update, "objects") for update in updates):
         try:
             yield _organisation(asked.organizations(), account, rights)
@@ -352,44 +348,17 @@ def _organisation(known: Mapping[str, Mapping[str, bool]], account: str, rights:
     lacking = [name for name, entry in known.items() if not entry["content_filter"]]
     refused = [name for name in lacking if rights.get(name) is False]
     if refused:
-        seen = f"{account} may not make the object {OBJECT} in {', '.join(refused)}, as the first SP2 does"
+        seen = f"{account} cannot create the object {OBJECT} in {', '.join(refused)}, as the first SP2 does"
         return Finding(id_, title, "failed", seen, RIGHT)
     if not lacking and known:
-        return Finding(id_, title, "ok", f"the object {OBJECT} is there")
+        return Finding(id_, title, "ok", f"the object {OBJECT} exists")
     if lacking and all(name in rights for name in lacking):
-        return Finding(id_, title, "ok", f"{account} may make the object {OBJECT}, as the first SP2 does")
-    return Finding(id_, title, "warning", f"whether {account} may make the object {OBJECT} is not known", RIGHT)
+        return Finding(id_, title, "ok", f"{account} can create the object {OBJECT}, as the first SP2 does")
+    return Finding(id_, title, "warning", f"it is unknown whether {account} can create the object {OBJECT}", RIGHT)
 
 
 def _of_domain(account: str) -> bool:
     return (account.rpartition("\\")[0] or account.partition("@")[2]) not in ("", ".")
-
-
-def table(host: str, findings: Sequence[Finding], width: int = WIDTH) -> list[str]:
-    """Return the findings as lines for the terminal. All libraries without a problem share one row."""
-    good = [each for each in findings if each.id.startswith("library_") and each.result == "ok"]
-    names = ", ".join(f"{each.title.removeprefix('Library ')} {each.seen}" for each in good)
-    rows = [Finding("libraries", "Libraries", "ok", names)] if good else []
-    lines = [f"{host}:"]
-    for finding in [*rows, *(each for each in findings if each not in good)]:
-        head = f"  {finding.result:<{_RESULT}} {finding.title:<{_TITLE}} "
-        lines += wrap_keeping_names(finding.seen, width, initial_indent=head, subsequent_indent=" " * len(head)) or [
-            head.rstrip()
-        ]
-        if finding.remedy and finding.result != "ok":
-            indent = " " * len(head)
-            lines += wrap_keeping_names(f"do: {finding.remedy}", width, initial_indent=indent, subsequent_indent=indent)
-    return lines
-
-
-def _format_count(number: int, what: str) -> str:
-    return f"{number} {what}{'' if number == 1 else 's'}"
-
-
-def verdict(failed: Sequence[Finding]) -> str:
-    """Return in a sentence or two what failed."""
-    first = failed[0].seen.rstrip(".")
-    return f"{_format_count(len(failed), 'step')} failed: {', '.join(each.id for each in failed)}. The first: {first}."
 
 
 def _import_problem(module: str) -> str:

@@ -1,25 +1,25 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gates as a table for the terminal. Findings that need action come first; passed gates take one line each."""
+"""The results of the preflight checks as a table for the terminal."""
 
 from __future__ import annotations
 
 import textwrap
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from typing import Any
 
 from ..dag.names import wrap_keeping_names
-from .model import FAILED, PASSED, RESULTS
+from .model import FAILED, INFORMATION, PASSED, RESULTS, WARNING
 
 WIDTH = 110
 _RESULT, _GATE = 11, 21
 _HOST = 15
-_NARROW, _FEW, _BELOW = 60, 2, 4
-"""Columns of fewer characters are narrow. A text in a narrow column may have two lines. A longer one starts on a line
-of its own, indented by four characters.
-"""
+_FEW, _BELOW = 2, 4
+"""A text may have two lines in its column. A longer one starts on a line of its own, indented by four characters."""
+_OVERRIDE = "To proceed despite a failed check, list it with a reason in mailops_exchange_overrides."
 
 
 def table(
@@ -32,21 +32,39 @@ def table(
     return list(chain.from_iterable(lines for unused, lines in parts(rows, verdict, width, passed_first=passed_first)))
 
 
+def brief(
+    rows: Sequence[Mapping[str, Any]], verdict: str, width: int = WIDTH, *, listed: bool = True
+) -> list[tuple[str, list[str]]]:
+    """Return the parts that need attention: warnings, failures, and the verdict, which counts the other results.
+
+    ``listed``: False for the verdict alone.
+    """
+    width = max(width, 80)
+    found = _findings(rows, (WARNING, FAILED) if listed else (), width)
+    last = textwrap.wrap(f"{_verdict(rows, verdict)} Add -v to list all checks.", width)
+    return [*found, ("", ["", *last] if found else last)]
+
+
 def parts(
     rows: Sequence[Mapping[str, Any]], verdict: str, width: int = WIDTH, *, passed_first: bool = False
 ) -> list[tuple[str, list[str]]]:
     """Return the same lines in parts, each with the host that it is about, or "" if it is about several."""
     width = max(width, 80)
-    head = ("", [f"{'RESULT':<{_RESULT}} {'GATE':<{_GATE}} {'HOST':<{_HOST}} OBSERVED"])
+    head = ("", [f"{'RESULT':<{_RESULT}} {'CHECK':<{_GATE}} {'HOST':<{_HOST}} OBSERVED"])
     passed = [("", list(_passed_lines(rows, width)))]
     order = RESULTS[-2::-1] if passed_first else RESULTS[:-1]
-    others = [
-        (hosts[0] if len(hosts) == 1 else "", list(_lines(row, hosts, width)))
-        for one in order
-        for row, hosts in _alike([row for row in rows if row["result"] == one])
-    ]
+    others = _findings(rows, order, width)
     last = ("", ["", *textwrap.wrap(_verdict(rows, verdict), width)])
     return [head, *(passed + others if passed_first else others + passed), last]
+
+
+def _findings(rows: Sequence[Mapping[str, Any]], results: Sequence[str], width: int) -> list[tuple[str, list[str]]]:
+    """Return the parts for the rows with these results, in their order."""
+    return [
+        (hosts[0] if len(hosts) == 1 else "", list(_lines(row, hosts, width)))
+        for result in results
+        for row, hosts in _alike([row for row in rows if row["result"] == result])
+    ]
 
 
 def _alike(rows: Sequence[Mapping[str, Any]]) -> list[tuple[Mapping[str, Any], list[str]]]:
@@ -58,7 +76,7 @@ def _alike(rows: Sequence[Mapping[str, Any]]) -> list[tuple[Mapping[str, Any], l
 
 
 def _lines(row: Mapping[str, Any], hosts: Sequence[str], width: int) -> Iterator[str]:
-    several = f"{len(hosts)} of them" if len(hosts) > 1 else ""
+    several = f"{len(hosts)} hosts" if len(hosts) > 1 and len(",".join(hosts)) > _HOST else ""
     texts = [row["observed"]]
     if several:
         texts.append(f"on: {textwrap.shorten(', '.join(hosts), 160, placeholder=' ...')}")
@@ -66,7 +84,7 @@ def _lines(row: Mapping[str, Any], hosts: Sequence[str], width: int) -> Iterator
     for head, text in (("overridden: ", row.get("overridden")), (why, _why(row)), ("do: ", _remedy(row))):
         if text:
             texts.append(head + text)
-    yield from _cells(_word(row), row["id"], several or hosts[0] or "-", texts, width)
+    yield from _cells(_word(row), row["id"], several or ",".join(hosts) or "-", texts, width)
 
 
 def _word(row: Mapping[str, Any]) -> str:
@@ -87,18 +105,18 @@ def _passed_lines(rows: Sequence[Mapping[str, Any]], width: int) -> Iterator[str
         if not passed:
             continue
         names = textwrap.shorten(", ".join(row["host"] for row in passed if row["host"]), 160, placeholder=" ...")
-        host, text = f"{len(passed)} of them", names
+        host, text = f"{len(passed)} hosts", names
         if len(passed) == 1:
             host, text = passed[0]["host"] or "-", passed[0]["observed"]
         yield from _cells(PASSED, gate, host, [text], width)
 
 
 def _cells(result: str, gate: str, host: str, texts: Sequence[str], width: int) -> Iterator[str]:
-    """Yield a row. Long texts start below the other columns if their own column is narrow."""
+    """Yield a row. Long texts start below the other columns."""
     indent = _RESULT + _GATE + _HOST + 3
     head = f"{result:<{_RESULT}} {gate:<{_GATE}} {host:<{_HOST}} "
     columns = [wrap_keeping_names(" ".join(text.split()), width - indent) or [""] for text in texts]
-    if width - indent < _NARROW and any(len(lines) > _FEW for lines in columns):
+    if any(len(lines) > _FEW for lines in columns):
         indent = _BELOW
         columns = [wrap_keeping_names(" ".join(text.split()), width - indent) for text in texts]
     # A long name also takes the space that it needs.
@@ -111,11 +129,10 @@ def _cells(result: str, gate: str, host: str, texts: Sequence[str], width: int) 
 
 
 def _verdict(rows: Sequence[Mapping[str, Any]], verdict: str) -> str:
-    counts = {result: sum(row["result"] == result for row in rows) for result in RESULTS}
-    overridden = sum(row["overridden"] is not None for row in rows)
-    said = ", ".join(f"{count} {result}" for result, count in counts.items() if count)
-    over = f", {overridden} of the failed ones overridden by the operator" if overridden else ""
+    counts = Counter(_word(row) for row in rows)
+    words = {FAILED: "failed", "overridden": "overridden", WARNING: "with a warning", INFORMATION: "informational"}
+    said = ", ".join(f"{counts[key]} {word}" for key, word in {**words, PASSED: "passed"}.items() if counts[key])
+    said = f": {said}" if said else ""
     if verdict == PASSED:
-        return f"The gates are open: {said}{over}."
-    how = "To go on in spite of a closed gate, name it in mailops_exchange_overrides, with a reason."
-    return f"The gates are closed: {said}{over}. Nothing was begun. {how}"
+        return f"The preflight checks passed{said}."
+    return f"The preflight checks failed{said}. {_OVERRIDE}"

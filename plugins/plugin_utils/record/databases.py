@@ -57,7 +57,7 @@ def place(turn: Mapping[str, Any], databases: Iterable[str]) -> str:
     if not turn.get("cluster"):
         return ""
     if turn["cluster"] in groups_of(databases):
-        return f"member of the availability group {turn['cluster']}"
+        return f"member of {turn['cluster']}"
     return f"node {turn['node']} of the cluster {turn['cluster']}"
 
 

@@ -15,7 +15,7 @@ from .times import duration
 
 MANY = 6
 """If there are more names than this, the others are counted."""
-MOVING = "no mail while the database moves to another member"
+MOVING = "no mailbox access during the switchover"
 
 
 def outages(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -26,7 +26,7 @@ def outages(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> list[dict[s
     rows = []
     for name, found in schedule["sets"].items():
         members = plan["load_balanced"][name]
-        what = f"{_web(plan, members)}: the whole load-balanced set is being updated"
+        what = f"{_web(plan, members)}: the whole load-balanced pool is being updated"
         rows.append({"name": f"{name} ({summarise_names(members)})", "what": what, "outages": found})
     for name, found in schedule["servers"].items():
         front = plan["turns"][name]["role"].endswith("_frontend")
@@ -39,7 +39,7 @@ def outages(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> list[dict[s
     for name, found in schedule.get("databases", {}).items():
         if found:
             alone = (plan["databases"][name]).get("only_on")
-            what = f"no mail: the database has no copy but on {alone}" if alone else MOVING
+            what = f"no mail: the only copy of the database is on {alone}" if alone else MOVING
             rows.append({"name": name, "what": what, "outages": [{**each, "part": "update"} for each in found]})
     for row in rows:
         row["seconds"] = sum(each["to"] - each["from"] for each in row["outages"])
@@ -64,7 +64,7 @@ def events(rows: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
         if row["what"] == MOVING:
             continue
         for each in row["outages"]:
-            test = " (failover test, way home)" if each["part"] == "finish" else ""
+            test = " (failover test, failback)" if each["part"] == "finish" else ""
             together.setdefault((each["from"], each["to"], row["what"] + test), []).append(row["name"])
     found = [
         {
@@ -93,8 +93,8 @@ def _moving(rows: Sequence[Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
             runs.append((move[0], [move]))
     for unused, run in runs:
         longest = max(end - begin for unused_group, begin, end, unused_name in run)
-        each = "" if len(run) == 1 else " each, one after the other"
-        took = format_estimate(longest) if longest >= 60 else "less than a minute"
+        each = "" if len(run) == 1 else " each"
+        took = format_estimate(longest) if longest >= 60 else "under 1 min"
         words = f"{summarise_names([name for *unused_times, name in run])}, for {took}{each}: {MOVING}"
         yield {"from": run[0][1], "to": run[-1][2], "words": words}
 
@@ -111,7 +111,7 @@ def _by_hand(step: Step, titles: Mapping[str, str]) -> str:
         group = step["object"]
         return f'In Cluster Administrator on {step["node"]}: "Upgrade Exchange Virtual Server" on the group {group}'
     if step["step"] == "upgrade_connector":
-        otherwise = "unless the site has given a command for it"
+        otherwise = "unless you have configured a command for it"
         return f"Run the setup of the Active Directory Connector on {step['host']}, {otherwise}"
     if step["step"] == "prepare_directory":
         update = titles.get(step["object"], step["object"])

@@ -72,7 +72,7 @@ def message(result: Mapping[str, Any]) -> str:
     text = _PREFIXES.sub("", _text(result.get("msg")))
     for key in ("censored", "stderr", "stdout"):
         text = text or _text(result.get(key))
-    return text or "It failed, and gives no reason."
+    return text or "The task failed without a message."
 
 
 def failure_lines(who: str, what: str, result: Mapping[str, Any]) -> list[str]:

@@ -89,7 +89,7 @@ def server_rows(record: Mapping[str, Any], versions: Mapping[str, str]) -> list[
                 "name": name,
                 "version": versions.get(name, ""),
                 "serves": "yes" if each["in_service"] else "NO",
-                "protocols": "not asked" if web is None else f"not {', '.join(bad)}" if bad else "all",
+                "protocols": "not tested" if web is None else f"not {', '.join(bad)}" if bad else "all",
                 "away": duration(each["away"]) if each["away"] else "never",
                 "lacks": ", ".join(each["lacks"]),
             }
@@ -102,8 +102,8 @@ def database_rows(record: Mapping[str, Any]) -> list[dict[str, str]]:
     return [
         {
             "name": name,
-            "active": each["active"] or "not known",
-            "mounted": {True: "yes", False: "NO"}.get(each["mounted"], "not known"),
+            "active": each["active"] or "unknown",
+            "mounted": {True: "yes", False: "NO"}.get(each["mounted"], "unknown"),
             "copies": f"{len(each['healthy'] or [])} of {len(each['copies'] or [])}",
         }
         for name, each in record["closing"]["databases"].items()

@@ -96,7 +96,7 @@ class RecordFolder:
         folder = self.path
         try:
             if is_of_windows(folder.name):
-                raise ValueError("this is a path of Windows, and the record is on the control node")
+                raise ValueError("this is a Windows path, but the record is stored on the control node")
             folder.mkdir(parents=True, exist_ok=True)
             with lock_folder(folder, self._patience) as alone:
                 # If another process keeps the lock, the run waits for it only once, not for each file.
@@ -168,17 +168,22 @@ class RecordFolder:
         found = record.get("out_of_service") if ours else None
         return {str(host): iso(since, "") for host, since in found.items()} if isinstance(found, dict) else {}
 
-    def gates(self, update: Any, hosts: Collection[str]) -> tuple[list[dict[str, Any]], str | None]:
+    def gates(
+        self, update: Any, hosts: Collection[str], *, asked: Sequence[str] | None = None, title: str = ""
+    ) -> tuple[list[dict[str, Any]], str | None]:
         """Return the last recorded results of the gates for these servers and this update, and when they were judged.
 
         Empty if there are none. A plan for approval shows them, so files that another user can have written do not
-        count.
+        count. asked, title: the updates as the operator has specified them, and their title. A record without a plan
+        has only these, and ``exchange-newest-su`` has another title each month.
         """
+        named = asked[0] if asked and len(asked) == 1 else asked
         files = [file for name in (_RECORD, _CHECKED) for file in self.path.glob(f"{name}*.json")]
         for file in sorted(files, key=_modification_time, reverse=True)[:LOOK_BACK]:
             record, ours = read_believed(file)
             gates = record.get("gates")
-            if not (ours and gates and record.get("update") == update):
+            alike = bool(named) and (record.get("update"), record.get("title")) == (named, title)
+            if not (ours and gates and (alike or record.get("update") == update)):
                 continue
             with contextlib.suppress(*WRONG_FORM):
                 if set(hosts) <= {row.get("host") for row in gates}:
@@ -196,7 +201,7 @@ class RecordFolder:
             return f"{page}; {', '.join(self._waiting)} could not be written: {self._why}"
         if {RECORD, PAGE} & set(self._written):
             return f"{page} is not complete, the rest could not be written: {self._why}"
-        return f"there is no file, it could not be written: {self._why}"
+        return f"it could not be written: {self._why}"
 
 
 def _reason(folder: Path, error: OSError | ValueError) -> str:

@@ -79,14 +79,14 @@ def _pack(step: Mapping[str, Any], packs: Mapping[str, str]) -> str | None:
 
 def _words(title: str, unsure: Collection[str]) -> str:
     """Return the text about the backup. unsure: service packs after which older backups may still be restored."""
-    lost = "may be of no use any more" if title in unsure else "cannot be restored any more"
-    return f"{FULL_BACKUP} of all Exchange databases. {title} was installed; backups from before it {lost}."
+    lost = "may no longer be usable" if title in unsure else "can no longer be restored"
+    return f"{FULL_BACKUP} of all Exchange databases. {title} was installed; earlier backups {lost}."
 
 
 def _unsure(title: str) -> str:
     return (
-        f"{FULL_BACKUP} of all Exchange databases, unless the virtual server still has its former version: whether its "
-        f"upgrade to {title} took effect is not known. If it did, backups from before it cannot be restored any more."
+        f"{FULL_BACKUP} of all Exchange databases, unless the virtual server still has its former version. It is "
+        f"unknown whether its upgrade to {title} took effect. If it did, earlier backups can no longer be restored."
     )
 
 

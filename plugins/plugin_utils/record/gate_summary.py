@@ -9,9 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-NOT_JUDGED = (
-    "not judged yet; the playbook mailops.exchange.preflight does it, and apply does it before its first change"
-)
+NOT_JUDGED = "not run yet. Run mailops.exchange.preflight before the plan; apply runs them in any case"
 
 
 def summarise_gates(gates: Sequence[Mapping[str, Any]], at: str | None) -> dict[str, Any]:
@@ -52,4 +50,4 @@ def verdict_words(verdict: Mapping[str, Any]) -> str:
         for key, word in (("closed", "failed"), ("overridden", "overridden"), ("warnings", "with a warning"))
         if verdict[key]
     ]
-    return f"{verdict['verdict']} ({', '.join(counts)})"
+    return f"{'passed' if verdict['verdict'] == 'open' else 'FAILED'} ({', '.join(counts)})"

@@ -28,9 +28,9 @@ def last_words(record: Mapping[str, Any], plan: Mapping[str, Any], arguments: Se
         if left and len(left) < len(steps):
             lines.append(f"  Interrupted in step {left[0]['index'] + 1}: {left[0]['words']}.")
     if lines:
-        lines.append("  An installer or a restart that has begun continues by itself; the next run waits for its end.")
+        lines.append("  An installation or restart in progress continues on the server. The next run waits for it.")
     if record.get("job"):
-        return [*lines, "  To continue, relaunch this job: it has the approved plan with it.", ""]
+        return [*lines, "  To continue, relaunch this job, which keeps the approved plan.", ""]
     return [*lines, f"  To continue: {command(arguments)}", ""]
 
 

@@ -18,13 +18,13 @@ KEYS = ("address", "result", "why", "waiting")
 """Keys of a test in the record, besides its time."""
 _SEEN = {
     "delivered": "a test message was delivered to its mailbox",
-    "through": "a test message was taken and has left the queue",
-    "taken": "a test message was taken; the queue could not be looked at",
+    "through": "a test message was accepted and has left the queue",
+    "taken": "a test message was accepted; the queue could not be read",
 }
 _NOT = {
-    "refused": "no test message was taken",
-    "stuck": "a test message stays in the queue",
-    "returned": "a test message was taken, and not delivered",
+    "refused": "the test message was rejected",
+    "stuck": "the test message is stuck in the queue",
+    "returned": "the test message was accepted, but not delivered",
 }
 
 
@@ -81,10 +81,12 @@ def missing_mail_tests(
     # Each name has its reason, if there is one. Many names are counted.
     names = [f"{name} ({why})" if why else name for name, why in left.items()]
     whom = "it" if len(left) == 1 else "each of them"
-    said = f"Mail flow is not tested: {summarise_names(names)}. Send a message through {whom}, and see it arrive."
+    said = (
+        f"Mail flow is not tested: {summarise_names(names)}. Send a message through {whom}, and check that it arrives."
+    )
     return [
         *broken,
-        said if mail else f"{said} With {source(asked=asked)} the run does it after each turn.",
+        said if mail else f"{said} With {source(asked=asked)}, the run does this for you.",
     ]
 
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
@@ -26,8 +27,8 @@ class ManualTask(NamedTuple):
     def by(self) -> str:
         """The person or the custom tasks that do it."""
         if self.done:
-            return f"your tasks in {' and '.join(self.done)}"
-        return f"you, or tasks of yours in {' and '.join(self.hooks)}"
+            return f"your custom tasks in {' and '.join(self.done)}"
+        return f"manual, or {' and '.join(self.hooks)}"
 
 
 def list_manual_tasks(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> list[ManualTask]:
@@ -43,20 +44,21 @@ def list_manual_tasks(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> l
     rows = [
         (
             "Backup jobs",
-            f"None may run on {servers} from {format_offset(first)} to {format_offset(last)}, because backups and"
-            " installers disturb each other.",
+            f"Pause them on {servers} from {format_offset(first)} to {format_offset(last)}.",
             ("before_run", "after_run"),
         ),
         (
             "Monitoring",
-            "During its turn a server is away on purpose. Mute its alerts until the turn has ended.",
+            "Mute the alerts of each server while it is updated.",
             ("before_turn", "after_turn"),
         ),
-        ("Users", "Tell them beforehand what they will notice.", ("before_run",)),
+        ("Users", "Announce the user impact.", ("before_run",)),
     ]
     return [ManualTask(what, text, hooks, tuple(each for each in hooks if each in ours)) for what, text, hooks in rows]
 
 
 def completion_times(schedule: Mapping[str, Any]) -> list[tuple[float, str]]:
     """Return when each availability group, cluster and site is done, in words and in the order of time."""
-    return sorted((each["at"], f"{each['what']} {each['name']}") for each in schedule.get("done") or [])
+    done = [(each["at"], f"{each['what']} {each['name']}") for each in schedule.get("done") or []]
+    # The name of a DAG says what it is.
+    return sorted((at, re.sub("(the )?availability group ", "", what)) for at, what in done)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from .expected_outages import summarise_names
 from .interruption import command
 
 _OURS = re.compile(r"(mailops\.exchange\.|.*/mailops/exchange/playbooks/)(\w+)(\.yml)?")
@@ -15,18 +16,24 @@ _NEXT = {
     "begin": "doctor",
     "doctor": "preflight",
     "preflight": "plan",
-    "plan": "apply",
+    "plan": "dress_rehearsal",
+    "dress_rehearsal": "apply",
     "rehearse": "apply",
     "apply": "verify",
+    "verify": "doctor",
 }
-_LOOKS = frozenset({"preflight", "plan", "verify"})
+_LOOKS = frozenset({"preflight", "plan", "dress_rehearsal", "verify"})
 _LIMIT, _USER, _CHECK = ("-l", "--limit"), ("-u", "--user"), ("-C", "--check")
 _VARIABLES = ("-e", "--extra-vars")
 _STATED = re.compile(r"^((?:-e|--extra-vars=)?stated=.*?)('?)$")
 # Options that were only for one playbook. The doctor starts with a single server. From `begin` on, the accounts are in
 # the inventory.
 _DROPPED = {"begin": _USER, "doctor": _LIMIT}
-_OWN_VARIABLES = {"begin": ("controller", "server", "trust"), "doctor": ("capture",)}
+_OWN_VARIABLES = {
+    "begin": ("controller", "server", "trust"),
+    "doctor": ("capture",),
+    "dress_rehearsal": ("faults", "mishaps", "seed", "rehearsal"),
+}
 
 
 def next_command(
@@ -41,7 +48,7 @@ def next_command(
     """Return the next command with the options of this one. Empty if none follows.
 
     * arguments: the current command line.
-    * well: whether it has succeeded. If not, the same command is the next one.
+    * well: whether it has succeeded. If not, the same command is the next one, or the plan after ``verify``.
     * changes: whether the plan has anything to do.
     * waiting: whether a server is out of service, or its users have no mail. Then a playbook that only reads is
       followed by the update, which solves that first.
@@ -52,21 +59,46 @@ def next_command(
         arguments = list(_without(arguments, _LIMIT))
     if to_state:
         arguments = _with_statement(arguments, to_state)
-    playbooks = [(at, found) for at, each in enumerate(arguments) if at and (found := _OURS.fullmatch(each))]
-    now = playbooks[0][1][2] if len(playbooks) == 1 else ""
+    now = _playbook(arguments)
     waiting = waiting and now in _LOOKS
     if now not in _NEXT and not waiting:
         return ""
-    if not well and not waiting:
+    if not well and not waiting and now != "verify":
         return command(arguments)
-    at, found = playbooks[0]
+    at, found = _playbooks(arguments)[0]
     checked = any(_is(each, _CHECK) for each in arguments[1:])
     follows = "apply" if waiting or (now == "apply" and checked) else _NEXT[now]
-    if now == "plan" and not changes and not waiting:
+    if now in ("plan", "dress_rehearsal") and not changes and not waiting:
         follows = "verify"
+    if now == "verify" and not well and not waiting:
+        follows = "plan"
     renamed = [*arguments[:at], f"{found[1]}{follows}{found[3] or ''}", *arguments[at + 1 :]]
-    kept = list(_without(renamed, (*_CHECK, *_DROPPED.get(now, ())), _OWN_VARIABLES.get(now, ())))
-    return command([*kept, *(["--check"] if now == "plan" and follows == "apply" and not waiting else [])])
+    # A confirmation is for one update.
+    own = ("stated",) if follows == "doctor" and now == "verify" else _OWN_VARIABLES.get(now, ())
+    kept = list(_without(renamed, (*_CHECK, *_DROPPED.get(now, ())), own))
+    check = now == "dress_rehearsal" and follows == "apply" and not waiting
+    return command([*kept, *(["--check"] if check else [])])
+
+
+def heading(arguments: Sequence[str], following: str, *, again: bool, to_state: Sequence[str] = ()) -> str:
+    """Return the words before the next command. again: it is the current one, which has failed."""
+    if again:
+        return "Fix the problems above, then rerun"
+    if to_state:
+        return f"Next, after you have taken care of {summarise_names(to_state)}"
+    over = (_playbook(arguments), _playbook(following.split())) == ("verify", "doctor")
+    return "For the next update, start with" if over else "Next"
+
+
+def _playbooks(arguments: Sequence[str]) -> list[tuple[int, re.Match[str]]]:
+    """Return the playbooks of this collection in a command line, each with its position."""
+    return [(at, found) for at, each in enumerate(arguments) if at and (found := _OURS.fullmatch(each))]
+
+
+def _playbook(arguments: Sequence[str]) -> str:
+    """Return the name of the playbook. Empty unless the command line has exactly one of this collection."""
+    found = _playbooks(arguments)
+    return found[0][1][2] if len(found) == 1 else ""
 
 
 def _with_statement(arguments: Sequence[str], gates: Sequence[str]) -> list[str]:

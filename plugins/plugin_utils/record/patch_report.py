@@ -14,7 +14,7 @@ from .report import environment
 from .times import moment
 from .wrapping import wrap_text
 
-HEADINGS = ("Server", "Exchange", "Build", "Lacks", "Support")
+HEADINGS = ("Server", "Exchange", "Build", "Missing", "Support")
 _GAUGES = {
     "exchange_patch_info": "The server's Exchange; the value is always 1.",
     "exchange_patch_lacking_updates": "How many updates the server lacks.",
@@ -30,25 +30,25 @@ def summary(rows: Sequence[Row]) -> str:
     if rows and all(row["complete"] for row in rows) and not any(row["remarks"] for row in rows):
         newer = sum(bool(row["lacks"]) for row in rows)
         all_of_them = "The server has" if len(rows) == 1 else f"All {len(rows)} servers have"
-        there_are = f" There are newer ones for {newer} of them: see Lacks." if newer else ""
-        return f"{all_of_them} the updates that were asked for.{there_are}"
+        there_are = f" Newer updates are available for {newer} of them: see the column Missing." if newer else ""
+        return f"{all_of_them} the specified updates.{there_are}"
     counted = {state: sum(row["state"] == state for row in rows) for state in ("current", "behind", "unknown")}
     said = [f"{counted['current']} of {len(rows)} server{'s'[: len(rows) != 1]} up to date"]
     said += [f"{counted['behind']} behind"] if counted["behind"] else []
     said += [f"{counted['unknown']} could not be read"] if counted["unknown"] else []
     remarks = sum(bool(row["remarks"]) for row in rows if row["state"] != "unknown")
-    said += [f"{remarks} with something that needs attention"] if remarks else []
+    said += [f"{remarks} in need of attention"] if remarks else []
     return f"{', '.join(said)}."
 
 
 def cells(row: Row) -> tuple[str, str, str, str, str]:
     """Return the cells of a server, in the order of ``HEADINGS``."""
     if row["state"] == "unknown":
-        return row["host"], "not known", "", "", ""
+        return row["host"], "unknown", "", "", ""
     missing = len(row["lacks"])
-    lacks = f"{row['newest']}{f' and {missing - 1} before it' if missing > 1 else ''}" if missing else "nothing"
+    lacks = f"{row['newest']}{f' and {missing - 1} earlier' if missing > 1 else ''}" if missing else "nothing"
     if not missing and row["state"] == "current" and not row["supported"]:
-        lacks = "nothing, and gets no more"
+        lacks = "nothing (no more updates)"
     until = row["supported_until"]
     support = "yes" if until is None else f"{'until' if row['supported'] else 'ended'} {until}"
     return row["host"], row["exchange"], row["build"], lacks, support

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ..rolling.approval import plan_differences
+from .expected_outages import summarise_names
 from .folder import WRONG_FORM, read_believed
 from .times import date_words
 
@@ -52,12 +53,12 @@ def of_hooks(nights: Mapping[str, Any], given: Mapping[str, Any]) -> list[str]:
         return []
     if not nights.get("hooks"):
         return [
-            "Your own task files did not run: this system does not let a rehearsal close its network (user namespaces)."
+            "Your custom tasks did not run: this system cannot isolate the rehearsal's network (no user namespaces)."
         ]
     told = dict.fromkeys(line for night in nights["nights"] for line in night["hooks"])
     return [
-        "Your own task files ran in check mode, without their effects.",
-        *(f"One of them could not be tried so: {line}" for line in told),
+        "Your custom tasks ran in check mode, and changed nothing.",
+        *(f"One of them failed in check mode: {line}" for line in told),
     ]
 
 
@@ -70,35 +71,42 @@ def has_succeeded(found: Mapping[str, Any]) -> bool:
 def lines(found: Mapping[str, Any], plan: Plan, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
     """Return the report for the terminal. night: what the record of the night says."""
     steps = len(plan.get("steps") or [])
-    said = ["", f"DRESS REHEARSAL  {found['outcome'] or 'the night did not begin'}"]
+    said = [f"DRESS REHEARSAL  {found['outcome'] or 'the run did not start'}"]
     if found["same_plan"] or (plan and not found["differences"]):
-        said.append(f"  The model's plan is that of the real servers, step by step ({steps} steps).")
+        said.append(f"  The model has the same plan as the real servers ({steps} steps).")
     elif plan:
-        said.append("  The model's plan is another one than that of the real servers:")
+        said.append("  The model's plan differs from that of the real servers:")
         said += [f"  - {each}" for each in found["differences"][:_SHOWN]]
         more = len(found["differences"]) - _SHOWN
         said += [f"  - and {more} more"] if more > 0 else []
     said += night
     if found["closed_gates"]:
-        said.append("  The rehearsal has ignored these closed gates. Open them before the update:")
-        said += [f"  - {row['id']}, {row['host'] or 'all'}: {row['observed']}" for row in found["closed_gates"]]
+        said += ["  The rehearsal ignored these failed checks. Fix them before the update:", *_failed_checks(found)]
     if left_out:
-        said += ["  Not as on the real servers:", *(f"  - {each}" for each in left_out)]
+        said += ["  Differences from the real servers:", *(f"  - {each}" for each in left_out)]
     mishaps = [night for night in found["nights"] if night["mishap"]]
     if mishaps:
-        said.append(f"  With a mishap (seed {found['seed']}):")
+        said.append(f"  With an injected fault (seed {found['seed']}):")
     for each in mishaps:
         said.append(f"  - {each['mishap']}: {each['outcome'] or 'no record'}")
         said += [f"    {line}" for line in _after(each)]
     return said
 
 
+def _failed_checks(found: Mapping[str, Any]) -> list[str]:
+    """Return a line for each failed preflight check. Hosts with the same finding share it."""
+    hosts: dict[tuple[str, str], list[str]] = {}
+    for row in found["closed_gates"]:
+        hosts.setdefault((row["id"], row["observed"]), []).append(row["host"] or "all")
+    return [f"  - {gate}, {summarise_names(names)}: {observed}" for (gate, observed), names in hosts.items()]
+
+
 def _after(night: Mapping[str, Any]) -> list[str]:
     """Return whether all users have mail after a night with a mishap, and what an operator has to do."""
     if night["without_mail"]:
-        mail = f"Without mail in the end: {', '.join(night['without_mail'])}."
+        mail = f"Without mail at the end: {', '.join(night['without_mail'])}."
     else:
-        mail = "Everybody has mail in the end."
+        mail = "All users have mail at the end."
     away = f" Not in service: {'; '.join(night['not_back'])}." if night["not_back"] else ""
     remedies = dict.fromkeys(str(each["remedy"]) for each in night["problems"] if each.get("remedy"))
     return [f"{mail}{away}", *(f"What to do then: {each}" for each in list(remedies)[:1])]
@@ -133,9 +141,9 @@ def in_words(found: Mapping[str, Any]) -> str:
     if not found:
         return "There was no dress rehearsal of this plan."
     if "unproved" in found:
-        return f"The report of a dress rehearsal does not count, as somebody else can have written {found['unproved']}."
+        return f"The dress rehearsal does not count, because another user could have written {found['unproved']}."
     nights = [night for night in found.get("nights") or [] if night["mishap"]]
     lost = sum(bool(night["without_mail"]) for night in nights)
-    more = f" After {lost or 'none'} of {len(nights)} nights with a mishap somebody was without mail." if nights else ""
-    when, how = date_words(found["ended"]), found["outcome"] or "it did not begin"
+    more = f" Users were left without mail in {lost or 'none'} of {len(nights)} runs with a fault." if nights else ""
+    when, how = date_words(found["ended"]), found["outcome"] or "it did not start"
     return f"The last dress rehearsal of this plan was on {when}: {how}.{more}"

@@ -28,9 +28,9 @@ from .times import date_words, duration, moment, seconds_between
 
 SENTENCES = {
     "done": "The update is complete on every server of this change.",
-    "planned": "Nothing was changed: this is what the change would do.",
-    "stopped": "The change was begun and is not complete.",
-    "refused": "The change was not begun.",
+    "planned": "Nothing was changed. This is what the update would do.",
+    "stopped": "The update was started, but is not complete.",
+    "refused": "The update was not started.",
 }
 
 
@@ -89,7 +89,7 @@ def gate_rows(gates: list[Mapping[str, Any]]) -> list[dict[str, Any]]:
         passed = [row for row in gates if row["id"] == gate and row["result"] == "passed"]
         # A statement has its own row, because a person has signed it.
         plain = [row for row in passed if not row["statement"]]
-        rows += [{**row, "shown": "stated"} for row in passed if row["statement"]]
+        rows += [{**row, "shown": "confirmed"} for row in passed if row["statement"]]
         if plain:
             hosts = ", ".join(row["host"] for row in plain if row["host"])
             observed = plain[0]["observed"] if len(plain) == 1 else f"on all {len(plain)}"
@@ -111,7 +111,7 @@ def _of_several_hosts(rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 def _when(text: str | None) -> str:
     """Return a time for people."""
-    return date_words(text) if text else "not ended"
+    return date_words(text) if text else "not yet"
 
 
 def _clock(text: str | None) -> str:
@@ -173,7 +173,7 @@ def _step_row(step: Mapping[str, Any]) -> dict[str, Any]:
     # whichever host sends the command.
     where = (step.get("after") or {}).get("owner") if step.get("phase") == PUT_BACK else None
     here = "" if step["object"].lower() == step["host"].lower() else f" on {where or step['host']}"
-    shown = {"ok": "changed" if step["changed"] else "as it was", "ignored": "failed, ignored"}
+    shown = {"ok": "changed" if step["changed"] else "unchanged", "ignored": "failed, ignored"}
     return {
         **step,
         "words": step.get("words") or f"{title(step['step'])}: {step['object']}{here}",
@@ -192,22 +192,22 @@ def _parts(record: Mapping[str, Any]) -> list[dict[str, Any]]:
     for step in record["steps"]:
         phase, host = step.get("phase"), step["host"]
         if phase == "prepare":
-            key, name, why = ("prepare", ""), "Preparations", "While everything serves."
+            key, name, why = ("prepare", ""), "Preparation", "All servers stay in service."
         elif phase == "finish" and step["cluster"] in groups_of(record.get("databases") or {}):
-            key, name = ("finish", str(step["cluster"])), f"End of the availability group {step['cluster']}"
-            why = "All of its members are updated. Its databases go home."
+            key, name = ("finish", str(step["cluster"])), f"Finishing {step['cluster']}"
+            why = "All of its members are updated. Its databases fail back."
         elif phase == "finish":
-            key, name = ("finish", str(step["cluster"])), f"End of the cluster {step['cluster']}"
-            why = "All of its nodes are updated. Its virtual servers are shown to fail over, and everything goes home."
+            key, name = ("finish", str(step["cluster"])), f"Finishing the cluster {step['cluster']}"
+            why = "All of its nodes are updated. The failover of its virtual servers is tested, and they fail back."
         elif phase == PUT_BACK:
-            key, name = ("put_back", host), f"Put back after the failure of {host}"
-            why = "What its turn had taken away, except for what was still there."
+            key, name = ("put_back", host), f"Recovery after the failure on {host}"
+            why = "The run restores what it had stopped or moved for this server."
         else:
             turn = turns.get(host) or {}
             belongs = place(turn, record.get("databases") or {})
             where = f", {belongs}" if belongs else ""
             wave = f" (wave {turn['wave'] + 1})" if turn else ""
-            key, name, why = ("turn", host), f"Turn of {host}{where}{wave}", turn.get("reason", "")
+            key, name, why = ("turn", host), f"Update of {host}{where}{wave}", turn.get("reason", "")
         part = parts.setdefault(key, {"name": name, "reason": why, "steps": []})
         part["steps"].append(_step_row(step))
     return list(parts.values())
@@ -223,7 +223,7 @@ def _away(record: Mapping[str, Any]) -> list[dict[str, Any]]:
             end = outage["to"] or record["ended"] or outage["from"]
             took = seconds_between(outage["from"], end)
             outages.append({"phase": "", **outage, "seconds": took, "took": duration(took)})
-        lasts = "still offline" if name in record["virtual_servers"] else "not seen to serve again"
+        lasts = "still offline" if name in record["virtual_servers"] else "not confirmed back in service"
         total = duration(sum(outage["seconds"] for outage in outages))
         moves = server.get("moves", "")
         rows.append({"name": name, "moves": moves, "outages": outages, "lasts": lasts, "total": total})

@@ -14,6 +14,7 @@ from typing import Any
 
 from ..updates.kinds import kind_of
 from ..updates.rollback import join_names, rollback_plans
+from .service_gaps import without_server
 
 BACKUPS = {
     "backup_databases": "Exchange databases",
@@ -21,6 +22,11 @@ BACKUPS = {
     "backup_controllers": "system state of the domain controllers",
 }
 """Gates whose evidence shows where the backups are -> content of these."""
+
+
+def rollback_of_plan(plan: Mapping[str, Any], gates: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return what a rollback of a plan's updates would take. gates: the results of the preflight checks."""
+    return rollback_words(plan["entries"], receivers(plan), gates, tools=without_server(plan))
 
 
 def rollback_words(
@@ -39,8 +45,8 @@ def rollback_words(
     lines = []
     if kept and any(kind_of(update).backup_due for update in updates):
         lines.append(
-            f"Not upgraded, with databases as they were: {join_names(sorted(kept), 'virtual servers')}. Their"
-            " backups from before this run are still valid. Keep them, as they are the way back."
+            f"Not upgraded, with unchanged databases: {join_names(sorted(kept), 'virtual servers')}. Their backups"
+            " from before this run are still valid. Keep them for a rollback."
         )
     ways = rollback_plans(updates, hosts, tools)
     lines += [line for way in ways for line in way.lines]
@@ -86,15 +92,13 @@ def _where(gates: Sequence[Mapping[str, Any]]) -> list[str]:
         for row in rows:
             words = str(row.get("observed") or "")
             if row.get("overridden"):
-                words = f"not proved, overridden: {row['overridden']}"
+                words = f"not verified, overridden: {row['overridden']}"
             elif row.get("result") not in ("passed", "information"):
-                words = f"NOT PROVED: {words}"
+                words = f"NOT VERIFIED: {words}"
             told.setdefault(words, []).append(str(row.get("host") or ""))
         for words, names in told.items():
             on = join_names(sorted(filter(None, names)), "hosts")
             lines.append(f"Suitable backup, {what}{f', {on}' if on else ''}: {words}.")
     if not lines:
-        return [
-            "Suitable backups: not checked yet. The gates do it (playbook preflight), and the record keeps the result."
-        ]
+        return ["Suitable backups: not checked yet. The playbook mailops.exchange.preflight checks them."]
     return lines

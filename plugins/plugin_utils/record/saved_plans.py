@@ -89,8 +89,7 @@ def shown_before(folder: Path, plan: Mapping[str, Any], schedule: Mapping[str, A
     if not alike or not timedelta() <= moment(now) - shown < REMEMBERED:
         return ""
     return (
-        f"Plan {plan['digest']}\n  It has not changed since you saw it at {shown.astimezone():%H:%M}:"
-        f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in all. It is in "
-        f"{folder / 'plan.html'};"
-        " with -e mailops_exchange_show_plan=true it is shown here, too."
+        f"Plan {plan['digest']}\n  Unchanged since you saw it at {shown.astimezone():%H:%M}:"
+        f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. To read it again, open"
+        f" {folder / 'plan.html'} or add -e mailops_exchange_show_plan=true."
     )

@@ -66,10 +66,10 @@ LEGEND = (
     ("install", "installation"),
     ("restart", "restart"),
     ("service", "services"),
-    ("move", "move of a group or database, rotation"),
-    ("switch", "resources off and on"),
+    ("move", "switchover, move, load balancer"),
+    ("switch", "stopping and starting"),
     ("upgrade", "upgrade of a virtual server"),
-    ("prepare", "preparation, note"),
+    ("prepare", "preparation"),
     ("check", "check"),
 )
 
@@ -95,7 +95,7 @@ def picture(record: Mapping[str, Any], *, relative: bool = False) -> dict[str, A
     scale = _Scale(min(times), max(times))
     rows: list[dict[str, Any]] = []
     y = TOP
-    heading = f"{'Load-balanced sets and virtual' if sets else 'Virtual'} servers"
+    heading = f"{'Load-balanced pools and virtual' if sets else 'Virtual'} servers"
     for kind, found in ((heading, serving), ("Databases", databases)):
         rows += [{"heading": kind, "y": y + 15}] if found else []
         y += HEADING if found else 0
@@ -120,7 +120,7 @@ def picture(record: Mapping[str, Any], *, relative: bool = False) -> dict[str, A
         "bottom": y + 2,
         "ticks": scale.ticks(),
         "rows": rows,
-        "day": f"{scale.day()}, UTC" if not relative else "hours:minutes after the start",
+        "day": f"{scale.day()}, UTC" if not relative else "h:mm after the start",
         "legend": [{"kind": kind, "text": text} for kind, text in LEGEND if kind in used],
     }
 
@@ -154,7 +154,7 @@ def _bar(step: Mapping[str, Any], scale: _Scale, y: float) -> dict[str, Any]:
 def _outage(name: str, outage: Mapping[str, Any], scale: _Scale, y: float) -> dict[str, Any]:
     end = outage["to"] or scale.end
     took = duration(seconds_between(outage["from"], end))
-    words = f"{name} did not serve for {took}" + ("" if outage["to"] else ", and still at the end of the record")
+    words = f"{name} was unavailable for {took}" + ("" if outage["to"] else ", and still is at the end of the record")
     drawn = scale.stretch(outage["from"], end, y, kind="outage", title=words, failed=not outage["to"])
     return {**drawn, "text": took if drawn["width"] > 8 * len(took) else ""}
 

@@ -46,7 +46,7 @@ def parts(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> list[Part]:
     for cluster, finish in ends(plan, None).items():
         add(finish_words(finish, cluster), finish["steps"], lasts(finish, schedule))
     preparing = [step for steps in plan["prepare"].values() for step in steps]
-    add("the preparations, while everything serves", preparing, schedule["prepare"])
+    add("preparation, with all servers in service", preparing, schedule["prepare"])
     for number, wave in enumerate(plan["waves"]):
         steps = [step for host in wave for step in turn_steps(plan["turns"][host])]
         home = [step for finish in ends(plan, number).values() for step in finish["steps"]]
@@ -88,10 +88,10 @@ def describe_next_steps(
     coming = [event for event in events(outages(plan, schedule)) if event["to"] > part.begin]
     soon = [event for event in coming if event["from"] < part.end]
     if soon:
-        return [*lines, "  Users will notice:", *(f"    about {at(event['from'])}  {event['words']}" for event in soon)]
+        return [*lines, "  User impact:", *(f"    about {at(event['from'])}  {event['words']}" for event in soon)]
     if coming:
-        return [*lines, f"  Nobody notices it. The next outage: about {at(coming[0]['from'])}  {coming[0]['words']}"]
-    return [*lines, "  Nobody notices it, and no outage is left."]
+        return [*lines, f"  No user impact. Next outage, at about {at(coming[0]['from'])}: {coming[0]['words']}"]
+    return [*lines, "  No user impact, and no more outages."]
 
 
 def step_announcement(step: Mapping[str, Any], time: str, hosts: Iterable[str] = ()) -> str:

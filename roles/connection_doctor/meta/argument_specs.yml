@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Check whether the collection can manage a server
     description:
-      - Checks names, ports, accounts, rights and programs step by step, and shows a table. It changes no server. The
+      - Checks names, ports, accounts, permissions and programs, and reports the problems. It changes no server. The
         playbook C(mailops.exchange.doctor) calls it.
       - These variables override the settings of the role C(mailops.exchange.exchange_roll).
     options:

@@ -8,14 +8,20 @@
   vars:
     exchange_roll_update_needed: false
 
-- name: Check step by step whether the server can be managed
+- name: Check the connection, the accounts and the prerequisites
   mailops.exchange.connection_doctor:
     updates: "{{ connection_doctor_updates }}"
     shell: "{{ connection_doctor_shell }}"
+    show_problems: false
   register: connection_doctor_checked
   failed_when: connection_doctor_checked.checks is not defined
 
-# A separate task, so that the last lines on the terminal are the remedies, and not the whole table.
-- name: Stop if a step has failed
+- name: Report on all servers
+  mailops.exchange.connection_doctor:
+    report: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'connection_doctor_checked') }}"
+  run_once: true
+
+- name: Fail if the server is not ready
   mailops.exchange.connection_doctor:
     judged: "{{ connection_doctor_checked }}"
+    show_problems: false

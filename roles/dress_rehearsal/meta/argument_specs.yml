@@ -1,7 +1,7 @@
 ---
 argument_specs:
   estate:
-    short_description: Write an estate of the lab from the servers
+    short_description: Write a model of the servers (an estate of the lab)
     description:
       - Uses the data that the role C(mailops.exchange.preflight) has read. The playbook C(mailops.exchange.dress_rehearsal) calls it.
     options:
@@ -19,10 +19,10 @@ argument_specs:
         type: str
         default: ""
       dress_rehearsal_mishaps:
-        description: Number of additional runs, each with a random mishap. The extra variable C(mishaps) sets it.
+        description: Number of additional runs, each with a random injected fault. The extra variable C(mishaps) sets it.
         type: int
         default: 0
       dress_rehearsal_seed:
-        description: Seed for the random mishaps. The extra variable C(seed) sets it.
+        description: Seed for the random faults. The extra variable C(seed) sets it.
         type: int
         default: 1

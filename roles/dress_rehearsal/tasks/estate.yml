@@ -4,7 +4,7 @@
 ---
 # This only runs on the control node, also in check mode.
 
-- name: Write the servers to an estate of the lab
+- name: Write a model of the servers
   mailops.exchange.estate_file:
     path: "{{ dress_rehearsal_folder }}/estate.yml"
     updates: "{{ preflight_updates }}"

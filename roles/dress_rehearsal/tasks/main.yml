@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Rehearse the night on the model
+- name: Rehearse the update on the model
   mailops.exchange.dress_rehearsal:
     estate: "{{ dress_rehearsal_estate.path }}"
     plan: "{{ exchange_roll_planned.plan }}"
@@ -26,11 +26,11 @@
       dress_rehearsal: "{{ dress_rehearsal_played.report }}"
   run_once: true
 
-- name: Stop if the night did not end well
+- name: Fail if the rehearsal did not succeed
   ansible.builtin.assert:
     that: dress_rehearsal_played.well
     quiet: true
     fail_msg: >-
-      On the model of the servers the night did not end as it should. What stopped it stands above{{
-      ', and in ' ~ dress_rehearsal_played.page if dress_rehearsal_played.page else '' }}.
+      The update did not succeed on the model of the servers. For the cause, see the report above{{
+      ' and ' ~ dress_rehearsal_played.page if dress_rehearsal_played.page else '' }}.
   run_once: true

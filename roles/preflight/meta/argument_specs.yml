@@ -1,9 +1,9 @@
 ---
 argument_specs:
   main:
-    short_description: Judge whether an update may begin
+    short_description: Run the preflight checks of an update
     description:
-      - Reads the servers and judges all gates. It changes no server. The playbook C(mailops.exchange.preflight) also reads
+      - Reads the servers and evaluates all checks. It changes no server. The playbook C(mailops.exchange.preflight) also reads
         the domain controllers.
       - These variables override the settings of the role C(mailops.exchange.exchange_roll).
     options:
@@ -12,11 +12,11 @@ argument_specs:
         type: list
         elements: str
       preflight_statements:
-        description: Statements about conditions that no server can prove.
+        description: Confirmations of prerequisites that cannot be read from a server.
         type: list
         elements: dict
       preflight_overrides:
-        description: Closed gates to ignore, each with a reason.
+        description: Failed checks to override, each with a reason.
         type: list
         elements: dict
       preflight_backup_age:

@@ -12,7 +12,7 @@
   ignore_errors: true
   ignore_unreachable: true
 
-- name: Record what was found
+- name: Save the facts of the domain controller
   ansible.builtin.set_fact:
     preflight_found: >-
       {{ {'facts': preflight_facts.facts} if preflight_facts.facts is defined

@@ -16,7 +16,7 @@
   ignore_errors: true
   ignore_unreachable: true
 
-- name: Record what was found on them
+- name: Save the facts of these domain controllers
   ansible.builtin.set_fact:
     preflight_found: >-
       {{ {'facts': item.facts} if item.facts is defined else {'unreachable': item.msg, 'remedy': item.remedy | default('')} }}

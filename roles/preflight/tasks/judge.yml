@@ -1,7 +1,7 @@
 ---
 # All gates are judged and shown as a table, followed by one verdict.
 
-- name: Read the directory
+- name: Read Active Directory
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
     tasks_from: directory
@@ -9,7 +9,7 @@
   vars:
     exchange_roll_judges: true
 
-- name: Read the availability groups
+- name: Read the DAGs
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
     tasks_from: dags
@@ -17,16 +17,16 @@
   vars:
     exchange_roll_judges: true
 
-- name: Read the domain controllers that --limit leaves out
+- name: Read the domain controllers that --limit excludes
   ansible.builtin.import_tasks: controllers_elsewhere.yml
 
-- name: Ask Exchange 2013 and later for its organisation
+- name: Read the Exchange organisation
   ansible.builtin.import_tasks: organization.yml
 
-- name: Test what the installers will need
+- name: Test the setup account and the packages
   ansible.builtin.import_tasks: trial.yml
 
-- name: Judge the gates
+- name: Run the preflight checks
   mailops.exchange.preflight:
     updates: "{{ preflight_updates }}"
     verify: "{{ preflight_verify_package }}"
@@ -50,11 +50,12 @@
     connector_by_job: "{{ preflight_connector_by_job }}"
     host_options: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_own_options', {}) }}"
     languages: "{{ preflight_languages }}"
+    show_problems: "{{ preflight_show_problems | default(true) }}"
     refuse: false
   register: preflight_judged
   run_once: true
 
-- name: Pass the results of the gates on to the plan
+- name: Pass the results on to the plan
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
     tasks_from: gates
@@ -64,7 +65,7 @@
 
 # A separate task, so that the last lines on the terminal are the problems, and not the whole table. It fails for each
 # server, because AWX restarts a job on the hosts that failed.
-- name: Stop if a gate is closed
+- name: Fail if a preflight check has failed
   mailops.exchange.preflight:
     judged: "{{ preflight_judged }}"
     counted: "{{ inventory_hostname != ansible_play_hosts | first }}"

@@ -2,5 +2,5 @@
 - name: Read the server
   ansible.builtin.import_tasks: look.yml
 
-- name: Judge the gates
+- name: Run the preflight checks
   ansible.builtin.import_tasks: judge.yml

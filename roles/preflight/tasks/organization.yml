@@ -5,7 +5,7 @@
   module_defaults:
     mailops.exchange.organization_info: "{{ preflight_shell }}"
   block:
-    - name: Ask Exchange for its organisation
+    - name: Query the Exchange organisation
       mailops.exchange.organization_info:
         only: "{{ preflight_today_names }}"
         aspects:

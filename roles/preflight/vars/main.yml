@@ -14,7 +14,7 @@ preflight_observed_controllers: >-
   {{ preflight_controllers | mailops.exchange.of_hosts(hostvars, 'preflight_found', preflight_left_out) }}
 preflight_left_out:
   unreachable: it was not part of the run
-  remedy: Take it into the run; a --limit has to name it, too.
+  remedy: Include it in the run. If you use --limit, add it there.
 # Language of Exchange, if the operator says that it differs from that of Windows
 preflight_languages: >-
   {{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars) | map(attribute='mailops_exchange_language', default='')

@@ -127,7 +127,7 @@ def test_a_backup_is_due_when_the_databases_are_upgraded_and_not_before(tmp_path
     with cluster(tmp_path, "exchange2003-sp2", {"n1": {}, "n2": {}}, {"EVS1": {"owner": "n1"}}, fails) as lab:
         run = lab.run()
         assert (run.outcome, run.record["due"]) == ("stopped", [])
-        assert "databases as they were: mail/EVS1" in run.record["rollback"][0]
+        assert "unchanged databases: mail/EVS1" in run.record["rollback"][0]
         assert lab.world.referee.report()["final"]["mail"]["EVS1"] == {"owner": "n1", "state": "online"}
         check, again = lab.run(check=True), lab.run()
         assert again.outcome == "done" and check.steps == again.steps

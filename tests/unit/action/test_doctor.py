@@ -20,7 +20,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import catalog
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import connection_doctor
 from ansible_collections.mailops.exchange.plugins.action.connection_doctor import ActionModule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import doctor as doctor
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import doctor, doctor_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import Finding, knock, resolve
@@ -77,11 +77,11 @@ def test_what_the_night_needs_of_a_server_of_today(monkeypatch: pytest.MonkeyPat
         checks, result = examine(endpoint(lab, "ex1"), given, kind=WindowsSession)
         assert results(checks, "remote_shell", "setup_account", "disk") == ["ok", "ok", "ok"], result["table"]
         assert (checks["catalogue"]["result"], result["failed"]) == ("failed", True)
-        assert checks["catalogue"]["seen"] == "no package is given for exchangese-rtm-kb5128895"
+        assert checks["catalogue"]["seen"] == "no package was found for exchangese-rtm-kb5128895"
         file = "ExchangeSubscriptionEdition-KB5128895-x64-en.exe, https://support.microsoft.com/help/5128895"
         msp = "the .msp from https://www.catalog.update.microsoft.com/Search.aspx?q=KB5128895"
         download = f"Security update of October 2026 for Exchange SE RTM ({msp}, or {file})"
-        assert f"Download from Microsoft: {download}. Put that into a folder" in checks["catalogue"]["remedy"]
+        assert f"Download from Microsoft: {download}. Save it in a folder" in checks["catalogue"]["remedy"]
         assert lab.world.hosts["ex1"].tasks == {}
 
         monkeypatch.setitem(sys.modules, "krb5", None)
@@ -304,7 +304,7 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
         assert doctor.directory(options, old=old).result == result, "Exchange 5.5 has a directory of its own"
         monkeypatch.undo()
     for there, words in (
-        (True, "an Exchange organisation, and no server in it"),
+        (True, "an Exchange organisation without any server"),
         (False, "has no Exchange organisation"),
     ):
         monkeypatch.setattr(doctor.Directory, "servers", lambda self: {})
@@ -379,12 +379,35 @@ def test_a_password_that_the_domain_takes_is_not_called_wrong() -> None:
 
 def test_the_verdict_is_a_sentence() -> None:
     port, logon = Finding("port", "Port", "failed", "it refuses."), Finding("logon", "Logon", "failed", "no")
-    assert doctor.verdict([port]) == "1 step failed: port. The first: it refuses."
-    assert doctor.verdict([logon, port]) == "2 steps failed: logon, port. The first: no."
+    assert doctor_report.verdict([port]) == "1 check failed: port. The first: it refuses."
+    assert doctor_report.verdict([logon, port]) == "2 checks failed: logon, port. The first: no."
+
+
+def test_a_healthy_server_takes_one_line_and_the_report_two(lab: Lab, capsys: pytest.CaptureFixture[str]) -> None:
+    result = examine(endpoint(lab), {"show_problems": False})[1]
+    (line,) = capsys.readouterr().out.splitlines()
+    assert line.startswith("mbx2: ready") and "Exchange 2003" in line
+    action = make(ActionModule, {"report": {f"ex{number}": result for number in range(5)}}, FakeSession())
+    assert not action.run(task_vars={"inventory_hostname": "ex0"})["failed"]
+    assert capsys.readouterr().out.splitlines()[-1].startswith("DOCTOR  5 of 5 servers ready")
+
+
+def test_the_report_lists_each_problem_once() -> None:
+    port = Finding("port", "Port", "ok", "TCP port 5985 answers")
+    package = Finding("catalogue", "Catalogue", "failed", "no package", "Download it.")
+    clock = Finding("clock", "Clock", "warning", "it is slow")
+    assert doctor_report.report({"ex1": [port, package], "ex2": [package], "ex3": [port, clock], "ex4": []}) == [
+        "warning  Clock (ex3): it is slow",
+        "failed   Catalogue (ex1, ex2): no package",
+        "         do: Download it.",
+        "",
+        "DOCTOR  1 of 4 servers ready: 2 checks passed, 2 failed, 1 warning (-v lists them).",
+    ]
+    assert doctor_report.report({"ex1": [port]}) == ["DOCTOR  1 of 1 server ready: 1 check passed (-v lists them)."]
 
 
 def test_the_table_is_readable() -> None:
-    lines = doctor.table(
+    lines = doctor_report.table(
         "mbx1",
         [
             Finding("library_pypsrp", "Library pypsrp", "ok", "0.9.1"),
@@ -393,7 +416,7 @@ def test_the_table_is_readable() -> None:
             Finding("logon", "Logon", "failed", "words " * 40, "Do something about it. " * 6),
         ],
     )
-    assert lines[0] == "mbx1:" and max(map(len, lines)) <= doctor.WIDTH
+    assert lines[0] == "mbx1:" and max(map(len, lines)) <= doctor_report.WIDTH
     assert lines[1].split() == ["ok", "Libraries", "pypsrp", "0.9.1,", "sansldap", "0.1.0"]
     assert lines[2].split() == ["ok", "Port", "TCP", "port", "5985", "answers"]
     assert not any("never shown" in line for line in lines)

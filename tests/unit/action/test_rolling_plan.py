@@ -40,15 +40,15 @@ def test_check_mode_predicts_all_steps_unless_something_comes_between_them() -> 
 
 def test_check_mode_lists_the_steps_of_a_plan_that_is_not_shown_again(monkeypatch: pytest.MonkeyPatch) -> None:
     said: list[str] = []
-    monkeypatch.setattr(ACTION, "shown_before", lambda *unused: "It has not changed.")
+    monkeypatch.setattr(ACTION, "shown_before", lambda *unused: "Unchanged since.")
     monkeypatch.setattr(ACTION.ActionModule, "_show", lambda self, *pieces: said.extend(pieces))
     steps = planned(check=True, whole=False)["plan"]["steps"]
     lines = said[1].split("\n")
-    assert said[0] == "It has not changed." and "no server is changed" in lines[0]
+    assert said[0] == "Unchanged since." and "no server is changed" in lines[0]
     assert all(step["words"] in said[1] for step in steps) and len(lines) > len(steps)
     said.clear()
     planned(whole=False)
-    assert said == ["It has not changed."]
+    assert said == ["Unchanged since."]
 
 
 def test_what_an_update_requires_is_read_too(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -27,7 +27,7 @@ def test_a_closed_gate_makes_the_record_refused() -> None:
     record = Record(BEGIN, check_mode=False)
     record.gates_judged([{**result["gates"][0], "password": "secret"}, "no row"])
     record.gates_judged(result["gates"])
-    record.task_failed("mbx1", "The gates are closed.", "", result["problems"], refusal=True)
+    record.task_failed("mbx1", "The preflight checks failed.", "", result["problems"], refusal=True)
     record.run_finished(BEGIN)
     written = record.to_dict()
     assert written["outcome"] == "refused"
@@ -52,11 +52,11 @@ def test_the_page_shows_what_needs_a_person_first() -> None:
     passed = [row["id"] for row in rows if row["shown"] == "passed"]
     assert len(passed) == len(set(passed))
     (notes,) = [row for row in rows if row["id"] == "release_notes"]
-    assert notes["shown"] == "stated"
+    assert notes["shown"] == "confirmed"
 
     record = Record(BEGIN)
     record.gates_judged(closed()["gates"])
     page = render(record.to_dict())
-    assert "<h2>Gates</h2>" in page and "Fax &amp; printer." in page
+    assert "<h2>Preflight checks</h2>" in page and "Fax &amp; printer." in page
     assert "&lt;b&gt;somebody&lt;/b&gt;" in page and "<b>somebody</b>" not in page
-    assert "<h2>Gates</h2>" not in render(Record(BEGIN).to_dict())
+    assert "<h2>Preflight checks</h2>" not in render(Record(BEGIN).to_dict())

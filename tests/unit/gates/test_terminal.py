@@ -11,23 +11,40 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import table
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import brief, table
 from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, judged
 
 
-def test_what_needs_a_person_stands_first_and_what_passed_in_one_line() -> None:
+def test_the_full_table_has_failures_first_and_one_line_for_each_passed_check() -> None:
     given = estate()
     given["hosts"]["mbx1"]["facts"]["drift"] = 900.0
     result = judged(given, overrides=[{"gate": "setup_running", "reason": "never used"}])
     lines = table(result["gates"], result["verdict"])
-    assert lines[0].split() == ["RESULT", "GATE", "HOST", "OBSERVED"]
-    assert lines[1].startswith("failed      clock                 mbx1            the host's clock is 900 seconds")
+    assert lines[0].split() == ["RESULT", "CHECK", "HOST", "OBSERVED"]
+    assert lines[1].split() == ["failed", "clock", "mbx1"] and "the host's clock is 900 seconds" in lines[2]
     last = table(result["gates"], result["verdict"], passed_first=True)
     assert sorted(last) == sorted(lines) and last[1].startswith("passed") and "do: Set the clock" in "".join(last[-5:])
     text = "\n".join(lines)
     assert "why: Logons fail" in text and "do: Set the clock" in text
-    assert text.count("disk_space") == 1 and "3 of them       mbx1, n1, n2" in text
-    assert "The gates are closed: 1 failed" in text and text.endswith("a reason.")
+    assert text.count("disk_space") == 1 and "3 hosts         mbx1, n1, n2" in text
+    assert "The preflight checks failed: 1 failed" in text and text.endswith("mailops_exchange_overrides.")
+
+
+def shown(given: dict[str, Any], *, listed: bool = True) -> list[str]:
+    result = judged(given)
+    return [line for unused, lines in brief(result["gates"], result["verdict"], listed=listed) for line in lines]
+
+
+def test_passed_checks_are_counted_and_not_listed() -> None:
+    given = estate()
+    passed = sum(row["result"] == "passed" for row in judged(given)["gates"])
+    (verdict,) = shown(given)
+    assert verdict.startswith("The preflight checks passed") and f" {passed} passed" in verdict and "-v" in verdict
+    given["hosts"]["mbx1"]["facts"]["drift"] = 900.0
+    lines = shown(given)
+    assert lines[0].split()[:3] == ["failed", "clock", "mbx1"] and "do: Set the clock" in " ".join(lines)
+    assert len(lines) < 10 and "disk_space" not in " ".join(lines)
+    assert shown(given, listed=False)[0].startswith("The preflight checks failed: 1 failed")
 
 
 def test_one_cause_on_several_hosts_is_one_row() -> None:
@@ -37,17 +54,17 @@ def test_one_cause_on_several_hosts_is_one_row() -> None:
     result = judged(given)
     text = " ".join("\n".join(table(result["gates"], result["verdict"], 200)).split())
     assert text.count("do: Set the clock") == 1
-    assert "failed clock 2 of them the host's clock is 900 seconds" in text and "on: n1, n2" in text
+    assert "failed clock n1,n2 the host's clock is 900 seconds" in text
 
 
-def test_on_a_narrow_terminal_a_long_text_has_its_whole_width() -> None:
+def test_a_long_text_has_the_whole_width() -> None:
     row = {"id": "clock", "host": "n1", "result": "failed", "why": "", "remedy": "Set it.", "overridden": None}
     short = table([{**row, "observed": "it is slow"}], "failed", 80)
     assert short[1].endswith("n1              it is slow") and short[2].split() == ["do:", "Set", "it."]
     long = table([{**row, "observed": "it is slow " * 20}], "failed", 80)
     assert long[1].split() == ["failed", "clock", "n1"] and len(long[2]) > 65
     assert long[2].startswith("    it is slow") and "    do: Set it." in long
-    assert "it is slow" in table([{**row, "observed": "it is slow " * 20}], "failed", 110)[1]
+    assert "it is slow" in table([{**row, "observed": "it is slow " * 10}], "failed", 110)[1]
 
 
 def test_an_override_shows_its_reason() -> None:
@@ -56,7 +73,7 @@ def test_an_override_shows_its_reason() -> None:
     result = judged(given, overrides=[{"gate": "clock", "reason": "It is set at eight."}])
     text = "\n".join(table(result["gates"], result["verdict"], 120))
     assert "overridden  clock" in text and "overridden: It is set at eight." in text
-    assert "The gates are open" in text and "1 of the failed ones overridden" in text
+    assert "The preflight checks passed: 1 overridden" in text
     assert "do: Set the clock" not in text
 
 
@@ -87,4 +104,4 @@ def test_no_line_is_longer_than_the_terminal(found: list[dict[str, Any]], width:
 
 @pytest.mark.parametrize("width", [80, 110, 120])
 def test_an_empty_estate(width: int) -> None:
-    assert table([], "passed", width)[-1].startswith("The gates are open")
+    assert table([], "passed", width)[-1].startswith("The preflight checks passed")

@@ -77,8 +77,8 @@ def test_one_that_does_not_move_stays_mounted(plan: dict[str, Any]) -> None:
 def test_nothing_is_away_in_check_mode(plan: dict[str, Any]) -> None:
     record = recorded(plan, check_mode=True)
     assert not any(each["outages"] for each in record["databases"].values())
-    assert "  DAG1/DB01: would move 2 times" in summary(record, "here")
-    assert "2 moves" in render(record)
+    assert "  6 switchovers planned: DAG1/DB01, DAG1/DB02, DAG1/DB03" in summary(record, "here")
+    assert "2 switchovers" in render(record)
 
 
 def test_a_group_is_not_called_updated_when_a_limit_leaves_members_out() -> None:
@@ -87,11 +87,11 @@ def test_a_group_is_not_called_updated_when_a_limit_leaves_members_out() -> None
     del world.hosts["ex2"], world.hosts["ex3"]
     partial = {**world.plan(copies_left=0), "left_out": ["ex2", "ex3"]}
     text = runbook(partial)
-    assert text.splitlines()[2] == "Left out by a limit, and not updated: ex2, ex3"
-    assert "part of the availability group DAG1\n" in text
-    assert "The part of DAG1 in this run is updated, without EX2, EX3: its databases go home" in text
+    assert text.splitlines()[2] == "Excluded by --limit, and not updated: ex2, ex3"
+    assert "part of DAG1\n" in text
+    assert "DAG1 is updated, except for EX2, EX3: its databases fail back" in text
     pages = documents(partial, make_schedule(partial, {}), [])
-    assert all("Left out by a limit" in pages[name] for name in ("plan.md", "plan.html"))
+    assert all("Excluded by --limit" in pages[name] for name in ("plan.md", "plan.html"))
 
 
 def test_people_read_it_everywhere(plan: dict[str, Any]) -> None:
@@ -99,20 +99,18 @@ def test_people_read_it_everywhere(plan: dict[str, Any]) -> None:
     got = {step["object"] for step in plan["steps"] if step["step"] == "install_update"}
     assert text.partition("\n")[0] == f"{plan['title']} ({', '.join(got)})"
     assert len(plan["updates"]) > len(got) == 1
-    assert "ex2 (member of the availability group DAG1)" in text
-    assert "DAG1/DB01, DAG1/DB02, for less than a minute each, one after the other: no mail while" in " ".join(
-        text.split()
-    )
-    assert "DAG1/Archive, for 35 min: no mail, the database has no copy but on ex3" in text
-    assert "The availability group DAG1 is updated: its databases go home" in text
+    assert "ex2 (member of DAG1)" in text
+    assert "DAG1/DB01, DAG1/DB02, for under 1 min each: no mailbox access during" in " ".join(text.split())
+    assert "DAG1/Archive, for 35 min: no mail, the only copy of the database is on ex3" in text
+    assert "DAG1 is updated: its databases fail back" in text
     record = recorded(plan)
     lines = summary(record, "here")
-    assert "  DAG1/DB01: away for 30 s, 30 s" in lines
+    assert "  DAG1/DB01: offline for 30 s, 30 s" in lines
     assert "  DAG1: DB01, DB02 are active on EX1 again" in lines
     page = render(record)
-    assert "End of the availability group DAG1" in page and "failover test" not in page
+    assert "Finishing DAG1" in page and "failover test" not in page
     made = documents(plan, make_schedule(plan, {}), [])
-    assert "End of the availability group DAG1" in made["plan.md"] and "DAG1/Archive" in made["plan.html"]
+    assert "Finishing DAG1" in made["plan.md"] and "DAG1/Archive" in made["plan.html"]
 
 
 def test_many_databases_are_shown_together() -> None:
@@ -121,4 +119,4 @@ def test_many_databases_are_shown_together() -> None:
     assert drawn is not None
     assert [row["title"] for row in drawn["rows"] if "title" in row] == ["DAG1 (20 databases)", "ex2", "ex3", "ex1"]
     (line,) = [line for line in summary(record, "here") if "20 databases)" in line]
-    assert line.strip() == "DAG1 (20 databases): 40 times one of them was away, for 30 s at most"
+    assert line.strip() == "DAG1 (20 databases): 40 outages, the longest 30 s"

@@ -57,9 +57,7 @@ def test_a_file_in_the_way_is_named(tmp_path: Path, below: str) -> None:
     (tmp_path / "way").write_text("")
     folder = RecordFolder(str(tmp_path / "way" / below))
     folder.write(FILES)
-    assert (
-        folder.describe_location() == f"there is no file, it could not be written: {tmp_path / 'way'} is not a folder"
-    )
+    assert folder.describe_location() == f"it could not be written: {tmp_path / 'way'} is not a folder"
 
 
 def test_a_link_that_leads_nowhere_is_named(tmp_path: Path) -> None:
@@ -73,7 +71,7 @@ def test_a_link_that_leads_nowhere_is_named(tmp_path: Path) -> None:
 def test_a_path_of_windows_makes_no_odd_folder_here(tmp_path: Path, path: str) -> None:
     folder = RecordFolder(str(tmp_path / path))
     folder.write(FILES)
-    assert "a path of Windows" in folder.describe_location()
+    assert "a Windows path" in folder.describe_location()
     assert list(tmp_path.iterdir()) == []
 
 
@@ -82,7 +80,7 @@ def test_a_path_that_is_none_is_a_sentence(tmp_path: Path, monkeypatch: pytest.M
     monkeypatch.chdir(tmp_path)
     folder = RecordFolder(path)
     folder.write(FILES)
-    assert folder.complete or folder.describe_location().startswith("there is no file, it could not be written: ")
+    assert folder.complete or folder.describe_location().startswith("it could not be written: ")
 
 
 @pytest.mark.parametrize("error", [errno.ENOSPC, errno.EACCES, errno.EROFS, errno.EDQUOT, errno.EIO])
@@ -90,7 +88,7 @@ def test_a_disk_that_takes_nothing(tmp_path: Path, disk: Disk, error: int) -> No
     folder = RecordFolder(str(tmp_path))
     disk.error = error
     folder.write(FILES)
-    assert folder.describe_location() == f"there is no file, it could not be written: {tmp_path}: {os.strerror(error)}"
+    assert folder.describe_location() == f"it could not be written: {tmp_path}: {os.strerror(error)}"
     assert list(tmp_path.iterdir()) == []
 
 

@@ -10,7 +10,7 @@ import subprocess
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_command import next_command
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_command import heading, next_command
 
 
 @pytest.mark.parametrize(
@@ -21,11 +21,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_comma
         ("doctor -k --limit ex1 -i my.yml", "preflight -k -i my.yml"),
         ("-lex1 doctor -e capture=x -e @more.yml", "preflight -e @more.yml"),
         ("preflight -J -l ex1", "plan -J -l ex1"),
-        ("plan -k", "apply -k --check"),
+        ("plan -k", "dress_rehearsal -k"),
+        ("dress_rehearsal -k -e mishaps=3 -e seed=2", "apply -k --check"),
         ("apply --check -k -vv", "apply -k -vv"),
         ("-kC apply", "-k apply"),
         ("apply -J -e 'stated=A. Rossi: release_notes'", "verify -J -e 'stated=A. Rossi: release_notes'"),
-        ("verify -k", ""),
+        ("verify -k -e 'stated=A. Rossi: release_notes'", "doctor -k"),
         ("maintenance --limit ex1", ""),
         ("preflight plan", ""),
     ],
@@ -81,7 +82,7 @@ def test_the_shell_takes_every_word_as_it_was_typed() -> None:
 
 
 def line(words: str) -> list[str]:
-    playbooks = ("begin", "doctor", "preflight", "plan", "apply", "verify", "maintenance")
+    playbooks = ("begin", "doctor", "preflight", "plan", "dress_rehearsal", "apply", "verify", "maintenance")
     return [
         "ansible-playbook",
         *(f"mailops.exchange.{each}" if each in playbooks else each for each in shlex.split(words)),
@@ -95,6 +96,18 @@ def test_after_a_failure_the_same_comes_again_and_without_a_change_there_is_noth
         assert next_command(line(typed), well=well, changes=False, waiting=True) == shlex.join(line("apply -k"))
     assert next_command(line("apply -k"), well=False, waiting=True) == shlex.join(line("apply -k"))
     assert "secret" not in next_command(line("plan -e my_password=secret"))
+
+
+def test_a_failed_verify_is_followed_by_the_plan() -> None:
+    assert next_command(line("verify -k"), well=False) == shlex.join(line("plan -k"))
+
+
+def test_the_heading_says_when_the_command_is_due() -> None:
+    doctor, verify = line("doctor -k"), line("verify -k")
+    assert heading(doctor, next_command(doctor), again=False) == "Next"
+    assert heading(doctor, next_command(doctor, well=False), again=True).endswith("then rerun")
+    assert heading(verify, next_command(verify), again=False).startswith("For the next update")
+    assert "release_notes" in heading(line("apply --check"), "", again=False, to_state=["release_notes"])
 
 
 def test_a_refused_limit_is_not_repeated() -> None:

@@ -95,9 +95,7 @@ def test_an_update_that_the_site_has_added_counts(tmp_path: Path) -> None:
 def test_the_table_begins_with_what_wants_a_person() -> None:
     lines = table(list(rows().values()))
     assert [line.split()[0] for line in lines[1:] if line and line[0] != " "][:3] == ["away", "lost", "ex2"]
-    assert lines[-1] == (
-        "2 of 6 servers up to date, 2 behind, 2 could not be read, 2 with something that needs attention."
-    )
+    assert lines[-1] == ("2 of 6 servers up to date, 2 behind, 2 could not be read, 2 in need of attention.")
 
 
 def test_what_several_servers_lack_is_to_be_got_once() -> None:
@@ -115,7 +113,10 @@ def test_after_a_run_who_has_its_updates_is_not_behind() -> None:
         keys = [key for key, entry in known.items() if entry["release"] == wanted]
         found = patch_rows(hosts, hosts, known, "2026-10-20", keys)
         assert {row["host"]: row["complete"] for row in found} == {"ex1": complete, "old": True}
-        said = "All 2 servers have the updates that were asked for. There are newer ones for 1 of them: see Lacks."
+        said = (
+            "All 2 servers have the specified updates."
+            " Newer updates are available for 1 of them: see the column Missing."
+        )
         assert (table(found)[-1] == said) == complete
         assert ("tag bad" in page(found, AT)) == (not complete or "ended" in page(found, AT))
 
@@ -173,7 +174,7 @@ def test_what_is_lacking_is_said_as_one_looks_for_it() -> None:
     assert (found["last"]["state"], in_words(found["last"])) == ("current", "is up to date, and gets no more updates.")
     assert "was for holders of a paid contract" in found["late"]["to_get"]
     assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last one for everybody")[2]
-    assert any("nothing, and gets no more" in line for line in table(list(found.values())))
+    assert any("nothing (no more updates)" in line for line in table(list(found.values())))
 
 
 def test_a_package_that_is_newer_than_the_collection_is_not_asked_for_again(tmp_path: Path) -> None:

@@ -78,9 +78,9 @@ def test_done() -> None:
     assert {"product", "version", "service_pack", "build", "hotfixes"} <= set(found["hosts"]["n1"]["after"])
     assert found["due"] == [
         "mail/EVS1 (on n1, n2): full backup due of all Exchange databases. Exchange Server 2003 Service Pack 2 was"
-        " installed; backups from before it cannot be restored any more.",
-        "Mail flow is not tested: mail/EVS1. Send a message through it, and see it arrive. With an address in"
-        " mailops_exchange_mail_test the run does it after each turn.",
+        " installed; earlier backups can no longer be restored.",
+        "Mail flow is not tested: mail/EVS1. Send a message through it, and check that it arrives. With an address in"
+        " mailops_exchange_mail_test, the run does this for you.",
     ]
 
 
@@ -100,14 +100,14 @@ def test_what_test_messages_have_shown() -> None:
     record.mail_tested([{**row, "result": "untested", "why": "it has no Internet Mail Service"}], BEGIN)
     assert "not tested: mail/EVS1 (it has no Internet Mail Service)" in record.to_dict()["due"][-1]
     record.mail_tested([{**row, "result": "stuck", "why": "it stays"}], BEGIN)
-    said = "MAIL DOES NOT FLOW through mail/EVS1: a test message stays in the queue (it stays)."
+    said = "MAIL DOES NOT FLOW through mail/EVS1: the test message is stuck in the queue (it stays)."
     assert record.to_dict()["due"][-1] == said and f"  - {said}" in summary(record.to_dict(), "x")
     record.mail_tested([{**row, "result": "through", "why": "", "waiting": 0, "secret": "x"}], at(3))
     found = ended(record)
     assert found["mail"] == {
         "mail/EVS1": {"address": "192.0.2.9", "result": "through", "why": "", "waiting": 0, "at": at(3)}
     }
-    said = "Mail: a test message was taken and has left the queue: mail/EVS1"
+    said = "Mail: a test message was accepted and has left the queue: mail/EVS1"
     assert f"  {said}" in summary(found, "x") and f"<li>{said}.</li>" in render(found)
     assert not any("Mail flow" in text for text in found["due"])
 
@@ -279,7 +279,7 @@ def test_a_roll_under_way_that_a_run_does_not_take_further(refusal: bool, outcom
 def test_while_it_runs_the_record_says_stopped() -> None:
     found = rolled(two_nodes(), steps=3).to_dict()
     assert (found["outcome"], found["ended"]) == ("stopped", None)
-    assert found["problems"][0]["what"] == "The run was ended before it was complete."
+    assert found["problems"][0]["what"] == "The run was interrupted before it was complete."
     failing = rolled(two_nodes(), steps=0)
     failing.task_failed("n1", "x")
     assert failing.to_dict()["outcome"] == "stopped"
@@ -289,7 +289,7 @@ def test_a_run_that_ends_early_says_which_step_is_missing() -> None:
     record = rolled(two_nodes(), steps=7)
     found = ended(record)
     assert "the first is start_cluster_service N2 on n2." in found["problems"][0]["what"]
-    assert "continues from what it finds" in found["problems"][0]["remedy"]
+    assert "resumes where it stopped" in found["problems"][0]["remedy"]
 
 
 def test_the_same_plan_told_twice_is_one_plan() -> None:
@@ -429,7 +429,7 @@ def page_of(record: dict[str, Any]) -> str:
 def test_page_of_a_complete_roll() -> None:
     found = ended(rolled(two_nodes()))
     page = page_of(found)
-    for text in ("Exchange Server 2003 Service Pack 2", ">done<", "Turn of n2", "mail/EVS1", found["digest"], "<svg"):
+    for text in ("Exchange Server 2003 Service Pack 2", ">done<", "Update of n2", "mail/EVS1", found["digest"], "<svg"):
         assert text in page
     assert page.count('class="k-outage') == 3, "two bars and the legend"
 

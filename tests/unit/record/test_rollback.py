@@ -81,13 +81,13 @@ def test_the_gates_say_where_the_backups_are() -> None:
     assert told == [
         "Suitable backup, Exchange databases, mbx1: all 4 databases backed up, the oldest 6 h ago.",
         "Suitable backup, system state of the servers, mbx1: stated by A. Admin, 2026-11-22: tape 12.",
-        "Suitable backup, system state of the domain controllers, dc1: not proved, overridden: it is a copy.",
+        "Suitable backup, system state of the domain controllers, dc1: not verified, overridden: it is a copy.",
     ]
 
 
 def test_a_warning_proves_nothing() -> None:
     lines = rollback_words([SP2], {SP2["id"]: ["mbx1"]}, [gate("backup_databases", "mbx1", "warning", "not judged")])
-    assert any("NOT PROVED: not judged" in line for line in lines)
+    assert any("NOT VERIFIED: not judged" in line for line in lines)
 
 
 def test_many_hosts_are_counted() -> None:
@@ -182,7 +182,7 @@ def test_the_backups_of_what_was_not_upgraded_are_the_way_back(
     found = cluster_run(product, *ends, back=back)
     assert found["outcome"] == "stopped"
     assert found["due"] == []
-    assert "databases as they were: mail/EVS1." in found["rollback"][0] and "way back" in found["rollback"][0]
+    assert "unchanged databases: mail/EVS1." in found["rollback"][0] and "for a rollback" in found["rollback"][0]
     assert "cannot be removed again from n2." in found["rollback"][1]
 
 
@@ -202,8 +202,8 @@ def test_a_new_backup_is_due_when_the_databases_are_upgraded_or_may_be(
     found = cluster_run(product, *ends, back=back)
     (text,) = found["due"]
     assert text.startswith("mail/EVS1 (on n2): full backup due")
-    assert ("is not known" in text) is not sure
-    assert "as they were" not in " ".join(found["rollback"])
+    assert ("is unknown" in text) is not sure
+    assert "unchanged databases" not in " ".join(found["rollback"])
 
 
 def test_a_cluster_that_is_done() -> None:
@@ -211,5 +211,5 @@ def test_a_cluster_that_is_done() -> None:
     assert (
         found["outcome"] == "done"
         and sum("backup" in text for text in found["due"]) == 1
-        and "as they were" not in found["rollback"][0]
+        and "unchanged databases" not in found["rollback"][0]
     )

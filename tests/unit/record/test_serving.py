@@ -52,7 +52,7 @@ def test_nobody_of_a_set_serves_from_the_last_that_leaves_to_the_first_that_join
     assert "web (web1, web2), for" in runbook(plan, schedule)
     made = documents(plan, schedule, [])
     assert all("no Outlook Web Access and no mobile access" in made[name] for name in ("plan.md", "plan.html"))
-    assert "web (web1, web2) did not serve" in made["plan.html"], "the picture has it"
+    assert "web (web1, web2) was unavailable" in made["plan.html"], "the picture has it"
     record = rolled(world, steps=0)
     for step, time in zip(plan["steps"], schedule["steps"], strict=True):
         times = {"started": at(time["from"] / 60), "ended": at(time["to"] / 60)}
@@ -63,14 +63,14 @@ def test_nobody_of_a_set_serves_from_the_last_that_leaves_to_the_first_that_join
     assert found["sets"] == {"web": {"hosts": ["web1", "web2"], "outages": [{"from": left, "to": joined}]}}
     assert list(found["servers"]) == ["mbx1"]
     assert "web (web1, web2)" in render(found)
-    assert any("Load-balanced set web: nobody served for" in line for line in summary(found, "x"))
+    assert any("Load-balanced pool web: no member in service for" in line for line in summary(found, "x"))
 
 
 def test_a_set_serves_while_one_of_its_members_does() -> None:
     """Members with Exchange 2000 are updated one at a time. An updated member outside of the run serves users, too."""
     one_by_one = make_plan(with_set(World("2000"), "in", "in").estate(), [SP3_2000], {})
     assert make_schedule(one_by_one, {})["sets"] == {"web": []}
-    assert "somebody always serves" in documents(one_by_one, make_schedule(one_by_one, {}), [])["plan.md"]
+    assert "always available" in documents(one_by_one, make_schedule(one_by_one, {}), [])["plan.md"]
     estate = with_set(two_nodes(), "in").estate()
     updated = {"computer_name": "WEB9", "service_pack": 2, "build": 7638}
     elsewhere = {**estate["hosts"]["web1"]["exchange"], **updated}
@@ -100,7 +100,7 @@ def test_a_single_server_is_away_until_it_is_seen_to_serve(done: bool) -> None:
     install = taken(record, "install_update", "mbx1")
     until = at(30.5) if done else None
     assert record.to_dict()["servers"] == {"mbx1": {"outages": [{"from": install["started"], "to": until}]}}
-    assert ("not seen to serve again" in render(record.to_dict())) is not done
+    assert ("not confirmed back in service" in render(record.to_dict())) is not done
 
 
 def test_an_outage_lasts_while_the_server_is_seen_to_lack_what_it_needs() -> None:
@@ -134,15 +134,15 @@ def test_what_comes_next_is_said_as_it_begins() -> None:
         told.append("\n".join(describe_next_steps(plan, schedule, done, BEGIN)))
         done |= set(part.steps[:1])
     assert [text.partition("  ")[2].partition(":")[0].partition(",")[0] for text in told] == [
-        "The preparations",
+        "Preparation",
         "Wave 1 of 3",
         "Wave 2 of 3",
         "Wave 3 of 3",
         "The cluster mail is updated",
     ]
-    assert "The next outage: about" in told[0] and "web (web1, web2)" in told[0]
-    assert "Users will notice" in told[1]
-    assert "only a test follows" in told[-1] and "(failover test, way home)" in told[-1]
+    assert "Next outage, at about" in told[0] and "web (web1, web2)" in told[0]
+    assert "User impact" in told[1]
+    assert "failover test of its virtual servers" in told[-1] and "(failover test, failback)" in told[-1]
     last = len(plan["steps"])
     assert f"to {last} of {last}, until about" in told[-1]
     assert describe_next_steps(plan, schedule, done, BEGIN) == []

@@ -119,7 +119,7 @@ def test_what_was_put_back_stands_among_the_steps() -> None:
     record.run_finished(AT)
     found = record.to_dict()
     assert [(each["object"], each["phase"]) for each in found["steps"]] == [("EVS1", "put_back")]
-    assert "Put back after the failure of n2" in render(found)
+    assert "Recovery after the failure on n2" in render(found)
     assert "Bring a virtual server online: EVS1 on N1" in render(found), "not where the command came from"
 
 

@@ -307,7 +307,7 @@ def test_the_connector_may_be_left() -> None:
     plan = make_plan(world.estate(), [SP2], {"connector": "leave"})
     assert not {"export_schema_maps", "upgrade_connector"} & set(words(plan["steps"]))
     assert [text.split(":")[0] for text in plan["due"]] == ["mbx1"]
-    assert "Due afterwards" in runbook(plan)
+    assert "Follow-up tasks" in runbook(plan)
 
 
 @pytest.mark.parametrize("steps", range(9))

@@ -31,6 +31,8 @@ ASPECTS = ("components", "services", "health", "queues", "certificates", "databa
 # Inactive on every healthy server outside Microsoft's own service [V].
 _ALWAYS_INACTIVE = ("ForwardSyncDaemon", "ProvisioningRps")
 _ACTIVE = "Active"
+_PROGRESS = 5
+"""A line of progress is shown after this many servers."""
 WARN_DAYS = 30
 """A certificate is a problem from this number of days before its end, when the new one should be ordered."""
 
@@ -66,8 +68,8 @@ def read_organization(
             # Neither responds to another server: an Edge Transport server stands alone, and older versions have other
             # cmdlets.
             continue
-        if len(servers) > 1:
-            tell(f"Looking at {name}, {number} of {len(servers)}")
+        if number % _PROGRESS == 0:
+            tell(f"Reading {name}, server {number} of {len(servers)}")
         for aspect in aspects:
             if aspect in _READERS:
                 server[aspect] = _read_or_report(

@@ -368,7 +368,7 @@ def test_what_people_read() -> None:
     assert "Active Directory" not in words_back
     assert "may be of no use on a server that has it" in words_back
     done = [{**step, "status": "ok"} for step in plan["steps"]]
-    assert [text for text in backups_due(plan, done) if "may be of no use any more" in text and "mbx1" in text]
+    assert [text for text in backups_due(plan, done) if "may no longer be usable" in text and "mbx1" in text]
 
 
 def test_how_a_hotfix_is_taken_back() -> None:
