@@ -80,12 +80,15 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
     environment |= {"ANSIBLE_COLLECTIONS_PATH": str(installed), "ANSIBLE_HOME": str(tmp_path / "home")}
     environment |= {"PWD": str(folder), "PYTHONPATH": str(installed), "no_proxy": "*"}
 
+    printed: dict[str, list[str]] = {}
+
     with serving(tmp_path, ESTATE) as lab:
 
         def play(playbook: str, *arguments: str) -> tuple[int, str]:
             typed = "--connection-password-file", str(lab.out / "connection-password")
             command = ["ansible-playbook", f"mailops.exchange.{playbook}", *typed, *arguments]
             done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=LIMIT)
+            printed[playbook] = (done.stdout + done.stderr).splitlines()
             return done.returncode, " ".join((done.stdout + done.stderr).split())
 
         theirs = yaml.safe_load(lab.inventory.read_text(encoding="utf-8"))["all"]["children"]["exchange_servers"]
@@ -98,12 +101,17 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
         status, said = play("verify")
         assert status == 2 and f"Its package is {folder / 'packages' / FILE}." in said, said
         assert "Download from Microsoft" not in said
+        assert "mailops.exchange.plan" in printed["verify"][-1], said
 
         status, said = play("apply", "-e", "stated='A. Rossi: release_notes backup_system_state'")
         assert status == 0, said
+        # Checks that passed are counted. test_first_update.py counts the lines of the whole guide.
+        assert said.count("The preflight checks passed: ") == 1 and "disk_space" not in said, said
+        assert len(printed["apply"]) <= 130 and "mailops.exchange.verify" in printed["apply"][-1], said
 
         status, said = play("verify")
         assert status == 0 and "All 2 servers have the specified updates" in said, said
+        assert len(printed["verify"]) <= 20 and "mailops.exchange.doctor" in printed["verify"][-1], said
 
     referee = json.loads((lab.out / "referee.json").read_text(encoding="utf-8"))
     assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})

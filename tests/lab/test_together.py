@@ -180,6 +180,6 @@ def test_in_a_large_group_with_limits_hardly_a_database_moves_once_more() -> Non
 def test_a_group_that_cannot_do_without_two_says_so() -> None:
     plan = of(plain(4, {"DB01": "12"})).plan(members_at_once=2)
     assert [len(wave) for wave in plan["waves"]] == [1] * 4
-    assert any("one after the other: without two at once" in notice for notice in plan["notices"])
+    assert any("one at a time: with two of them down" in notice for notice in plan["notices"])
     with pytest.raises(NoPlan, match="members_at_once cannot be '0'"):
         of(plain(4, {"DB01": "12"})).plan(members_at_once="0")

@@ -81,19 +81,19 @@ def knock(address: str, port: int, what: str, timeout: float = _TIMEOUT) -> Find
         dead = ", ".join(format_address(each) for each, problem in problems.items() if problem not in _HARMLESS)
         if not dead:
             return Finding("port", title, "ok", f"TCP port {port} answers")
-        seen = f"TCP port {port} answers, but not at {dead}, which {format_address(address)} means as well"
+        seen = f"TCP port {port} answers, but not at {dead}, to which {format_address(address)} also resolves"
         return Finding("port", title, "warning", seen, _OTHER_ADDRESS)
     # What the first address says is as good as any.
     problem = next(iter(problems.values()))
     if problem == errno.ETIMEDOUT:
         seen = f"TCP port {port} does not respond within {timeout:.0f} s"
-        remedy = f"See that the host is up, and that no firewall on the way or on the host drops the port of {what}."
+        remedy = f"Check that the host is up, and that no network or host firewall blocks the port of {what}."
     elif problem == errno.ECONNREFUSED:
         seen = f"TCP port {port} refuses the connection"
-        remedy = f"See that {what} runs on the host, and that ansible_port is the port it listens on."
+        remedy = f"Check that {what} runs on the host, and that ansible_port is the port it listens on."
     else:
         seen = f"TCP port {port} cannot be reached: {os.strerror(problem)}"
-        remedy = "See network, routes and firewalls, and ansible_host."
+        remedy = "Check ansible_host, the network, routes and firewalls."
     return Finding("port", title, "failed", seen, remedy)
 
 
@@ -104,7 +104,7 @@ def logon(session: Session) -> Finding:
     except HostError as error:
         return of_error("logon", "Logon", error)
     words = " ".join(output.stdout.split())
-    return Finding("logon", "Logon", "ok", f"the host takes the logon and runs commands: {words[:100]}")
+    return Finding("logon", "Logon", "ok", f"the host accepts the logon and runs commands: {words[:100]}")
 
 
 def of_session(session: Session) -> Iterator[Finding]:

@@ -77,7 +77,7 @@ def rights(session: Session) -> Finding:
         seen = "on this Windows, only the first change shows whether the account is an administrator"
         return Finding("rights", "Rights", "warning", seen)
     remedy = "Make the account of the connection a member of the host's local Administrators group."
-    return Finding("rights", "Rights", "failed", "the account is no administrator of the host", remedy)
+    return Finding("rights", "Rights", "failed", "the account is not an administrator of the host", remedy)
 
 
 def windows(session: Session) -> Finding:
@@ -94,11 +94,11 @@ def clock(session: Session) -> Finding:
     there = session.local_time()
     skew = there - here
     seen = f"{datetime.fromtimestamp(there, UTC):%Y-%m-%d %H:%M:%S} UTC, " + (
-        "as here" if abs(skew) < 1 else f"{abs(skew):.0f} s {'ahead of' if skew > 0 else 'behind'} the control node"
+        "in sync" if abs(skew) < 1 else f"{abs(skew):.0f} s {'ahead of' if skew > 0 else 'behind'} the control node"
     )
     if abs(skew) < SKEW_WARNING:
         return Finding("clock", "Clock", "ok", seen)
-    remedy = "Set the clocks by the domain: w32tm /resync on the host (2000: net time /set), NTP on the control node."
+    remedy = "Synchronise the clocks: w32tm /resync on the host (2000: net time /set), NTP on the control node."
     return Finding("clock", "Clock", "failed" if abs(skew) > SKEW_FAILED else "warning", seen, remedy)
 
 
@@ -135,18 +135,18 @@ def tools(session: Session) -> Finding:
     clustered = service is not None and service.start_type != "disabled" and version < "6"
     if clustered and "cluster" in absent:
         needed.append("cluster")
-    seen = f"there: {', '.join(there) or 'none'}; not there: {', '.join(absent) or 'none'}"
+    seen = f"found: {', '.join(there) or 'none'}; missing: {', '.join(absent) or 'none'}"
     if foreign:
         seen += f"; not part of this Windows: {', '.join(foreign)}"
     if not session.by_programs:
         seen += "; this channel asks Windows itself, and only needs them for a cluster and load balancing"
     if needed:
         uses = "; ".join(f"{name}: {TOOLS[name][1]}" for name in needed)
-        return Finding("tools", "Programs", "failed", seen, f"Restore these programs of Windows ({uses}).")
+        return Finding("tools", "Programs", "failed", seen, f"Restore these Windows programs ({uses}).")
     if not session.copies_files and not {"certutil", "fciv"} & set(there):
         remedy = (
-            "Put a certutil.exe that knows -hashfile on the host, or prove packages by their size"
+            "Install a certutil.exe that supports -hashfile, or verify packages by their size"
             " (mailops_exchange_verify_package: size)."
         )
-        return Finding("tools", "Programs", "warning", f"{seen}; no program makes hashes of files", remedy)
+        return Finding("tools", "Programs", "warning", f"{seen}; no program can calculate file hashes", remedy)
     return Finding("tools", "Programs", "ok", seen)

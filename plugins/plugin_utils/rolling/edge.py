@@ -76,11 +76,11 @@ def note_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, 
         own, others = known[host.computer], [name for name in known if name != host.computer]
         if any(known[name] == own or not (known[name] and own) for name in others):
             continue
-        waits = "mail from outside waits at its senders, who try again for some days."
+        waits = "inbound mail queues at the senders, who retry for several days."
         if others:
-            waits = f"{' and '.join(sorted(others))} must take what is for it (MX records); else {waits}"
+            waits = f"{' and '.join(sorted(others))} must accept its mail (MX records); otherwise {waits}"
         draft.notices.append(
-            f"{host.name} is the only Edge Transport server that is known{_of_site(host)}: while it is updated, {waits}"
+            f"{host.name} is the only known Edge Transport server{_of_site(host)}: while it is updated, {waits}"
         )
 
 
@@ -92,8 +92,8 @@ def due(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
     if not host.edge or not any(kind_of(draft.updates.by_id[key]).whole for key in host.chain):
         return []
     return [
-        f"{host.name}: a new Edge subscription (New-EdgeSubscription). Until then the organisation shows the version "
-        "that the server had before."
+        f"{host.name}: renew the Edge subscription (New-EdgeSubscription). Until then the organisation shows the "
+        "server's previous version."
     ]
 
 

@@ -56,7 +56,7 @@ def begin(draft: Draft, name: str) -> list[Step]:
     """Put the server into maintenance, unless it is already."""
     if draft.model.hosts[name].tools or maintenance_of(draft.model.hosts[name]).out:
         return []
-    reason = "Mail is handed over or delivered before the installer stops the services."
+    reason = "Its transport queues are drained before the services stop."
     before, after = {"serving": True}, {"serving": False}
     return [draft.on_host("begin_maintenance", name, "leave", reason, before, after, turn=name)]
 
@@ -65,7 +65,7 @@ def end(draft: Draft, name: str) -> list[Step]:
     """End the maintenance if a run has begun it."""
     if not maintenance_of(draft.model.hosts[name]).unfinished:
         return []
-    reason = "It has the update, and everything there returns to its original state."
+    reason = "Components and services return to their original state."
     before, after = {"serving": False}, {"serving": True}
     return [draft.on_host("end_maintenance", name, "after", reason, before, after, turn=name)]
 

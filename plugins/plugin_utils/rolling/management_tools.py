@@ -52,8 +52,8 @@ def note_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, 
     if names:
         has, they = ("has", "it gets") if len(names) == 1 else ("have", "they get")
         draft.notices.append(
-            f"{', '.join(names)} {has} the management tools of Exchange alone: {they} the update, too, and nobody's "
-            "mail depends on that."
+            f"{', '.join(names)} {has} only the Exchange management tools: {they} the update, too, without any "
+            "user impact."
         )
 
 
@@ -68,6 +68,6 @@ def due(draft: Draft, host: Host) -> list[str]:
     if not (host.tools and alone and prepared):
         return []
     return [
-        f"{host.name}: CleanupActiveDirectoryEMT.ps1 once more, if it was ever run here because no server of Exchange "
-        "is left: the preparation of Active Directory has brought some of its objects back."
+        f"{host.name}: rerun CleanupActiveDirectoryEMT.ps1 if you ran it after removing the last Exchange "
+        "server. Preparing Active Directory has recreated some of its objects."
     ]

@@ -35,8 +35,8 @@ def prepare_directory(draft: Draft, estate: Mapping[str, Any]) -> dict[str, list
     person = draft.options.directory_preparation == "person"
     if not places and due.parts and not person:
         draft.notices.append(
-            f"Active Directory is not prepared for {due.update['title']}, and no server of the run is where that can be"
-            f" done: {due.place}. Have it done there before: {' and '.join(due.commands())}, as a member of"
+            f"Active Directory is not prepared for {due.update['title']}, and no server of this run can prepare it."
+            f" That needs {due.place}. Prepare it there first: {' and '.join(due.commands())}, as a member of"
             f" {due.rights}."
         )
         return {}
@@ -57,9 +57,9 @@ def prepare_directory(draft: Draft, estate: Mapping[str, Any]) -> dict[str, list
 
 def _reason(due: Due, *, person: bool) -> str:
     if not due.parts:
-        return f"It is prepared, and {', '.join(due.behind)} does not show it yet; the run waits for replication."
-    who = "A person does it" if person else "The setup account does it"
+        return f"It is prepared, but {', '.join(due.behind)} does not show it yet; the run waits for replication."
+    who = "You do it manually" if person else "The setup account does it"
     return (
-        f"{who}, as a member of {due.rights}, on {due.place}. No server is updated before every domain controller that"
-        " counts shows it."
+        f"{who}, as a member of {due.rights}, on {due.place}. No server is updated until that has replicated to all"
+        " relevant domain controllers."
     )

@@ -34,8 +34,6 @@ def set_aside(estate: Mapping[str, Any]) -> tuple[dict[str, Any], list[str]]:
         if name in busy:
             del hosts[name]
         elif any(computer in members for members in groups):
-            words.append(
-                f"{name}: nothing is planned for it before that, because it is in the same availability group."
-            )
+            words.append(f"{name}: nothing is planned for it until then, because it is in the same DAG.")
             del hosts[name]
     return {**estate, "hosts": hosts}, words

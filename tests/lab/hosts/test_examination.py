@@ -58,4 +58,4 @@ def test_a_program_that_windows_has_and_that_is_gone() -> None:
     session.services = lambda names: {}  # type: ignore[method-assign]
     found = host_checks.tools(session)
     assert (found.result, "not there: sc" in found.seen) == ("failed", True)
-    assert "Restore these programs" in found.remedy
+    assert "Restore these Windows programs" in found.remedy

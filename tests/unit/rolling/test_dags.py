@@ -143,7 +143,7 @@ def test_the_member_with_the_fewest_active_databases_comes_first() -> None:
     turn = plan["turns"]["ex1"]
     assert (turn["role"], turn["cluster"], turn["node"]) == ("exchange_dag", "DAG1", "EX1")
     assert plan["notices"] == [
-        "While a member of DAG1 with a copy of DB01, DB02, DB03 is updated, only one copy is left that can serve."
+        "While a member of DAG1 with a copy of DB01, DB02, DB03 is updated, only one usable copy is left."
     ]
 
 
@@ -156,10 +156,10 @@ def test_what_operators_have_set_is_said_with_how_it_is_kept() -> None:
     databases["DB02"]["copies"]["EX3"] |= {"activation_suspended": True}
     plan = world.plan(copies_left=1)
     assert plan["notices"][-3:] == [
-        "EX2 of DAG1: may have 2 active databases. At no moment does it get more.",
+        "EX2 of DAG1: limited to 2 active databases. The plan never exceeds that.",
         "EX3 of DAG1: blocked for activation. It gets no database that was not active there before, and stays blocked.",
-        "the copy of DB01 on EX3 of DAG1, the copy of DB02 on EX3 of DAG1: suspended for activation. It does not become"
-        " active, and stays suspended.",
+        "the copy of DB01 on EX3 of DAG1, the copy of DB02 on EX3 of DAG1: suspended for activation. It is not"
+        " activated, and stays suspended.",
     ]
     assert not [step for step in plan["steps"] if step.get("node") == "EX3"]
 
@@ -196,7 +196,7 @@ def test_a_database_without_copies_waits_for_its_member() -> None:
     plan = world.plan(copies_left=0)
     carried_out(world, plan)
     assert plan["databases"]["DAG1/Archive"]["moves"] == 0 < plan["databases"]["DAG1/Archive"]["seconds"]
-    assert any("Archive of DAG1 has no copy elsewhere" in notice for notice in plan["notices"])
+    assert any("Archive of DAG1 has no other copy" in notice for notice in plan["notices"])
 
 
 def test_groups_go_side_by_side_and_hand_their_messages_over_to_one_that_serves() -> None:
@@ -275,7 +275,7 @@ def test_what_is_in_the_way_is_named_with_what_opens_it() -> None:
     world = small({"DB01": "12", "DB02": "21"}, 2)
     world.dags["DAG1"]["members"]["EX2"]["max_active"] = 1
     (problem,) = refused(world)
-    assert "cannot leave EX1 when that is updated: EX2 may have no more active databases" in problem["what"]
+    assert "cannot leave EX1 for its update: EX2 can take no more active databases" in problem["what"]
     assert "(Set-MailboxServer EX2 -MaximumActiveDatabases 2)" in problem["remedy"]
     assert problem["rule"] == "limit"
 
@@ -323,9 +323,9 @@ def test_what_serves_nobody_stays_where_it_is(changes: dict[str, Any]) -> None:
     world = small({"DB01": "12"})
     world.dags["DAG1"]["databases"]["Old"] = {**database("1" if "recovery" in changes else "321"), **changes}
     plan = world.plan()
-    why = "Dismounted in DAG1, so that their users have no mail: Old. They stay so."
+    why = "Dismounted in DAG1, so that their users have no mail: Old. They stay dismounted."
     if "recovery" in changes:
-        why = "Left alone in DAG1, because they have no users: Old (a recovery database)."
+        why = "Skipped in DAG1, because they have no users: Old (a recovery database)."
     assert why in plan["notices"]
     assert words(plan["steps"]) == words(without["steps"])
     assert plan["scope_digest"] == without["scope_digest"]

@@ -60,7 +60,7 @@ def test_they_go_beside_others_and_one_after_the_other_in_a_site(options: dict[s
 def test_one_that_is_not_subscribed_may_stand_for_any_other() -> None:
     made = plan(MIXED, {"EDGE1": "Rome", "EDGE3": "Bonn"})
     assert made["waves"] == [["edge1", "ex1"], ["edge2", "ex2"], ["edge3"]]
-    assert not [text for text in made["notices"] if "waits at its senders" in text]
+    assert not [text for text in made["notices"] if "queues at the senders" in text]
 
 
 @pytest.mark.parametrize(
@@ -93,8 +93,8 @@ def test_one_that_is_not_in_the_run_counts_in_its_site() -> None:
 def test_who_takes_the_mail_for_the_only_one_of_a_site_is_said() -> None:
     made = plan({name: server(name) for name in ("edge1", "edge2")}, {"EDGE1": "Rome", "EDGE2": "Bonn"})
     first, second = made["notices"]
-    assert "for the site Rome" in first and "EDGE2 must take what is for it (MX records)" in first
-    assert "for the site Bonn" in second and "EDGE1 must take" in second
+    assert "for the site Rome" in first and "EDGE2 must accept its mail (MX records)" in first
+    assert "for the site Bonn" in second and "EDGE1 must accept" in second
 
 
 def test_the_first_one_shows_how_it_goes_where_there_is_no_other_server() -> None:
@@ -113,8 +113,8 @@ def test_one_that_takes_no_mail_comes_first() -> None:
 def test_a_single_one_is_an_outage_of_incoming_mail() -> None:
     """A server outside of the run can accept the mail, too."""
     alone, known = {"edge1": server("edge1")}, {"EDGE1": "Rome", "EDGE2": "Rome"}
-    assert [text for text in plan(alone)["notices"] if "waits at its senders" in text]
-    assert not [text for text in plan(alone, known)["notices"] if "waits at its senders" in text]
+    assert [text for text in plan(alone)["notices"] if "queues at the senders" in text]
+    assert not [text for text in plan(alone, known)["notices"] if "queues at the senders" in text]
 
 
 def test_a_cumulative_update_asks_for_a_new_subscription() -> None:
@@ -124,5 +124,5 @@ def test_a_cumulative_update_asks_for_a_new_subscription() -> None:
     choices = {"diagnostic_data": False, "extended_protection": False}
     cu = [{**KNOWN["exchange2019-cu15"], "id": "exchange2019-cu15", "choices": choices}]
     (text,) = make_plan({"hosts": {"edge1": older}, "directory": None}, cu)["due"]
-    assert text.startswith("edge1: a new Edge subscription")
+    assert text.startswith("edge1: renew the Edge subscription")
     assert plan({"edge1": server("edge1")})["due"] == []

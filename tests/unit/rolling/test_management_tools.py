@@ -56,7 +56,7 @@ def test_nothing_goes_out_of_service() -> None:
     assert made["turns"]["adm1"]["tools"] and "tools" not in made["turns"]["ex1"]
     # The computer has no remote shell, and cannot take over messages.
     assert "shells" not in made["turns"]["adm1"] and made["turns"]["ex1"]["hand_to"] == []
-    assert [text for text in made["notices"] if text.startswith("adm1 has the management tools")]
+    assert [text for text in made["notices"] if text.startswith("adm1 has only the Exchange management tools")]
 
 
 def test_a_load_balanced_set_that_is_said_for_all_hosts_is_not_for_them() -> None:

@@ -50,17 +50,17 @@ def _of_member(member: Member) -> Iterator[str]:
     if member.policy == "Blocked":
         yield "blocked for activation. It gets no database that was not active there before, and stays blocked."
     elif member.policy != UNRESTRICTED:
-        yield "takes over databases of its own site only. The plan keeps to that, and it stays so."
+        yield "activates databases from its own site only. The plan respects that, and keeps the setting."
     if member.move_now:
-        yield "set to give its databases away. It gets none, and stays so."
+        yield "has DatabaseCopyActivationDisabledAndMoveNow set. It gets no databases, and keeps the setting."
     if member.most is not None:
-        yield f"may have {member.most} active databases. At no moment does it get more."
+        yield f"limited to {member.most} active databases. The plan never exceeds that."
 
 
 def _of_copy(copy: Copy) -> Iterator[str]:
     if copy.status in _SUSPENDED:
-        yield "suspended. It does not count as one that could take over, and nobody resumes it."
+        yield "suspended. It is not used for a switchover, and stays suspended."
     elif copy.activation_suspended:
-        yield "suspended for activation. It does not become active, and stays suspended."
+        yield "suspended for activation. It is not activated, and stays suspended."
     if copy.lag:
-        yield "replays its logs later on purpose. It does not become active."
+        yield "a lagged copy. It is not activated."

@@ -98,7 +98,7 @@ def note_places(draft: Draft, name: str) -> list[Step]:
         return []
     stood = draft.model.original_places[host.dag]
     after = {"databases": dict(sorted(stood["databases"].items())), "moves_home_every": stood["moves_home_every"]}
-    why = "By this note they move home at the end, even if the run is interrupted. Until then only the run moves them."
+    why = "This allows a failback even after an interruption. Automatic failback is paused."
     return [draft.on_host("note_databases", name, "prepare", why, {"databases": None}, after, host.dag)]
 
 
@@ -148,10 +148,10 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
     if at_once != 1:
         _note_at_once(draft, name, stages)
     if idle := draft.model.dags[name].recovery_databases:
-        draft.notices.append(f"Left alone in {name}, because they have no users: {idle}.")
+        draft.notices.append(f"Skipped in {name}, because they have no users: {idle}.")
     if down := draft.model.dags[name].dismounted_databases:
         draft.notices.append(
-            f"Dismounted in {name}, so that their users have no mail: {_join_names(down)}. They stay so."
+            f"Dismounted in {name}, so that their users have no mail: {_join_names(down)}. They stay dismounted."
         )
     _note_few(draft, name, few)
     _note_homes(draft, name, rules, stages, last)
@@ -190,7 +190,7 @@ def _turn(draft: Draft, name: str, host: str, stage: Stage, few: dict[str, list[
     steps = []
     for database, goal in stage.moves:
         active = draft.model.dags[name].databases[database].active
-        why = f"{stage.member} is updated next, and the copy on {goal} is up to date."
+        why = f"{stage.member} is next, and the copy on {goal} is healthy."
         if active != stage.member:
             why = f"It makes room on {active} for the databases of {stage.member}, which is updated next."
         steps.append(_move(draft, "move_database", host, name, (database, goal), "leave", why, turn=host))
@@ -218,16 +218,16 @@ def finish_dag(draft: Draft, name: str) -> tuple[str, list[Step]]:
     hosts = [host.name for unused, host in sorted(members_in_run(draft.model, name).items())]
     steps = []
     for database, goal in draft.homeward.get(name, ()):
-        why = f"{goal} is the first in the activation preference of {database}."
+        why = f"{goal} is its preferred server."
         if draft.options.databases_home == "found":
             why = f"{database} was active on {goal} before the update."
         elif draft.model.dags[name].databases[database].by_preference[0] != goal:
-            why = f"{goal} is the first in the activation preference of {database} that may have it."
+            why = f"{goal} is the most preferred server on which {database} can be activated."
         steps.append(_move(draft, "move_database_home", hosts[0], name, (database, goal), "finish", why))
     for host in hosts:
         note = draft.model.hosts[host].note
         if note:
-            why = "The update is complete: the group may move databases home by itself again, as it did before."
+            why = "Automatic failback is set as before the update."
             steps.append(
                 draft.on_host("remove_databases_note", host, "finish", why, dict(note), {"databases": None}, name)
             )
@@ -238,13 +238,13 @@ def _no_way(name: str, rules: PlacementRules, error: NoWay) -> NoPlan:
     """Return the refusal for a database that no other member can take over."""
     goals = rules.targets[error.database][error.member]
     where = f"{name}/{error.database}"
-    what = f"No other member can take {error.database} over from {error.member} when that is updated."
+    what = f"No other member can activate {error.database} while {error.member} is updated."
     line = f"Get-MailboxDatabaseCopyStatus {quote(error.database)}"
-    remedy = f"Let another copy of {error.database} become healthy ({line})."
+    remedy = f"Make sure that another copy of {error.database} is healthy ({line})."
     if goals:
         what = (
-            f"{error.database} cannot leave {error.member} when that is updated: {', '.join(goals)} may have no more "
-            "active databases, and nothing there can make room."
+            f"{error.database} cannot leave {error.member} for its update: {', '.join(goals)} can take no more "
+            "active databases, and nothing there can be moved away."
         )
         remedy = raise_database_limit(rules.dag, goals)
     rule: Name = "limit" if goals else "last-copy"
@@ -255,10 +255,10 @@ def _note_at_once(draft: Draft, name: str, stages: Sequence[Stage]) -> None:
     """Add a notice for how many members are out of service at once, or why only one is."""
     most = max((1 + len(stage.beside) for stage in stages), default=0)
     if most > 1:
-        draft.notices.append(f"Up to {most} members of {name} are out of service at once, as the operator allows.")
+        draft.notices.append(f"Up to {most} members of {name} are in maintenance mode at once, as configured.")
     elif len(stages) > 1:
         draft.notices.append(
-            f"The members of {name} are updated one after the other: without two at once it could lose its majority, or"
+            f"The members of {name} are updated one at a time: with two of them down, it could lose quorum, or"
             " a database would keep too few copies."
         )
 
@@ -272,11 +272,10 @@ def _note_few(draft: Draft, name: str, few: Mapping[str, list[str]]) -> None:
     none = [each for each, left in few.items() if not all(left)]
     if one:
         draft.notices.append(
-            f"While a member of {name} with a copy of {_join_names(one)} is updated, only one copy is left that can"
-            " serve."
+            f"While a member of {name} with a copy of {_join_names(one)} is updated, only one usable copy is left."
         )
     draft.notices += [
-        f"{each} of {name} has no copy elsewhere: its users have no mail while "
+        f"{each} of {name} has no other copy: its users have no mail while "
         f"{draft.model.dags[name].databases[each].active} is updated (mailops_exchange_copies_left is 0)."
         for each in none
     ]
@@ -287,8 +286,8 @@ def _note_homes(draft: Draft, name: str, rules: PlacementRules, stages: Sequence
     wanted = _preferred_members(draft, name)
     ends = {**rules.start, **{each: goal for stage in (*stages, last) for each, goal in stage.moves}}
     draft.notices += [
-        f"{each} of {name} ends on {end}, not on {wanted[each][0]}: its copy there may not become active, or "
-        f"{wanted[each][0]} may have no more active databases."
+        f"{each} of {name} ends on {end}, not on {wanted[each][0]}: its copy there cannot be activated, or "
+        f"{wanted[each][0]} has its maximum of active databases."
         for each, end in ends.items()
         if wanted[each] and end != wanted[each][0]
     ]

@@ -65,7 +65,7 @@ def check_witnesses(found: Model, turns: dict[str, Turn]) -> None:
                     f"service: {member.name}, because {member.away}."
                 )
                 remedy = (
-                    f"{missing_member_advice(dag, member.name)} Or take {witness} out of this run (--limit "
+                    f"{missing_member_advice(dag, member.name)} Or exclude {witness} from this run (--limit "
                     f"'!{witness}')."
                 )
                 raise NoPlan(f"No plan can be made. {what}", remedy, [problem(witness, what, remedy, "witness")])
