@@ -9,7 +9,11 @@ from functools import partial
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_identity import is_abandoned, other_run
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_identity import (
+    is_abandoned,
+    is_own_maintenance,
+    other_run,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_base import (
     read_maintenance_note,
 )
@@ -23,7 +27,9 @@ class ActionModule(HostAction):
 
     def observe(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Return the other run that is working on the server."""
-        return {"other": other_run(run_claim.read(session), self.own_run(session), options["take_over"])}
+        seen, run = run_claim.read(session), self.own_run(session)
+        own = seen is not None and is_own_maintenance(seen, run, options["maintenance"] or "")
+        return {"other": None if own else other_run(seen, run, options["take_over"])}
 
     def _read_claim(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         found = {**self.observe(session, options), "maintenance": read_maintenance_note(session)}
@@ -46,7 +52,11 @@ class ActionModule(HostAction):
             return {"other": None, "msg": "This run gives way to another one."}
         over = partial(is_abandoned, take_over=options["take_over"], own=run)
         take = partial(run_claim.take, session, run, over, out, silent, held=held)
-        other = other_run(self.reach(session, take, options["reach_timeout"]), run)
+        seen = self.reach(session, take, options["reach_timeout"])
+        if seen and is_own_maintenance(seen, run, out):
+            # The claim stays that of the earlier run, so that a failure of this one does not release it.
+            return {"other": None, "msg": f"{out} is in maintenance already."}
+        other = other_run(seen, run)
         if other:
             session.run_facts.note(gives_way)
             return {"other": other, "msg": f"{other['words']}."}

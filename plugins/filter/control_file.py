@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filter: the full path of a file of the control node that an operator has named."""
+"""Filters for custom task files: the full path of a file, and whether one of its tasks was unreachable."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from ansible.errors import AnsibleFilterError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import folders
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import FILTER, WATCH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 
 
@@ -25,4 +26,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., object]]:
         """Return the filters by name."""
-        return {"control_file": control_file}
+        return {"control_file": control_file, FILTER: WATCH.reason}

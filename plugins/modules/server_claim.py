@@ -36,6 +36,7 @@ options:
     description:
       - Server that stays in maintenance beyond the end of the run. With O(state=released) the file is also removed if
         another run has written it for the same server.
+      - Such a file of the same user counts as this run's own, and is left as it is.
     type: str
   silent:
     description:

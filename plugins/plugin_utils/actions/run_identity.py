@@ -65,6 +65,12 @@ def is_abandoned(seen: ObservedClaim, take_over: str | None = None, own: Run | N
     return seen.too_quiet if ended is None else ended
 
 
+def is_own_maintenance(seen: ObservedClaim, own: Run, out: str) -> bool:
+    """Return whether an earlier run of the same user has claimed the server for the maintenance of ``out``."""
+    claim = seen.claim
+    return bool(out) and claim.is_for(out) and claim.user == own.user and has_ended(claim) is not False
+
+
 def other_run(seen: ObservedClaim | None, own: Run, take_over: str | None = None) -> dict[str, Any] | None:
     """Return the other run that is working on a server, for gates and plans, or None.
 

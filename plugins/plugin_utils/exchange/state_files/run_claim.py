@@ -71,6 +71,10 @@ class Claim(Run):
     silent: float = 0.0
     """Seconds for which the run may send no heartbeat, or 0 for the usual time."""
 
+    def is_for(self, out: str) -> bool:
+        """Return whether the claim is for the maintenance of this server."""
+        return _short(self.out) == _short(out)
+
     @classmethod
     def read(cls, note: Mapping[str, Any]) -> Claim:
         """Return the contents of a note. Missing values, and those of another type, get their defaults."""
@@ -248,7 +252,7 @@ class Heartbeat:
 def release(session: Session, run: str, out: str = "") -> bool:
     """Remove the note if it belongs to ``run``, or to the maintenance of the server ``out``."""
     claim = _claim(session)
-    if claim is None or not (claim.run == run or (out and _short(claim.out) == _short(out))):
+    if claim is None or not (claim.run == run or (out and claim.is_for(out))):
         return False
     session.delete(path_of(session, NOTE))
     return True

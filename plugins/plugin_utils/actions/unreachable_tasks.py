@@ -1,0 +1,50 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Turns a custom task that is unreachable into a failure, so that the server is restored.
+
+Ansible runs no ``rescue`` for a host that is unreachable, also if only the task's delegate is. So custom tasks run with
+``ignore_unreachable``. Only a callback learns that one of them was unreachable. It saves that here, in the process of
+ansible-playbook, whose later workers are forks and inherit it. There the filter ``unreachable_task`` reads it: the
+remaining custom tasks are skipped, and the next task of the collection fails.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+FILTER = "unreachable_task"
+
+
+@dataclass
+class Watch:
+    """The custom tasks of a run, as a callback sees them."""
+
+    active: bool = False
+    """Whether a callback is watching. Without one, ``ignore_unreachable`` would hide the problem."""
+    _running: dict[str, str] = field(default_factory=dict)
+    _lost: dict[str, str] = field(default_factory=dict)
+
+    def task_started(self, host: str, name: str, ignore_unreachable: Any) -> None:
+        """Save the name of a task that has inherited the keyword. A task that sets it itself means it."""
+        self._running[host] = name if FILTER in str(ignore_unreachable) else ""
+
+    def task_unreachable(self, host: str, result: Mapping[str, Any]) -> None:
+        """Save the reason if the current task of a host is a custom one."""
+        if name := self._running.get(host):
+            lost = next((each for each in result.get("results") or () if each.get("unreachable")), result)
+            target = (lost.get("_ansible_delegated_vars") or {}).get("ansible_delegated_host") or host
+            self._lost[host] = f"The custom task '{name}' could not reach {target}: {lost.get('msg') or 'see above'}"
+
+    def task_failed(self, host: str) -> None:
+        """Forget the reason, which has become a failure. Later custom tasks run again."""
+        self._lost.pop(host, None)
+
+    def reason(self, host: str) -> str | None:
+        """Return why a custom task of a host was unreachable, "" if none was, or None if no callback is watching."""
+        return self._lost.get(host, "") if self.active else None
+
+
+WATCH = Watch()
