@@ -106,7 +106,7 @@ def test_a_capture_says_what_the_servers_said_and_not_who_they_are(tmp_path: Pat
         told = lab.play("doctor", "-e", f"capture={capture}", record="capture")
         inventory = yaml.safe_load(lab.inventory.read_text(encoding="utf-8"))
     assert told.status == 0, told.output
-    assert f"What the servers answered is in {capture}:" in told.output
+    assert f"The servers' responses are saved in {capture}:" in told.output
     assert stat.S_IMODE(capture.stat().st_mode) == 0o600
     text = capture.read_text(encoding="utf-8")
     assert not re.search(NAMES, text, re.IGNORECASE)

@@ -170,18 +170,18 @@ def _order(approved: Plan, current: Plan) -> Iterator[str]:
     for number, host in enumerate(hosts):
         for other in hosts[number + 1 :]:
             if now[host] == now[other] and then[host] != then[other]:
-                yield f"{host} and {other} are updated at the same time; approved was: one after the other"
+                yield f"{host} and {other} are updated at the same time, but were approved one after the other"
             elif (now[host] - now[other]) * (then[host] - then[other]) < 0:
                 first, second = (host, other) if now[host] < now[other] else (other, host)
-                yield f"{first} is updated before {second}; approved was: in the other order"
+                yield f"{first} is updated before {second}, but the reverse order was approved"
     yield from _strangers(then, now)
 
 
 def _strangers(then: Collection[str], now: Collection[str]) -> Iterable[str]:
     gone, new = [host for host in then if host not in now], [host for host in now if host not in then]
     return [
-        *(f"{host} has no turn any more" for host in gone),
-        *(f"{host} has a turn that was not approved" for host in new),
+        *(f"{host} is no longer updated" for host in gone),
+        *(f"the update of {host} was not approved" for host in new),
     ]
 
 
@@ -197,10 +197,10 @@ def _ends(approved: Plan, current: Plan) -> dict[str, list[str]]:
         then, now = ((plan.get("final") or {}).get(kind) or {} for plan in (approved, current))
         for group in dict.fromkeys([*then, *now]):
             before, after = then.get(group) or {}, now.get(group) or {}
-            lines = [f"{name} of {group} is not there any more" for name in before if name not in after]
-            lines += [f"{name} of {group} was not there" for name in after if name not in before]
+            lines = [f"{name} of {group} no longer exists" for name in before if name not in after]
+            lines += [f"{name} of {group} is new" for name in after if name not in before]
             lines += [
-                f"{name} of {group} ends on {end[where]}; approved was {before[name][where]}"
+                f"{name} of {group} ends on {end[where]} instead of the approved {before[name][where]}"
                 for name, end in after.items()
                 if name in before and before[name][where] != end[where]
             ]

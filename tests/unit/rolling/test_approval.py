@@ -128,7 +128,7 @@ def test_who_is_out_with_whom() -> None:
     assert "at the same time" in plan_differences(plan, together)[0]
     assert plan_differences(together, plan) == []
     turned = {**plan, "digest": "1" * 64, "waves": [second, first, *others]}
-    assert "approved was: in the other order" in plan_differences(plan, turned)[0]
+    assert "the reverse order was approved" in plan_differences(plan, turned)[0]
 
 
 @pytest.mark.parametrize("make", [two_groups, one_group, mail])

@@ -47,9 +47,9 @@ def test_the_end_of_a_group_comes_with_its_last_turn(world: DagWorld | World, sm
     third = min(step["index"] for host in plan["waves"][2] for step in plan["turns"][host]["steps"])
     assert max(step["index"] for step in first["steps"]) < third
     assert [step["index"] for step in plan["steps"]] == list(range(len(plan["steps"])))
-    what = "availability group" if small == "SMALL" else "cluster"
+    what = "" if small == "SMALL" else "the cluster "
     text = documents(plan, make_schedule(plan, {}), [])["plan.md"]
-    ends = [text.index(f"End of the {kind} {name}") for kind, name in ((what, small), (what, large))]
+    ends = [text.index(f"Finishing {what}{name}") for name in (small, large)]
     assert ends[0] < text.index("Wave 3 of 4") < ends[1]
 
 

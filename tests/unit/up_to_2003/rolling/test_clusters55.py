@@ -226,7 +226,8 @@ def test_the_hotfix_is_one_outage_over_two_turns() -> None:
     # Two installations of ten minutes, and the steps of the group.
     assert (outage["times"], outage["seconds"]) == (1, 2 * 600 + 60 + 90 + 90 + 90)
     assert plan["notices"] == [
-        "The users of Exchange (mail) have no mail from the turn of N1 to the end of that of N2: about 26 minutes. A "
+        "The users of Exchange (mail) have no mail from the update of N1 until that of N2"
+        " has finished: about 26 minutes. A "
         "hotfix does not support clusters: the group is offline until every node has it."
     ]
     times = make_schedule(plan, {FIX["id"]: 10})["outages"]["mail/Exchange"]

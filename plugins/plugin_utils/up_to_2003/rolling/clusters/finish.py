@@ -22,7 +22,7 @@ def finish_cluster(draft: Draft, name: str) -> tuple[str, list[Step]]:
     host = cluster.hosts[cluster.nodes[0]]
     steps: list[Step] = []
     for group in cluster.virtual_servers:
-        why = "All nodes are updated: it may be on any of them again."
+        why = "All nodes are updated, so any of them can own it again."
         steps += draft.hold("restore_owners", host, name, group.name, "finish", why)
     steps += _failover(draft, name, host)
     steps += bring_home(draft, name, host)
@@ -41,7 +41,7 @@ def bring_home(draft: Draft, name: str, host: str) -> list[Step]:
     for node in cluster.nodes:
         note = draft.model.host_of(name, node).note
         if note:
-            reason = "The update is complete: all groups are back home."
+            reason = "The update is complete: all groups have failed back."
             before, after = {**note, "owners": dict(note["owners"])}, {"owners": None}
             steps.append(draft.on_host("remove_note", cluster.hosts[node], "finish", reason, before, after))
     return steps
@@ -63,9 +63,7 @@ def _failover(draft: Draft, name: str, host: str) -> list[Step]:
         ready = next((group for group in waiting if _home_is_free(draft, name, group, homes[group])), None)
         free = None if ready else _free_node(draft, name, waiting[0])
         if not ready and free and waiting[0] not in aside:
-            reason = (
-                f"{waiting[0]} moves to a free node first: the remaining virtual servers are on each other's homes."
-            )
+            reason = f"{waiting[0]} moves to a free node first: the other virtual servers have to swap their nodes."
             word = "move_home" if draft.options.failover_test == "none" else "failover_test"
             steps.append(draft.move(word, host, name, waiting[0], free, "finish", reason))
             aside.add(waiting[0])
@@ -90,13 +88,13 @@ def _rounds(draft: Draft, name: str, host: str, homes: Mapping[str, str]) -> lis
         if chosen is None:
             draft.notices += [
                 f"The failover test does not move {group} to {', '.join(sorted(nodes))}: another virtual server is "
-                "there, and in a cluster of more than two nodes a node carries one only."
+                "there, and in a cluster of more than two nodes a node can host only one."
                 for group, nodes in left.items()
                 if nodes
             ]
             break
         group, node = chosen
-        reason = f"{group} is shown to come online on {node}."
+        reason = f"This tests that {group} comes online on {node}."
         if node not in left[group]:
             reason = f"{group} makes room for the virtual servers that still have to be tested there."
         steps.append(draft.move("failover_test", host, name, group, node, "finish", reason))
@@ -179,10 +177,10 @@ def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Coll
     word = "move_home" if test == "none" else "failover_test"
     steps = []
     for node in path:
-        reason = f"{group} is shown to come online on {node}."
+        reason = f"This tests that {group} comes online on {node}."
         if node == home:
             reason = (
-                f"{draft.home_words(name, found, home)}{'.' if test == 'none' else '; it is shown to come online.'}"
+                f"{draft.home_words(name, found, home)}{'.' if test == 'none' else '; this also tests its failover.'}"
             )
         steps.append(draft.move(word, host, name, group, node, "finish", reason))
     return steps

@@ -296,9 +296,9 @@ def _bring_next(draft: Draft, name: str, host: str, stages: list[Stage]) -> list
     made: list[dict[str, object]] = []
     for group, target in stages[0].over if stages else ():
         owner, node = draft.cluster(name).groups[group].owner, stages[0].node
-        why = f"{group} leaves {node}, whose turn is next."
+        why = f"{group} leaves {node}, which is updated next."
         if owner != node:
-            why = f"{group} makes room on {owner} for the virtual servers of {node}, whose turn is next."
+            why = f"{group} makes room on {owner} for the virtual servers of {node}, which is updated next."
         made.append(_bring(draft, name, host, group, target, why))
     return made
 
@@ -318,7 +318,7 @@ def _node_turn(
     left: list[dict[str, str]] = []
     if node in draft.cluster(name).up:
         # The operator who reads the plan sees the current nodes of the virtual servers, not those at that time.
-        reason = f"When its turn comes, no virtual server is on {node}."
+        reason = f"{node} has no virtual server when it is updated."
         if draft.cluster(name).load(node):
             reason = f"{node} is freed first: its groups move to other nodes."
         for virtual_server in unheld:
@@ -327,7 +327,7 @@ def _node_turn(
         freed, left = _free(draft, name, stage, later, done)
         steps += freed
         steps += stop_services(draft, host)
-        steps.append(draft.service("stop_cluster_service", host, "The update is installed while it does not run."))
+        steps.append(draft.service("stop_cluster_service", host, "It must be stopped during the installation."))
     else:
         reason = f"{node} is out of the cluster already: an earlier run has stopped its Cluster service."
         steps = stop_services(draft, host)

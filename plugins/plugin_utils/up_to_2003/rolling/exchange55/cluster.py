@@ -116,7 +116,7 @@ def _passive_turn(draft: Draft, name: str, node: str) -> Turn:
         steps, left = _free(draft, name, node)
     steps += host_turns.stop_services(draft, host)
     if node in draft.cluster(name).up and _stops(draft):
-        steps.append(draft.service("stop_cluster_service", host, "The update is installed while it does not run."))
+        steps.append(draft.service("stop_cluster_service", host, "It must be stopped during the installation."))
     steps += [host_turns.install_update(draft, host, key) for key in draft.model.hosts[host].chain]
     if node not in draft.cluster(name).up:
         steps.append(draft.service("start_cluster_service", host, "The node joins the cluster again."))
@@ -180,10 +180,10 @@ def _hotfix_turns(draft: Draft, name: str) -> list[Turn]:
         turns.append(_complete_turn(draft, {**turn, "down": down}))
     if waits:
         total = draft.outages[where]["roll"]["seconds"]
-        over = f"from the turn of {waits[0]} to the end of that of {waits[-1]}"
+        over = f"from the update of {waits[0]} until that of {waits[-1]} has finished"
         draft.notices.append(
             f"The users of {group.name} ({name}) have no mail "
-            f"{over if len(waits) > 1 else f'during the turn of {waits[0]}'}: about {_minutes(total)}. A hotfix does "
+            f"{over if len(waits) > 1 else f'during the update of {waits[0]}'}: about {_minutes(total)}. A hotfix does "
             "not support clusters: the group is offline until every node has it."
         )
     return turns
@@ -267,7 +267,7 @@ def _verify(draft: Draft, name: str, host: str) -> Step:
     """Add the check that the group is online, with the version of its owner."""
     group, hosts = _group(draft.cluster(name)), draft.cluster(name).hosts
     seen = {"owner": group.owner, "state": group.word, "version": group.version}
-    why = "Users have their mail again before anything else begins."
+    why = "Mail service is restored before anything else starts."
     made = make_step(
         "verify_virtual_server",
         host,

@@ -48,7 +48,7 @@ def save_tuning(draft: Draft, name: str) -> list[Step]:
     wanted = packs(draft, host.chain)
     if state is None or state.saved or state.optimizer == BEGUN or not (wanted or state.optimizer):
         return []
-    reason = "The Performance Optimizer overwrites values that were set by hand; from the file they can be put back."
+    reason = "The Performance Optimizer overwrites manually tuned values. They can be restored from the file."
     update = wanted[-1] if wanted else None
     before, after = {"saved": False}, {"saved": True}
     return [draft.on_host("save_tuning", name, "prepare", reason, before, after, update=update)]
@@ -59,7 +59,7 @@ def conclude(draft: Draft, name: str) -> list[Step]:
     state = _state(draft.model.hosts[name])
     if state is None or state.optimizer != BEGUN:
         return []
-    return [_optimize(draft, name, "An earlier run has begun it: it may not have come to its end.")]
+    return [_optimize(draft, name, "An earlier run started it, and it may not have finished.")]
 
 
 def stop_exchange(draft: Draft, name: str) -> list[Step]:
