@@ -49,8 +49,8 @@ endif
 .cache/importer/importer.ready: requirements/importer.txt requirements/uv.txt requirements/install.sh
 	@requirements/install.sh importer .cache/importer
 
-.venv/kerberos.ready: requirements/kerberos.txt .venv/dev.ready
-	@requirements/install.sh kerberos .venv
+.venv/kerberos.ready .venv/pykerberos.ready: .venv/%.ready: requirements/%.txt .venv/dev.ready
+	@requirements/install.sh $* .venv
 
 .cache/powershell/powershell.ready:
 	@command -v micromamba >/dev/null || { echo "This needs micromamba; a pwsh on the PATH will do as well." >&2; exit 1; }
@@ -62,7 +62,7 @@ FORCE:
 
 setup: .venv/dev.ready ## Make the environment with everything that the gates need
 
-kerberos: .venv/kerberos.ready ## Compile what the tests with a real KDC need (Debian: libkrb5-dev, krb5-kdc, krb5-admin-server)
+kerberos: .venv/kerberos.ready .venv/pykerberos.ready ## Compile what the tests with a real KDC need (Debian: libkrb5-dev, krb5-kdc, krb5-admin-server)
 
 install: ## Make this machine a control node: the collection, and an environment in a folder (FOLDER=~/exchange LEGACY=1)
 	@requirements/control_node.sh "$${FOLDER:-$$HOME/exchange}" $(if $(LEGACY),legacy)

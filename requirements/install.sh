@@ -190,7 +190,7 @@ fi
 
 # These sets are added to an existing environment. Kerberos is compiled, which takes minutes, so only those who need it install
 # it. uv and pip cache the result for the next environment.
-if [ "$set_name" = kerberos ] || [ "$set_name" = legacy ]; then
+if [[ $set_name =~ ^(kerberos|pykerberos|legacy)$ ]]; then
   python=$(sed -n 2p "$environment/made-for")
   find_uv
   choose_list

@@ -18,6 +18,7 @@ pin dev
 pin importer
 pin uv --generate-hashes
 pin run --generate-hashes -c requirements/dev.txt
-# These two are added to `run`, which has the rest.
+# These are added to `run`, which has the rest.
 pin legacy --generate-hashes -c requirements/dev.txt --no-deps
 pin kerberos --generate-hashes -c requirements/dev.txt --no-deps
+pin pykerberos --generate-hashes --no-deps
