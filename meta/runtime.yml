@@ -53,6 +53,7 @@ action_groups:
     - setup_trial
     - update_install
     - update_package
+    - update_tasks
     - virtual_server
     - web_test
   # The modules that take the options of the Exchange Management Shell

@@ -252,6 +252,30 @@ options:
       - By default C(mailops_exchange_canary).
     type: bool
     default: false
+  windows_categories:
+    description:
+      - Categories that the update C(windows-updates) installs. The digest of its plan covers them.
+      - By default C(mailops_exchange_windows_categories).
+    type: list
+    elements: str
+    default: [CriticalUpdates, SecurityUpdates, UpdateRollups]
+    version_added: 1.1.0
+  windows_accept:
+    description:
+      - Titles or KB numbers to which C(windows-updates) is limited. The digest of its plan covers them.
+      - By default C(mailops_exchange_windows_accept).
+    type: list
+    elements: str
+    default: []
+    version_added: 1.1.0
+  windows_reject:
+    description:
+      - Titles or KB numbers that C(windows-updates) leaves out. The digest of its plan covers them.
+      - By default C(mailops_exchange_windows_reject).
+    type: list
+    elements: str
+    default: []
+    version_added: 1.1.0
   records:
     description:
       - Change records of earlier runs, or folders with them. The estimate in RV(schedule) uses their durations.

@@ -331,6 +331,13 @@ def _rights(registry: RegistryReading, version: str) -> str:
     return "none" if version == _SERVER2003 else "unknown"
 
 
+def read_restart_reasons(session: Session) -> list[str]:
+    """Return why Windows waits for a restart. Old files that are only deleted then are no reason."""
+    keys = (WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY, SESSION_MANAGER_KEY)
+    registry = session.registry_read([*keys, UPDATES_KEY, VOLATILE_KEY, UPDATE_REBOOT_KEY, REBOOT_KEY])
+    return [reason for reason in _pending(registry, *files_that_wait(registry)) if reason != LEFT_OVER]
+
+
 def _pending(registry: RegistryReading, waiting: Sequence[tuple[str, str]], folders: Sequence[str]) -> list[str]:
     """Return the reasons for a pending restart, in the words of the report."""
     found = []

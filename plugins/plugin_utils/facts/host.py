@@ -29,17 +29,19 @@ from ..hosts.console import machine
 from ..hosts.errors import HostError, Refused, Unreachable, Unreadable
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
-from ..updates import security
+from ..updates import security, task_updates
+from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_of
 from ..updates.server_state import server_state
 from . import drives
 from .facts import questions as questions_of_facts
-from .facts import read_facts
+from .facts import read_facts, read_restart_reasons
 from .shared_reads import read_backup_due, read_interfering, read_updates
 
 NOT_SAID = "It is a node of a cluster of Exchange 2000 or 2003, and the inventory does not say so."
 SAY_IT = "Name an update for it in mailops_exchange_update, or put it into the group exchange_2003."
 _MEMBERSHIP = ("nodes", "without_vote", "majority", "quarantined_until")
+_FILES = ("check", "prepare", "tasks", "client")
 T = TypeVar("T")
 Reach = Callable[[Callable[[], T]], T]
 """Calls a function that reads, and retries for a while if the host does not respond."""
@@ -84,7 +86,7 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
     ``cluster``: as in cluster_info, or None for a host without one. ``cluster_problem`` and ``cluster_remedy`` say why
     it could not be read.
 
-    ``rotation``: as in nlb_info.
+    ``rotation``: as in nlb_info. ``update_tasks``: see ``updates/task_updates.py``.
 
     ``maintenance``: how far a run has put a server of Exchange 2013 or later into maintenance, or None.
 
@@ -107,10 +109,24 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
     exchange = reach(lambda: read_exchange(session))
     found = {"exchange": exchange, **read_updates(session, exchange, wanted.updates, None)}
     found["maintenance"] = read_maintenance_note(session) if security.parts(exchange["build"]) else None
+    found[task_updates.KEY] = _without_package(session, wanted, found["installations"])
     found["dag_note"] = read_entry(session, GROUP) if exchange["member"] else None
     found |= _membership(session, exchange["computer_name"]) if exchange["member"] else dict.fromkeys(_MEMBERSHIP)
     found |= _cluster(session, wanted, reach, exchange)
     return {**found, **reach(lambda: _around(session, wanted, exchange))}
+
+
+def _without_package(session: Session, wanted: Wanted, installations: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the rows of the updates that are task files or a restart. The roles add the answers of the checks."""
+    rows = {}
+    for key, seen in installations.items():
+        entry, kind = wanted.updates[key], kind_of(wanted.updates[key])
+        if kind.by_tasks:
+            rows[key] = {"state": seen["state"], "articles": seen["articles"], **{name: entry[name] for name in _FILES}}
+        elif kind.only_restarts:
+            reasons = read_restart_reasons(session)
+            rows[key] = {"state": "none", "check": None, "answer": {"needed": bool(reasons)}, "reasons": reasons}
+    return rows
 
 
 def _membership(session: Session, name: str) -> dict[str, Any]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from itertools import filterfalse
 from typing import Any
 
 from ..dag.names import short
@@ -55,7 +56,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
     """
     modern = [host for host in view.open if view.is_modern(host)]
     for host in modern:
-        if not view.is_edge(host) and not view.has_only_tools(host):
+        if not view.is_edge(host) and not view.has_only_tools(host) and not view.only_restarts(host):
             yield from _modern_databases(view, host)
     for cluster in view.open_clusters():
         servers = [
@@ -79,7 +80,7 @@ def backup_system_state(view: View) -> Iterator[Finding]:
     A computer with only the management tools can be reinstalled in a few minutes, so there a missing backup closes no
     gate.
     """
-    for host in view.open:
+    for host in filterfalse(view.only_restarts, view.open):
         yield _system_state(view, host, view.facts(host), begun=view.under_way(host) or view.has_only_tools(host))
 
 

@@ -12,6 +12,7 @@ from typing import Any
 from ..dag.names import short
 from ..hosts.process_names import running
 from ..updates.kinds import kind_of
+from ..updates.task_updates import PENDING_RESTART
 from .interfering import about, interfering, programs, unstoppable
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, hours, join_names
 from .unread_facts import unread
@@ -81,6 +82,8 @@ def pending_restart(view: View) -> Iterator[Finding]:
             yield unread(view, host, "pending_restart", "whether a restart is pending could not be read")
         elif not pending:
             yield Finding(host, PASSED, "no restart is pending")
+        elif any(kind_of(update).only_restarts for update in view.chain(host)):
+            yield Finding(host, PASSED, f"a restart is pending ({join_names(list(pending))}); the run makes it first")
         elif _ours(view.readable_hosts[host]):
             yield Finding(host, INFORMATION, "a restart is pending that this update has asked for; the run makes it")
         elif list(pending) == [LEFT_OVER] and not _blocked_by_files(view, host):
@@ -90,8 +93,8 @@ def pending_restart(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"a restart is pending ({join_names(list(pending))}){_waiting(view, host)}",
-                "Restart the server at a time when its users can do without it, and start again. If a restart is still "
-                "pending after that, repair the program that asks for it first."
+                f"Restart the server, and start again. A run with mailops_exchange_update: {PENDING_RESTART} does that "
+                "in maintenance mode. If a restart is still pending after that, repair the program that asks for it."
                 if view.is_modern(host)
                 else "Restart the server at a time when its users can do without it (on a cluster after its groups were"
                 " moved away), and start again.",
@@ -182,6 +185,9 @@ def interfering_services(view: View) -> Iterator[Finding]:
     yield from _left_stopped(view)
     for host in view.open:
         facts = view.facts(host)
+        if view.runs_no_installer(host):
+            yield Finding(host, INFORMATION, "no service is stopped, because no installer of this run needs that")
+            continue
         if facts.get("services") is None:
             yield unread(view, host, "services", "the services could not be read")
             continue

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..updates.harmful import of_run, of_server
+from ..updates.task_updates import articles_of, row_of
 from .model import PASSED, WARNING, Finding, View
 
 
@@ -19,9 +20,10 @@ def harmful_updates(view: View) -> Iterator[Finding]:
             continue
         exchange, facts = view.readable_hosts[host]["exchange"], view.facts(host)
         builds = [facts.get("windows_build"), exchange["build"]]
+        rows = [row_of(view.readable_hosts[host], str(update["id"])) for update in view.chain(host)]
         found = [
             *of_server(view.harmful, builds, exchange.get("hotfixes") or [], facts.get("against_harm") or {}),
-            *of_run(view.harmful, view.chain(host)),
+            *of_run(view.harmful, [*view.chain(host), *(each for row in rows for each in articles_of(row))]),
         ]
         for what, remedy in found:
             yield Finding(host, WARNING, what, remedy)

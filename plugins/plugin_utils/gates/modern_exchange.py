@@ -196,7 +196,7 @@ def supported(view: View) -> Iterator[Finding]:
     for host in view.open:
         exchange = view.readable_hosts[host]["exchange"]
         # If no update of the run is for this server, the gate on its level says so, with the same remedy.
-        if not view.is_modern(host) or view.install_obstacles(host):
+        if not view.is_modern(host) or view.install_obstacles(host) or view.runs_no_installer(host):
             continue
         builds = [exchange["build"], *(each["result"]["build"] for each in view.chain(host) if kind_of(each).whole)]
         mine = max(security.parts(build)[:3] for build in builds)

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..updates.downloads import article
+from ..updates.kinds import kind_of
 from ..updates.rollback import rollback_plans
 from ..updates.unreadable_directory import unknown_preparation_reason
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names
@@ -19,6 +20,9 @@ def release_notes(view: View) -> Iterator[Finding]:
     due = {str(update["id"]) for host in view.open for update in view.chain(host)}
     # The notes of packages for other servers need not be read. If no update is due, all of them are named.
     given = [update for update in given if update["id"] in due] or given
+    given = [update for update in given if kind_of(update).packaged]
+    if not given:
+        return
     keys = list(dict.fromkeys(str(update.get("release") or update["id"]) for update in given))
     articles = list(dict.fromkeys(filter(None, map(article, given))))
     where = f" ({join_names(articles)})" if articles else ""

@@ -22,6 +22,7 @@ The observed estate
 * ``maintenance`` (Exchange 2013 and later): None, or ``offline`` if a run has begun to put the host into maintenance:
   whether it is out of service;
 * ``interfering``: ``running`` (service -> details) and ``note`` (None, or service -> ``start_type``, ``state``);
+* ``update_tasks`` (optional): updates without a package, see ``updates/task_updates.py``;
 * ``other_work`` (optional): what the host does besides Exchange, in words;
 * ``connector``: None, or ``installed``, ``due``, ``begun``, ``custom_maps``, ``maps_given``;
 * ``exchange55`` (Exchange 5.5; required if the host is no node): ``running`` (service -> details), ``note`` (None, or
@@ -77,6 +78,7 @@ first_owners        cluster -> virtual server -> the node on which the first run
 in_directory        host -> ``name``, ``service_pack`` and ``version`` (its number; since 2013 the build) that the
                     directory shows after the update, for servers that are no nodes
 notices, due        sentences: what an operator should know; what an operator still has to do afterwards
+newer               host -> releases of the catalogue that it still lacks afterwards
 staying             those of ``due`` about servers that stay on an older Exchange, because there is no upgrade in place
 not_back            services and databases that have not recovered since the last update, in words; may be empty
 setup_at_work       sentences about servers that are missing from the plan, because an installer is working there
@@ -136,10 +138,13 @@ A step has these keys. Those in the second part exist only if they make sense:
   of a move, also of a database, or node of an upgrade, with ``node_host``. ``resource`` and ``nodes`` (limit_owners,
   restore_owners). ``by_hand`` (install_update). ``in_place``: true if stage_package only checks a medium and copies
   nothing. ``seconds``: expected duration, if it differs from the usual one.
+* ``tasks``: true if task files do a stage_package or an install_update. Then ``articles`` has what the check has found
+  (``kb``, ``title``), and ``restart_due`` is true if the restart after an earlier installation is still to come.
 * ``upgrades``: true if a move or bring_online makes the virtual server upgrade itself (``version``: its new one), or
   makes the store upgrade its databases, which may take hours.
 * ``update``: for upgrade_virtual_server the key of the update. For restart_host and a further stop_cluster_service the
-  installation that it follows or precedes. A restart_host without ``update`` was left by an earlier run.
+  installation that it follows or precedes. A restart_host without ``update`` was left by an earlier run, or is
+  one that Windows waits for.
 """
 
 from __future__ import annotations

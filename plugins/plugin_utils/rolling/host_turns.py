@@ -18,6 +18,8 @@ from .model import Cluster, Host
 from .planners import planner_of
 from .steps import Step, seconds
 
+_WAITS = "Windows waits for a restart."
+
 
 def needs_turn(host: Host, cluster: Cluster | None = None) -> bool:
     """Return whether the host needs an update or a restart, or is a node that is out of its cluster."""
@@ -41,13 +43,14 @@ def server_turn(draft: Draft, name: str) -> Turn | None:
     host = draft.model.hosts[name]
     if not needs_turn(host):
         return leftover_turn(draft, name) if has_left(draft, host) else None
-    install = bool(host.chain)
+    install = any(not kind_of(draft.updates.by_id[key]).only_restarts for key in host.chain)
     minutes = draft.updates.database_minutes(host.chain)
     own = planner_of(host.product)
     steps = leave_rotation(draft, name) + own.conclude(draft, name) + stop_services(draft, name)
     steps += [*install_chain(draft, name), *own.after_install(draft, name), verify_host(draft, name, minutes)]
     steps += [*own.complete(draft, name), *upgrade_connector(draft, name)]
     reason = "The server is to be updated." if install else "The installer has asked for a restart."
+    reason = _WAITS if host.chain and not install else reason
     return {**make_turn(draft, name, install, steps, reason), "after": after(draft, name)}
 
 
@@ -102,7 +105,9 @@ def leave_rotation(draft: Draft, name: str) -> list[Step]:
 def stop_services(draft: Draft, name: str) -> list[Step]:
     """Stop services that would prevent an installation, unless the installer is already running."""
     host = draft.model.hosts[name]
-    if not host.interfering or not [key for key in host.chain if host.phases.get(key) != "running"]:
+    # Task files may need the agent of a patch tool, which is among these services.
+    installers = [key for key in host.chain if kind_of(draft.updates.by_id[key]).packaged]
+    if not host.interfering or not [key for key in installers if host.phases.get(key) != "running"]:
         return []
     reason = "They hold files or restart services that the installer has to replace."
     before, after = ({"services": dict.fromkeys(host.interfering, state)} for state in ("running", "stopped"))
@@ -120,18 +125,24 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
     host = draft.model.hosts[name]
     restarted = ""
     asking: list[str] = []
-    if host.restart_pending:
+    first = kind_of(draft.updates.by_id[host.chain[0]] if host.chain else {})
+    due: dict[str, Any] = {}
+    if host.restart_pending and first.by_tasks:
+        # What interrupted tasks have started may still be at work, and they are followed by a restart anyway.
+        asking, due = ["always"], {"restart_due": True}
+    elif host.restart_pending or first.only_restarts:
         before, after = {"restart_pending": True}, {"restart_pending": False}
-        why = "The installer has asked for it."
+        why = "The installer has asked for it." if host.restart_pending else _WAITS
         steps.append(draft.on_host("restart_host", name, "update", why, before, after, turn=name))
-        restarted = "certain"
+        restarted, host = "certain", draft.model.hosts[name]
     for key in host.chain:
         entry = draft.updates.by_id[key]
         if restarted and host.cluster:
             sure: dict[str, Any] = {} if restarted == "certain" else {"unpredictable": True}
             why = "The restart has started it." if sure == {} else "Only if there was a restart: that starts it."
             steps.append(draft.service("stop_cluster_service", name, why, update=key, **sure))
-        steps.append(install_update(draft, name, key))
+        steps.append(install_update(draft, name, key, **due))
+        due = {}
         steps += own.after_install(draft, name, between=True)
         asking.append(str(entry.get("restart")))
         rest = host.chain[host.chain.index(key) + 1 :]
@@ -148,6 +159,8 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
             steps.append(draft.on_host("restart_host", name, "update", why, before, after, turn=name, update=key))
         else:
             why, restarted = "Only if the installer asks for it, which it says at its end.", "perhaps"
+            if kind_of(entry).by_tasks:
+                why = "Unless its tasks need no restart, or have had theirs."
             by_seat = kind_of(entry).as_product and PROCEDURES[host.product].session_restart
             if by_seat and not host.cluster and by_hand(draft, key):
                 why = "Only if its setup asks for it, or was not run in the console's session (KB 328839)."
@@ -179,6 +192,12 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         reason = "The server has the update; the hook after_installation has not finished."
     if not reason and entry.get("prerequisite"):
         reason = "Another update of this run needs it on the server first."
+    if key in host.articles:
+        begun = host.phases.get(key) == "finished"
+        reason = (
+            "An earlier run has begun its tasks; they run again." if begun else "Its tasks run in maintenance mode."
+        )
+        extra |= {"tasks": True, "articles": list(host.articles[key]), "changed": True}
     after = draft.updates.level_after(key, host.level).words
     return draft.on_host(
         "install_update",
@@ -196,8 +215,8 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
 
 def by_hand(draft: Draft, key: str) -> bool:
     """Return whether an operator runs the setup of an update."""
-    method = draft.options.setup_method
-    return method == "operator" or (method == "auto" and not draft.updates.by_id[key].get("command"))
+    method, entry = draft.options.setup_method, draft.updates.by_id[key]
+    return kind_of(entry).packaged and (method == "operator" or (method == "auto" and not entry.get("command")))
 
 
 def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:

@@ -57,6 +57,8 @@ class Host:
     """Updates of the chain that bring a new store, which upgrades the databases."""
     phases: Mapping[str, str] = field(default_factory=dict)
     """Update -> state of its installation: armed, running, finished or interrupted."""
+    articles: Mapping[str, Sequence[Mapping[str, str]]] = field(default_factory=dict)
+    """Update that is a task file -> the KB articles that its check has found."""
     restart_pending: bool = False
     begun: bool = False
     """True if an earlier run has begun with the host, or with its cluster or availability group."""

@@ -13,6 +13,7 @@ from ..updates.directory_requirements import METHODS
 from ..updates.kinds import kind_of
 from ..updates.problems import Problems
 from ..updates.procedures import ADDONS
+from ..updates.task_updates import WINDOWS_UPDATES
 from .draft import Options
 
 OPTIONS: dict[str, tuple[str, ...]] = {
@@ -28,7 +29,13 @@ OPTIONS: dict[str, tuple[str, ...]] = {
     "directory_preparation": METHODS,
 }
 """Options with a closed list of values. The first value is the default."""
+OF_WINDOWS = ("windows_categories", "windows_accept", "windows_reject")
+"""Options that choose among the updates of Windows Update. Only plans for these show them.
+
+So a digest approves this choice, and not the KB articles that it leads to, which may change at any moment.
+"""
 OTHERS = (
+    *OF_WINDOWS,
     "max_virtual_servers",
     "front_ends_done",
     "dead_members",
@@ -71,7 +78,8 @@ def hidden_options(
     prepared = any(kind_of(update).prepares_directory for update in updates.values())
     shown = {"members_at_once": dags and options.members_at_once != 1, "sites_at_once": options.sites_at_once != 1}
     one = [name for name, several in shown.items() if not several]
-    return (*OF_OTHERS, *(() if dags else OF_DAGS), *one, *(() if prepared else OF_PREPARATION))
+    windows = () if WINDOWS_UPDATES in updates else OF_WINDOWS
+    return (*OF_OTHERS, *windows, *(() if dags else OF_DAGS), *one, *(() if prepared else OF_PREPARATION))
 
 
 def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
@@ -91,6 +99,7 @@ def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
     if not isinstance(canary, bool):
         problems.add("", f"canary cannot be {canary!r}.", "Give true or false.")
     done, dead = (_names(options, name, problems) for name in ("front_ends_done", "dead_members"))
+    categories, accept, reject = (tuple(map(str, options.get(name) or ())) for name in OF_WINDOWS)
     commands = options.get("addon_commands") or []
     if isinstance(commands, str) or not set(commands) <= set(ADDONS):
         problems.add("", f"addon_commands cannot be {commands!r}.", f"Give a list of {', '.join(ADDONS)}.")
@@ -106,6 +115,9 @@ def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
         copies_left=left,
         members_at_once=members,
         sites_at_once=sites,
+        windows_categories=categories,
+        windows_accept=accept,
+        windows_reject=reject,
     )
 
 

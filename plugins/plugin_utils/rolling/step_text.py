@@ -13,6 +13,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ..updates.procedures import ADDONS
+from ..updates.task_updates import names
 from .model import Model
 from .steps import Step, step_words
 
@@ -45,7 +46,11 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
         "others": _differing(then, now),
     }
     says = step_words()[step["step"]]["in_place" if step.get("in_place") else "says"]
+    if step.get("tasks"):
+        says = step_words()[step["step"]].get("tasks", says)
     words = says.format_map(values) + _upgrade_text(step)
+    if step["step"] == "install_update" and step.get("articles"):
+        words += f": {', '.join(names(step['articles']))}"
     return {**step, "words": f"{words}, if it is needed" if step.get("unpredictable") else words, "place": place}
 
 

@@ -16,7 +16,7 @@ from .approval import started_units
 from .dags import database_summary
 from .draft import Draft
 from .model import Host, Model
-from .options import hidden_options
+from .options import OF_WINDOWS, hidden_options
 from .planners import planner_of
 
 
@@ -59,6 +59,7 @@ def summary(
             **{name: value for name, value in vars(options).items() if name not in hidden},
             "front_ends_done": list(options.front_ends_done),
             "addon_commands": list(options.addon_commands),
+            **{name: list(getattr(options, name)) for name in OF_WINDOWS if name not in hidden},
         },
         "by_hand": {
             "setup": bool(by_hand),

@@ -156,7 +156,8 @@ def _restart(model: Model, step: Step, updates: Updates) -> None:
     host = model.hosts[step["host"]]
     if host.cluster:
         _need(host.node not in model.clusters[host.cluster].up, step, "8: the node still serves")
-    model.change_host(host.name, restart_pending=False)
+    chain = tuple(key for key in host.chain if not kind_of(updates.by_id[key]).only_restarts)
+    model.change_host(host.name, restart_pending=False, chain=chain)
 
 
 def _start(model: Model, step: Step, updates: Updates) -> None:

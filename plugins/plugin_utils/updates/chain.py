@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from . import cumulative, levels, security
+from . import cumulative, levels, security, task_updates
 from .kinds import kind_of
 from .levels import Level, Update
 from .not_upgraded import has_no_update_for
@@ -84,7 +84,30 @@ def find_needs(name: str, found: Mapping[str, Any], updates: Updates, problems: 
     phases = _phases(name, found, updates, problems)
     level = _level(found, updates, phases)
     chain = Chain(name, updates, exchange, level, phases, problems, _before_hook(found))
-    return Needs(level, phases, chain.find(), frozenset(chain.required), chain.missing)
+    first, last = _without_package(name, found, updates.of(product), level, problems)
+    return Needs(level, phases, (*first, *chain.find(), *last), frozenset(chain.required), chain.missing)
+
+
+def _without_package(
+    name: str, found: Mapping[str, Any], entries: Sequence[Update], level: Level, problems: Problems
+) -> tuple[list[str], list[str]]:
+    """Return the updates without a package that a server needs before its installers, and after them.
+
+    A pending restart comes first, as it may be in their way. Task files come last, so that one restart serves all.
+    """
+    needed = []
+    for entry in entries:
+        if kind_of(entry).packaged or not levels.applies(entry, found["exchange"]):
+            continue
+        row = task_updates.row_of(found, str(entry["id"]))
+        if levels.has(entry, level) and row.get("state") != task_updates.BEGUN:
+            continue
+        if problem := task_updates.failed_check(entry, row):
+            problems.add(name, *problem)
+        elif task_updates.is_needed(entry, found):
+            needed.append(entry)
+    first = [str(entry["id"]) for entry in needed if kind_of(entry).only_restarts]
+    return first[:1], [str(entry["id"]) for entry in needed if kind_of(entry).by_tasks]
 
 
 def _before_hook(found: Mapping[str, Any]) -> frozenset[str]:
@@ -168,7 +191,8 @@ class Chain:
 
         Each update is checked against the level that the host will have by then.
         """
-        entries = self._for_this_one(self.updates.of(str(self.exchange["product"])))
+        named = self.updates.of(str(self.exchange["product"]))
+        entries = self._for_this_one([entry for entry in named if kind_of(entry).packaged])
         last = self.updates.service_pack(str(self.exchange["product"]))
         if last and self.level.service_pack > int(last["result"]["service_pack"]):
             self.problems.add(

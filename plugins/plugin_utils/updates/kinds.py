@@ -26,11 +26,12 @@ class Kind:
 
     name: str
     """The name of the kind in catalogues and plans."""
-    told_by: Literal["service_pack", "version", "build", "hotfix"] = "hotfix"
+    told_by: Literal["service_pack", "version", "build", "hotfix", "tasks", "restart"] = "hotfix"
     """The property of a server that shows the update; the entry's ``result`` contains its value.
 
     ``service_pack``: its number. ``version``: the first three parts of the build, which identify a cumulative update.
-    ``build``: all four parts. ``hotfix``: the number of the hotfix, as Windows lists it.
+    ``build``: all four parts. ``hotfix``: the number of the hotfix, as Windows lists it. Without a ``result``:
+    ``tasks``: the update's own task files and its state file. ``restart``: whether Windows waits for one.
     """
     of_exchange: bool = True
     """False for updates of Windows."""
@@ -127,6 +128,21 @@ class Kind:
         """True if a build of four parts shows the update, as since Exchange 2013."""
         return self.told_by in ("version", "build")
 
+    @property
+    def by_tasks(self) -> bool:
+        """True if task files install the update."""
+        return self.told_by == "tasks"
+
+    @property
+    def only_restarts(self) -> bool:
+        """True if nothing is installed, so that there is nothing to roll back."""
+        return self.told_by == "restart"
+
+    @property
+    def packaged(self) -> bool:
+        """True if the update has a package, an installer and release notes."""
+        return not (self.by_tasks or self.only_restarts)
+
 
 _SERVICE_PACK = Kind(
     name="service_pack",
@@ -198,7 +214,16 @@ _WINDOWS_HOTFIX = Kind(
     each="{them} can be removed as far as the update's article says so: in Control Panel, or with DISM (/Online"
     " /Remove-Package) where it is a cumulative update of Windows",
 )
-KINDS = (_SERVICE_PACK, _CUMULATIVE_UPDATE, _SECURITY_UPDATE, _HOTFIX, _WINDOWS_HOTFIX)
+_TASKS = Kind(
+    name="tasks",
+    told_by="tasks",
+    of_exchange=False,
+    changes_directory=False,
+    removal="{each}; this collection does not do it.",
+    each="What {them} has installed can be removed as far as each KB article or the tool's manual says so",
+)
+_RESTART = Kind(name="restart", told_by="restart", of_exchange=False, changes_directory=False)
+KINDS = (_SERVICE_PACK, _CUMULATIVE_UPDATE, _SECURITY_UPDATE, _HOTFIX, _WINDOWS_HOTFIX, _TASKS, _RESTART)
 """All kinds, the heaviest first."""
 _BY_NAME = {kind.name: kind for kind in KINDS if kind is not _SECURITY_UPDATE}
 _UNKNOWN = Kind(name="")

@@ -62,7 +62,7 @@ def rollback_plans(
     servers = {str(each["id"]): sorted(set(known.get(str(each["id"]), ())) - set(tools)) for each in updates}
     kinds: dict[Kind, list[Mapping[str, Any]]] = {}
     for update in updates:
-        if hosts is None or servers[str(update["id"])]:
+        if (hosts is None or servers[str(update["id"])]) and not kind_of(update).only_restarts:
             kinds.setdefault(kind_of(update), []).append(update)
     ways = [_way(kind, kinds[kind], servers) for kind in KINDS if kind in kinds]
     alone = sorted({host for names in known.values() for host in names} & set(tools))

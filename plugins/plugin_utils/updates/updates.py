@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
@@ -113,7 +113,13 @@ class Updates:
         """Return the level of a server, including the suite if one of the updates is for it."""
         entries = self.of(str(exchange.get("product")))
         suite = any(levels.is_suite(entry) and levels.for_edition(entry, exchange) for entry in entries)
-        return Level.of(exchange, suite=suite)
+        level = Level.of(exchange, suite=suite)
+        if all(kind_of(entry).packaged for entry in entries):
+            return level
+        # Windows no longer lists a cumulative update once a later one has taken effect [R]. So a plan that does not
+        # know which ones come promises only the hotfixes that it names.
+        named = {each for entry in self.entries for each in (entry.get("kb"), entry["result"].get("hotfix"))}
+        return replace(level, hotfixes=level.hotfixes & named)
 
     @property
     def keys(self) -> list[str]:
@@ -133,10 +139,12 @@ class Updates:
     def of(self, product: str) -> list[Update]:
         """Return the named updates for hosts with this product, including those of Windows.
 
-        They include updates of products to which cumulative updates of the run upgrade this one.
+        They include updates of products to which cumulative updates of the run upgrade this one. Updates without a
+        package are for Exchange 2013 and later.
         """
         products = cumulative.products_after(self.given, product) | {WINDOWS}
-        return [entry for entry in self.given if str(entry["product"]) in products]
+        found = [entry for entry in self.given if str(entry["product"]) in products]
+        return [entry for entry in found if kind_of(entry).packaged or product in security.MODERN]
 
     def own(self, product: str) -> list[str]:
         """Return the keys of all updates of a product, including prerequisites."""

@@ -153,7 +153,7 @@ def test_a_new_update_needs_little(tmp_path: Path) -> None:
         ("exchange2003-sp2: {result: {service_pack: two}}", "exchange2003-sp2.result", "whole numbers"),
         ("exchange2003-sp2: {from: [{sp: 1}]}", "exchange2003-sp2.from", "{service_pack: 1}"),
         ("exchange2003-sp2: {minutes: 0}", "exchange2003-sp2.minutes", "minutes"),
-        ("new: {title: x}", "new.kind", "hotfix or windows_hotfix"),
+        ("new: {title: x}", "new.kind", "windows_hotfix, tasks or restart"),
     ],
 )
 def test_a_mistake_names_file_key_and_what_is_expected(tmp_path: Path, text: str, key: str, expected: str) -> None:

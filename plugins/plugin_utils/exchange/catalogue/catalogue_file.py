@@ -23,7 +23,7 @@ from ...files.paths import Folders, exists, find, is_of_windows, normalise_path
 from ...files.text import decode, read_text
 from ...files.yaml_text import Content, YamlMistake, parse, plain_name
 from ...hosts.errors import Refused
-from .check import DEFAULTS, ENTRY, LOG, PACKAGE, RESULT, WHOLE_FILE, CatalogueError
+from .check import DEFAULTS, ENTRY, LOG, PACKAGE, RESULT, TASK_FILES, WHOLE_FILE, CatalogueError
 
 _EXIT_CODE = ("meaning", "success", "restart", "again", "remedy")
 _NUMBERS = ("minutes", "database_minutes")
@@ -124,7 +124,7 @@ def _id(file: CatalogueFile, written: str, known: tuple[str, ...], *, new: bool)
 
 def _entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> dict[str, Any]:
     """Return an entry with its keys and values in their normal spelling."""
-    entry = _rename_keys(file, key, written, (*ENTRY, *DEFAULTS), elsewhere=PACKAGE)
+    entry = _rename_keys(file, key, written, (*ENTRY, *DEFAULTS, *TASK_FILES), elsewhere=PACKAGE)
     for name, keys in (("package", PACKAGE), ("log", LOG), ("result", RESULT)):
         if isinstance(entry.get(name), dict):
             entry[name] = _rename_keys(file, f"{key}.{name}", entry[name], tuple(keys))
@@ -253,8 +253,20 @@ def with_files(file: CatalogueFile, update: dict[str, Any], folders: Folders, *,
     return {**update, "package": found}
 
 
+def with_task_file(
+    file: CatalogueFile, update: dict[str, Any], name: str, folders: Folders, *, needed: bool
+) -> dict[str, Any]:
+    """Return an update with the full path of one of its task files. ``needed``: see ``with_files``."""
+    own = replace(folders, named_in=str(Path(file.path).absolute().parent))
+    if not (needed or exists(update[name], own)):
+        return update
+    return {**update, name: _convert(file, f"{update['id']}.{name}", lambda path: find(path, "it", own), update[name])}
+
+
 def names_no_file(update: Mapping[str, Any]) -> bool:
-    """Return whether a package, or the file with its hash, is given by a relative path that does not exist."""
+    """Return whether a package, the file with its hash or a task file is given by a path that does not exist."""
+    if any(not (Path(file).is_absolute() and Path(file).exists()) for file in map(update.get, TASK_FILES) if file):
+        return True
     path, digest = update["package"]["path"] or "", update["package"]["sha256"] or ""
     return (bool(path) and _is_here(path) and not path.startswith("/")) or _is_file(digest)
 
@@ -267,4 +279,4 @@ def _is_file(digest: str) -> bool:
     return _FILE.fullmatch(digest) is not None
 
 
-__all__ = ["CatalogueFile", "names_no_file", "read", "suggest_key", "with_files"]
+__all__ = ["CatalogueFile", "names_no_file", "read", "suggest_key", "with_files", "with_task_file"]

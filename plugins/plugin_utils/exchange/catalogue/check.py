@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import string
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from ...files.paths import is_of_windows
@@ -56,8 +56,13 @@ DEFAULTS: dict[str, Any] = {
     "database_minutes": 0,
     "returns_early": False,
     "processes": ["update.exe", "setup.exe"],
+    "afterwards": None,
     "notes": [],
 }
+TASK_FILES = ("check", "prepare", "tasks", "client")
+"""Keys of an update that is a task file. ``client``: the file with the call of win_updates, which the lab replaces."""
+_WITHOUT_PACKAGE = ("title", "kind", "product", "kb", "applies", "restart", "minutes", "afterwards", "notes")
+"""The other keys that such an update may have."""
 PACKAGE: dict[str, Any] = {
     "file": None,
     "path": None,
@@ -142,7 +147,17 @@ def check(key: str, update: dict[str, Any]) -> None:
         "windows is expected for a windows_hotfix, and only there",
     )
     must(update["edition"] in EDITIONS[: 1 if windows else None], "edition", "small_business or null is expected")
-    _check_applies(key, windows, update["applies"])
+    must(text_or_null(update["afterwards"]), "afterwards", "a text is expected")
+    must(update["restart"] in RESTARTS, "restart", "asked, always or never is expected")
+    must(_whole(update["minutes"]) and update["minutes"] > 0, "minutes", "a number of minutes is expected")
+    if kind.packaged or update["applies"] is not None:
+        _check_applies(key, windows, update["applies"])
+    for name in TASK_FILES:
+        given = update.get(name)
+        must(kind.by_tasks or given is None, name, "only an update with tasks, and without a package, has it")
+        must(text_or_null(given) and (given or name != "tasks" or not kind.by_tasks), name, "a task file is expected")
+    if not kind.packaged:
+        return
     _check_requires(key, update["requires"])
     _check_from(key, update.get("from"))
     must(isinstance(update["upgrades_virtual_server"], bool), "upgrades_virtual_server", "true or false is expected")
@@ -172,8 +187,6 @@ def check(key: str, update: dict[str, Any]) -> None:
             f"exit_codes.{code}",
             "meaning (a text), success, perhaps restart and again (true or false) and remedy (a text) are expected",
         )
-    must(update["restart"] in RESTARTS, "restart", "asked, always or never is expected")
-    must(_whole(update["minutes"]) and update["minutes"] > 0, "minutes", "a number of minutes is expected")
     must(isinstance(update["databases"], bool), "databases", "true or false is expected")
     must(_whole(update["database_minutes"]), "database_minutes", "a number of minutes is expected")
     must(update["databases"] or not update["database_minutes"], "database_minutes", "0 is expected without databases")
@@ -184,6 +197,23 @@ def check(key: str, update: dict[str, Any]) -> None:
         isinstance(note, dict) and set(note) == {"about", "sureness", "source"} for note in notes
     )
     must(good, "notes", "a list of about, sureness and source is expected")
+
+
+def without_package(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
+    """Complete an update that is a task file or a restart, and return any other one as it is.
+
+    Raises Mistake for a key that only an update with a package has.
+    """
+    found = {"kind": "tasks", **entry} if "tasks" in entry and "result" not in entry else dict(entry)
+    if kind_of(found).packaged:
+        return found
+    for name in entry:
+        if name not in (*_WITHOUT_PACKAGE, *TASK_FILES):
+            raise Mistake(f"{key}.{name}", "only an update with a package, and without tasks, has it")
+    if isinstance(found.get("applies"), dict):
+        found["applies"] = {"os_service_pack": [0], **found["applies"]}
+    nothing: dict[str, Any] = {"from": [], "result": {}, "exit_codes": {}, "processes": []}
+    return {"product": WINDOWS, **nothing, **dict.fromkeys(TASK_FILES), **found}
 
 
 def _check_cumulative(key: str, update: dict[str, Any]) -> None:

@@ -18,8 +18,8 @@ from ...files.yaml_text import Content
 from ...hosts.errors import Refused
 from ...updates.kinds import tells_build
 from .builds import DATA, load_data
-from .catalogue_file import CatalogueFile, normalise_content, read, suggest_key, with_files
-from .check import DEFAULTS, LOG, PACKAGE, CatalogueError, Mistake, check
+from .catalogue_file import CatalogueFile, normalise_content, read, suggest_key, with_files, with_task_file
+from .check import DEFAULTS, LOG, PACKAGE, TASK_FILES, CatalogueError, Mistake, check, without_package
 from .cumulative_updates import apply_site_choices, complete_new_entry, site_choices
 from .cumulative_updates import builtin_entries as cumulative_updates
 from .cumulative_updates import with_defaults as filled_cumulative
@@ -38,6 +38,7 @@ __all__ = [
 
 EXCHANGE_ROOT = r"C:\EXCHSRVR"
 """Folder of Exchange 5.5, until it has been read from a host."""
+_OWN_TASKS = Path(__file__).parents[4] / "roles" / "update_tasks" / "tasks"
 
 
 def load(
@@ -79,7 +80,7 @@ def load(
             # The built-in file is correct, so blame the custom file with that key, or the last one that changes the
             # entry.
             source = next((file for file in reversed(having) if file.has(error.key) and file is not own), having[-1])
-            if key not in own.entries and "title" not in entry and not tells_build(entry):
+            if key not in own.entries and not {"title", "tasks"} & set(entry) and not tells_build(entry):
                 needed = "a new one needs title, kind, product, from, result and exit_codes"
                 raise source.mistake(
                     key, f"this update is not known{suggest_key(key, own.entries)}; {needed}"
@@ -87,6 +88,9 @@ def load(
             raise source.not_as(error.key, error.expected) from None
         source = next((file for file in reversed(having) if file.has(f"{key}.package.path")), (hashed or having)[-1])
         updates[key] = with_files(source, update, folders or Folders(), needed=key in needed)
+        for name in filter(update.get, TASK_FILES):
+            source = next(file for file in reversed(having) if name in file.entries[key])
+            updates[key] = with_task_file(source, updates[key], name, folders or Folders(), needed=key in needed)
     return updates
 
 
@@ -100,6 +104,8 @@ def _own() -> CatalogueFile:
     """Return the built-in entries: those of the file, and those of the tables of cumulative and security updates."""
     # Line numbers are not needed for this file, and finding them would take most of the time.
     file = normalise_content(str(DATA / "updates.yml"), Content(load_data("updates.yml")))
+    for entry in file.entries.values():
+        entry |= {name: str(_OWN_TASKS / entry[name]) for name in TASK_FILES if name in entry}
     return replace(file, entries={**file.entries, **cumulative_updates(), **security_updates()})
 
 
@@ -175,6 +181,7 @@ def is_msu(update: Mapping[str, Any]) -> bool:
 
 
 def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> dict[str, Any]:
+    entry = without_package(key, entry)
     if is_msu(entry):
         brought = {"result": {"hotfix": entry["kb"]}} if entry.get("kb") else {}
         entry = merge({**load_data("msu.yml"), **brought}, entry)

@@ -28,8 +28,8 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
             notes = [{"about": f"released {release['date']}", "sureness": "V", "source": _SOURCE}]
             if doubt := release.get("unsure", {}).get(build):
                 notes.append({"about": doubt, "sureness": "U", "source": _SOURCE})
-            withdrawn = {key: release[key] for key in ("instead", "why") if key in release}
-            found[_key(name, build, article)] = {**entry, "notes": notes, **withdrawn}
+            more = {key: release[key] for key in ("instead", "why", "afterwards") if key in release}
+            found[_key(name, build, article)] = {**entry, "notes": notes, **more}
     return found
 
 

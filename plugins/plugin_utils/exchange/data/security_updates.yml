@@ -65,6 +65,9 @@ every:
 # righel/ms-exchange-version-nse (2026-08-20); from September 2026 on the builds of Microsoft's CVE records (the last of
 # 2026-12-08).
 # instead: the release that replaces one which was withdrawn, and why (V: Microsoft's posts on these releases).
+# afterwards: what the release asks an administrator to do. It also holds for each later one, which contains it (V:
+# Microsoft's pages on signing of serialization payloads and on ConfigureExchangeHybridApplication.ps1; jaapwesselius.com
+# on August 2022. R: July 2021, from Microsoft's post).
 # unsure: what of a package is not known for sure, by its build.
 releases:
   exchange-2019-07-su:
@@ -96,6 +99,7 @@ releases:
     packages: {15.0.1497.18: KB5003435}
   exchange-2021-07-su:
     date: 2021-07-13
+    afterwards: Extend the schema once against CVE-2021-34470, with Setup.exe /PrepareSchema in the folder Bin of Exchange.
     packages: {15.0.1497.23: KB5004778}
   exchange-2021-10-su:
     date: 2021-10-12
@@ -114,6 +118,7 @@ releases:
     packages: {15.0.1497.36: KB5014260, 15.1.2375.28: KB5014261, 15.1.2507.9: KB5014261, 15.2.1118.9: KB5014261}
   exchange-2022-08-su:
     date: 2022-08-09
+    afterwards: Check the prerequisites of Extended Protection, and turn it on with ExchangeExtendedProtectionManagement.ps1.
     packages: {15.0.1497.40: KB5015321, 15.1.2375.31: KB5015322, 15.1.2507.12: KB5015322, 15.2.1118.12: KB5015322}
   exchange-2022-10-su:
     date: 2022-10-11
@@ -123,6 +128,9 @@ releases:
     packages: {15.0.1497.44: KB5019758, 15.1.2375.37: KB5019758, 15.1.2507.16: KB5019758, 15.2.1118.20: KB5019758}
   exchange-2023-01-su:
     date: 2023-01-10
+    afterwards: >-
+      Turn on certificate signing of PowerShell serialization payloads when all servers have this update, unless HealthChecker
+      shows that it is on. It needs a valid Auth Certificate.
     packages: {15.0.1497.45: KB5022188, 15.1.2507.17: KB5022143, 15.2.1118.21: KB5022193}
   exchange-2023-02-su:
     date: 2023-02-14
@@ -162,6 +170,7 @@ releases:
     date: 2024-11-27
     packages: {15.1.2507.44: KB5049233, 15.2.1258.39: KB5049233, 15.2.1544.14: KB5049233}
   exchange-2025-04-hu:
+    afterwards: In a hybrid deployment, create the dedicated Exchange hybrid app with ConfigureExchangeHybridApplication.ps1.
     date: 2025-04-18
     packages: {15.1.2507.55: KB5050674, 15.2.1544.25: KB5050673, 15.2.1748.24: KB5050672}
   exchange-2025-05-hu:

@@ -15,6 +15,24 @@
 # none). So an operator runs it, or a custom command line is set.
 # No hash is known here: the operator gives the SHA-256 of the downloaded file.
 
+# The task files are in the role update_tasks.
+windows-updates:
+  title: Windows updates
+  check: windows_search.yml
+  prepare: windows_download.yml
+  tasks: windows_install.yml
+  client: win_updates.yml
+  notes:
+    - {about: "arguments and results of win_updates", sureness: V, source: "ansible.windows 3.6.1, documentation and source"}
+    - {about: "titles of Exchange's updates contain Exchange Server", sureness: R, source: Microsoft Update Catalog}
+    - {about: minutes, sureness: U, source: estimate}
+
+pending-restart:
+  title: Pending restart
+  kind: restart
+  notes:
+    - {about: "marks of a pending restart", sureness: V, source: "Get-ServerRebootPending.ps1 of microsoft/CSS-Exchange"}
+
 exchange55-sp1:
   title: Exchange 5.5 Service Pack 1
   kind: service_pack

@@ -16,13 +16,23 @@ from ...hosts.jobs import LOG_NOTES, Job, JobState
 from ...hosts.lost_contact import GONE
 from ...hosts.restart import BACK
 from ...hosts.session import Session
+from ...updates.kinds import kind_of
 from ..catalogue.load import fill
 from ..catalogue.modern_exchange import EDGE, TOOLS
 from ..maintenance import incomplete_recovery
 from ..servers.exchange_info import read_exchange
 from ..servers.service_startup import DATABASE_TIMEOUT, read_started
 from ..state_files.note_files import put_earlier_away
-from . import edge_setup, installer_backup, installer_processes, medium, setup_session, stray_files, windows_installer
+from . import (
+    edge_setup,
+    installer_backup,
+    installer_processes,
+    medium,
+    setup_session,
+    stray_files,
+    update_progress,
+    windows_installer,
+)
 from .cumulative_progress import SetupProgress
 from .install_checks import SERVICES, check_applies, check_may_install
 from .installer import Installer
@@ -64,6 +74,8 @@ def observe(session: Session, update: Mapping[str, Any], exchange: Mapping[str, 
     does not show the update, the installation has failed, and no restart is pending, even if the installer has asked
     for one.
     """
+    if not kind_of(update).packaged:
+        return update_progress.observe(session, update["id"])
     installer = Installer(update, session.place)
     once = _once(session, installer)
     state = once.job.observe()
@@ -247,6 +259,9 @@ def check_package(session: Session, update: Mapping[str, Any], method: str, pack
 
 def clear(session: Session, update: Mapping[str, Any]) -> None:
     """Remove the job and its notes at the end of the turn."""
+    if not kind_of(update).packaged:
+        update_progress.clear(session, update["id"])
+        return
     installer = Installer(update, session.place)
     _once(session, installer).forget()
     setup_session.forget(session, installer)

@@ -35,6 +35,8 @@ FIRST_FORMAT = {
 ``group``: the original places of databases. ``rotation``: settings of Network Load Balancing.
 """
 MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP, ROTATION = FIRST_FORMAT
+TASKS = "tasks"
+"""Entry with the progress of updates that are task files. Format 1 does not have it."""
 
 Entries = dict[str, dict[str, Any]]
 
@@ -49,6 +51,7 @@ _FORMS: dict[str, Any] = {
         **dict.fromkeys(("transport", "drained", "offline", "apart"), _FLAG),
         **dict.fromkeys(("mounted", "saving"), _NAMES),
     },
+    TASKS: {"*": {"state": _TEXT, "at": _NUMBER, "articles": [{}], "restart_after": _TEXT}},
     GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER},
     MISSING: {"services": _NAMES, "databases": _NAMES, "before": {}, "member": _MEMBER},
     SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},

@@ -15,6 +15,7 @@ prepare_directory:
 stage_package:
   title: Copy the package
   says: "Copy {update} to {host}"
+  tasks: "Prepare {update} on {host}"
   in_place: "Check from {host} that the medium of {update} is there"
   does: Copies the update's package to the host and checks its hash; nothing is installed. Of a cumulative update it looks whether the
     medium can be read and is the right one, and copies it where that is wanted.

@@ -1,0 +1,134 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: keep track of a step that task files carry out, before and after each time that they run."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, ClassVar
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import recorded_step
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.update_action import UpdateAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import update_progress
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import incomplete_recovery
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.harmful import of_run
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import (
+    BEGUN,
+    FINISHED,
+    PREPARED,
+    names,
+    read_articles,
+)
+
+ROUNDS = 6
+"""How often the tasks of an update run on a server at most."""
+
+
+class ActionModule(UpdateAction, HostAction):
+    """Begins a step, or takes the result of its tasks. The step is recorded with the result that has no ``next``."""
+
+    rules: ClassVar[dict[str, Any]] = {
+        "required_one_of": [("step", "after")],
+        "mutually_exclusive": [("step", "after")],
+    }
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
+        """Leave the step out of the result while it goes on."""
+        result = super().run(tmp, task_vars)
+        if "next" in result:
+            result["next"].setdefault("started", result["started"])
+            result.pop("step", None)
+        return result
+
+    def predict(self, options: dict[str, Any], step: dict[str, Any]) -> dict[str, Any]:
+        """Return what the plan predicts. Only the tasks know whether they need a restart."""
+        return {**super().predict(options, step), "restart_required": None}
+
+    def _attempt(self, options: dict[str, Any]) -> dict[str, Any]:
+        """Date the step from its beginning. Tasks that have failed may have left the host unreachable."""
+        after = options["after"]
+        if not after:
+            return super()._attempt(options)
+        if options["problem"]:
+            result = {
+                "failed": True,
+                "changed": True,
+                "msg": f"The tasks of {options['update']} have failed: {options['problem'].rstrip('.')}.",
+                "remedy": "Remove the cause, and rerun: the tasks run again on this server.",
+                "articles": after["articles"],
+            }
+        else:
+            result = super()._attempt(options)
+        return {**result, "started": after["started"], "step": recorded_step(after["step"])}
+
+    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+        """Save the progress on the host, and return what follows."""
+        update, after = self.update(options), options["after"]
+        if not kind_of(update).by_tasks:
+            raise Refused(f"{update['id']} has no task files", remedy="Use mailops.exchange.update_install")
+        step = after["step"] if after else options["step"]
+        if step["step"] == "stage_package":
+            return _prepare(session, update, step, ran=bool(after))
+        return self._conclude(session, update, options) if after else _begin(session, update, step)
+
+    def _conclude(self, session: Session, update: Mapping[str, Any], options: dict[str, Any]) -> dict[str, Any]:
+        """Take the result of the tasks: they run again, or the update is installed."""
+        after, new = options["after"], read_articles(options["articles"])
+        step, articles = after["step"], read_articles([*after["articles"], *new])
+        restart = {"always": True, "never": False}.get(update["restart"], options["restart"])
+        boot = session.boot_time()
+        if options["again"]:
+            _check_progress(update, after, new)
+            following = {**after, "articles": articles, "round": after["round"] + 1, "restart_after": restart and boot}
+            return {"changed": True, "next": following, "msg": f"The tasks of {update['id']} run again."}
+        if after["resumed"]:
+            # The interrupted tasks could not report what they had installed.
+            articles = read_articles([*articles, *after["resumed"]])
+        restart_due = restart or step.get("restart_due", False)
+        update_progress.save(session, update["id"], FINISHED, articles, boot if restart else None)
+        harms = of_run(self.harmful_updates(options), articles)
+        return {
+            "changed": True,
+            "before": {"articles": []},
+            "after": {"articles": names(articles)},
+            "articles": articles,
+            "restart_required": restart_due,
+            # A restart between two rounds also serves the installers before them.
+            "boot_time": boot if restart else after["boot_time"],
+            "due": [f"{session.host}: {what}. {remedy}" for what, remedy in harms],
+            "msg": f"The tasks of {update['id']} have ended.{' A restart is needed.' if restart else ''}",
+        }
+
+
+def _prepare(session: Session, update: Mapping[str, Any], step: Mapping[str, Any], *, ran: bool) -> dict[str, Any]:
+    """Have the tasks for the download run, if there are any. Then save that the server needs the update."""
+    if update["prepare"] and not ran:
+        return {"next": {"file": update["prepare"], "step": step, "articles": []}}
+    update_progress.save(session, update["id"], PREPARED, step["articles"])
+    return {"changed": True, "before": step["before"], "after": step["after"], "msg": f"{update['id']} is prepared."}
+
+
+def _begin(session: Session, update: Mapping[str, Any], step: Mapping[str, Any]) -> dict[str, Any]:
+    """Have the tasks of an update run, unless an earlier run has finished them."""
+    found, boot = update_progress.observe(session, update["id"]), session.boot_time()
+    if found["state"] == FINISHED and found["articles"] == step["articles"]:
+        due = found["restart_pending"] or step.get("restart_due", False)
+        return {"restart_required": due, "boot_time": boot, "msg": f"The tasks of {update['id']} have run already."}
+    update_progress.save(session, update["id"], BEGUN, step["articles"])
+    incomplete_recovery.reset_health_baseline(session)
+    resumed = found["articles"] if found["state"] == BEGUN else []
+    begun = {"file": update["tasks"], "step": step, "articles": [], "round": 1, "resumed": resumed, "boot_time": boot}
+    return {"changed": True, "next": begun}
+
+
+def _check_progress(update: Mapping[str, Any], after: Mapping[str, Any], new: list[dict[str, str]]) -> None:
+    """Raise Refused if the tasks would run again without end."""
+    remedy = "See on the server why, in the update history of Windows or the log of your tool. Then rerun"
+    if new and all(each in after["articles"] for each in new):
+        raise Refused(f"{', '.join(names(new))} was installed twice: Windows may have rolled it back", remedy=remedy)
+    if after["round"] >= ROUNDS:
+        raise Refused(f"{update['id']} is not complete after its tasks have run {ROUNDS} times", remedy=remedy)

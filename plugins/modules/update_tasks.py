@@ -1,0 +1,129 @@
+#!/usr/bin/python
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Documentation of the action update_tasks, which runs on the control node."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+---
+module: update_tasks
+short_description: "Internal: Keep track of an update that is a task file"
+version_added: 1.1.0
+description:
+  - The role C(mailops.exchange.update_tasks) calls it with O(step) before the tasks of an update, and with O(after)
+    each time that they have run.
+  - It saves the progress in the state file of the server, so that a rerun repeats interrupted tasks, and no others.
+  - It fails if the tasks ask to run again for the sixth time, or after they have installed nothing but the same KB
+    articles again.
+options:
+  after:
+    description:
+      - RV(next) of the previous call.
+    type: dict
+  restart:
+    description:
+      - Whether the tasks need a restart.
+    type: bool
+    default: true
+  again:
+    description:
+      - Whether the tasks have to run again, after that restart.
+    type: bool
+    default: false
+  articles:
+    description:
+      - What the tasks have installed, as KB numbers, titles, or dictionaries with C(kb) and C(title).
+    type: list
+    elements: raw
+    default: []
+  problem:
+    description:
+      - Why the tasks have failed. The step then fails, and the host is not contacted.
+    type: str
+extends_documentation_fragment:
+  - mailops.exchange.attributes
+  - mailops.exchange.attributes.CHANGES
+  - mailops.exchange.update
+  - mailops.exchange.step
+seealso:
+  - module: mailops.exchange.update_install
+author:
+  - the mailops.exchange contributors (@mailops-exchange)
+"""
+
+EXAMPLES = r"""
+---
+- name: Save that the tasks begin
+  mailops.exchange.update_tasks:
+    update: site-tool
+    step: "{{ exchange_roll_step }}"
+  register: begun
+
+- name: Save that they have ended, and need no restart
+  mailops.exchange.update_tasks:
+    update: site-tool
+    after: "{{ begun.next }}"
+    restart: false
+"""
+
+RETURN = r"""
+---
+msg:
+  description: The result, in a sentence.
+  returned: always
+  type: str
+  sample: The tasks of windows-updates have ended. A restart is needed.
+next:
+  description: The task C(file) that has to run now, with the progress so far.
+  returned: until the step has ended
+  type: dict
+  sample:
+    file: /srv/exchange/patch.yml
+    round: 1
+articles:
+  description: What the tasks have installed, for the change record.
+  returned: when the installation has ended
+  type: list
+  elements: dict
+  sample:
+    - {kb: KB5066782, title: 2025-10 Cumulative Update for Microsoft server operating system version 21H2}
+restart_required:
+  description: Whether a restart has to follow. It is V(null) in check mode.
+  returned: when the installation has ended
+  type: bool
+  sample: true
+boot_time:
+  description: The value for the option of M(mailops.exchange.host_restart).
+  returned: when the installation has ended
+  type: str
+  sample: "20261122101500.500000+060"
+due:
+  description: Follow-up tasks, if an installed article is known to harm Exchange.
+  returned: when the installation has ended
+  type: list
+  elements: str
+  sample: []
+before:
+  description: The state before the step.
+  returned: when the step has ended
+  type: dict
+  sample:
+    articles: []
+after:
+  description: The state after it.
+  returned: when the step has ended
+  type: dict
+  sample:
+    articles: [KB5066782]
+step:
+  description: Keys of O(step) for the change record.
+  returned: when the step has ended
+  type: dict
+  sample:
+    index: 4
+    host: ex1
+    step: install_update
+    object: windows-updates
+"""

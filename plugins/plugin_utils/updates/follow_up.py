@@ -1,0 +1,64 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What is left after a plan: follow-up tasks of its updates, and newer updates. No digest covers it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from . import security
+from .kinds import kind_of
+from .patches import newer_updates
+from .task_updates import names
+
+Entries = Mapping[str, Mapping[str, Any]]
+# V: each of Microsoft's posts on a security update advises it.
+HEALTH_CHECKER = "Run Microsoft's HealthChecker.ps1 (https://aka.ms/ExchangeHealthChecker) to see what else is needed."
+
+
+def follow_up_tasks(exchange: Mapping[str, Any], keys: Sequence[str], catalogue: Entries) -> list[str]:
+    """Return what an administrator has to do after these updates of a server. ``exchange``: its data before them."""
+    entries = [catalogue[key] for key in keys]
+    builds = [entry["result"]["build"] for entry in entries if kind_of(entry).by_build]
+    # A security update contains the earlier ones that the server has left out.
+    skipped = [entry for build in builds for entry in _between(catalogue, exchange["build"], build)]
+    texts = dict.fromkeys(filter(None, (entry.get("afterwards") for entry in (*skipped, *entries))))
+    return [*texts, *([HEALTH_CHECKER] if builds and exchange.get("role") != "tools" else [])]
+
+
+def _between(catalogue: Entries, before: object, after: object) -> Iterator[Mapping[str, Any]]:
+    for entry in catalogue.values():
+        if kind_of(entry).one_of_many and security.has_update(entry, after) and not security.has_update(entry, before):
+            yield entry
+
+
+def still_lacking(final: Entries, catalogue: Entries) -> tuple[dict[str, list[str]], list[str]]:
+    """Return host -> the security updates that it lacks after a plan, and notices about them.
+
+    ``final``: ``product`` and ``build`` of each host after the plan.
+    """
+    lacks: dict[str, list[str]] = {}
+    hosts: dict[str, list[str]] = {}
+    for name, level in sorted(final.items()):
+        releases, how = newer_updates(catalogue, str(level["product"]), level["build"])
+        if releases:
+            lacks[name] = releases
+            hosts.setdefault(f"there is a newer update: {releases[-1]}. {how}", []).append(name)
+    return lacks, [f"{', '.join(some)}: {text}" for text, some in hosts.items()]
+
+
+def unapproved_articles(approved: Mapping[str, Any], plan: Mapping[str, Any]) -> list[str]:
+    """Return, for each server, the KB articles of a plan that the approved one has not listed."""
+    then, now = (
+        {(step["host"], step["object"]): names(step["articles"]) for step in each["steps"] if "articles" in step}
+        for each in (approved, plan)
+    )
+    new = {where: [name for name in found if name not in then.get(where, ())] for where, found in now.items()}
+    return [
+        f"{host}: {key} now includes {', '.join(found)}, which the approved plan did not list."
+        for (host, key), found in new.items()
+        if found
+    ]

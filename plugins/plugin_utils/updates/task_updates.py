@@ -1,0 +1,107 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Updates without a package, which are task files or a restart: whether a server needs one, and its KB articles.
+
+The data of a server has a row for each in ``update_tasks``:
+
+* ``state``: how far a run has come with it there: none, prepared, begun or finished. ``articles``: those of its plan;
+* ``check``: the task file that finds out whether the server needs it, or None;
+* ``answer``: the result of that file, if it was run: ``needed``, ``articles``, ``problem``. For a restart, that
+  of Windows.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from .security import LOOKED_AT
+from .server_state import server_state
+
+KEY = "update_tasks"
+WINDOWS_UPDATES, PENDING_RESTART = "windows-updates", "pending-restart"
+"""The keys of the built-in entries."""
+PREPARED, BEGUN, FINISHED = "prepared", "begun", "finished"
+_NUMBER = re.compile(r"(?:KB)?\s*(\d{6,7})", re.IGNORECASE)
+_TITLE, _MOST = 200, 500
+"""Most characters of a title, and most articles, so that they fit into a state file."""
+_ANSWERS = {"true": True, "yes": True, "false": False, "no": False}
+
+Article = dict[str, str]
+"""``kb`` (KBnnnnnnn, or "" if it has none) and ``title``."""
+
+
+def read_articles(reported: Any) -> list[Article]:
+    """Return the articles that a task file has reported: numbers, titles, or updates as win_updates returns them."""
+    rows = reported if isinstance(reported, list) else [reported] if reported else []
+    found = {(each["kb"], each["title"]): each for each in map(_article, rows[:_MOST])}
+    return [found[key] for key in sorted(found)]
+
+
+def _article(reported: Any) -> Article:
+    row = reported if isinstance(reported, Mapping) else {"kb": reported, "title": reported}
+    given = row.get("kb")
+    numbers = [_NUMBER.fullmatch(str(each).strip()) for each in (given if isinstance(given, list) else [given])]
+    kb = next((f"KB{number[1]}" for number in numbers if number), "")
+    title = " ".join(str(row.get("title") or "").split())[:_TITLE]
+    return {"kb": kb, "title": kb if _NUMBER.fullmatch(title) or not title else title}
+
+
+def names(articles: Iterable[Mapping[str, str]]) -> list[str]:
+    """Return the numbers of articles, or their titles if they have none."""
+    return list(dict.fromkeys(each["kb"] or each["title"] for each in articles))
+
+
+def row_of(found: Mapping[str, Any], key: str) -> Mapping[str, Any]:
+    """Return the row of an update in the data of a server. It is empty for an update with a package."""
+    row: Mapping[str, Any] = (found.get(KEY) or {}).get(key) or {}
+    return row
+
+
+def articles_of(row: Mapping[str, Any]) -> list[Article]:
+    """Return the articles that a server gets: those that its check has found now, or else those of an earlier run."""
+    return read_articles((row.get("answer") or row).get("articles"))
+
+
+def is_needed(entry: Mapping[str, Any], found: Mapping[str, Any]) -> bool:
+    """Return whether a server needs an update without a package. ``found``: its data."""
+    row, server = row_of(found, str(entry["id"])), server_state(found)
+    state, answer = row.get("state"), row.get("answer")
+    if not entry.get("tasks") and server.maintained and server.installing:
+        # The restart may be that of an installer which is still running. The run restarts the server after it.
+        return False
+    if state == BEGUN and server.maintained:
+        return True
+    if state == FINISHED:
+        # A check that says yes every time must not repeat the tasks. One that names articles has found new work.
+        return bool(answer and _said(answer) and articles_of(row))
+    if answer:
+        return bool(_said(answer))
+    # Without a check, no server can show that it has the update.
+    return state in (PREPARED, BEGUN) or not entry.get(LOOKED_AT)
+
+
+def is_unprepared(entry: Mapping[str, Any], row: Mapping[str, Any]) -> bool:
+    """Return whether a run has to download an update, or to save the result of its check, before any maintenance."""
+    return bool(row.get("answer") or (entry.get("prepare") and row.get("state") not in (PREPARED, BEGUN)))
+
+
+def failed_check(entry: Mapping[str, Any], row: Mapping[str, Any]) -> tuple[str, str] | None:
+    """Return why the check of an update has no result for a server, and what to do, or None."""
+    answer = row.get("answer")
+    if not answer or (_said(answer) is not None and not answer.get("problem")):
+        return None
+    what = f"Whether the server needs {entry['id']} is not known"
+    if answer.get("problem"):
+        return f"{what}: {str(answer['problem']).rstrip('.')}.", "Remove the cause, and rerun."
+    return (
+        f"{what}: {row.get('check')} has not set update_tasks_needed to true or false.",
+        "Set it there with ansible.builtin.set_fact, for every server.",
+    )
+
+
+def _said(answer: Mapping[str, Any]) -> bool | None:
+    return _ANSWERS.get(str(answer.get("needed")).strip().lower())

@@ -1,0 +1,21 @@
+---
+argument_specs:
+  main:
+    short_description: "Internal: Carry out a step of an update that is a task file"
+    version_added: 1.1.0
+    description: &used
+      - The role C(mailops.exchange.exchange_roll) calls it, and describes the settings.
+    options:
+      exchange_roll_step:
+        description: The step of the plan, C(stage_package) or C(install_update).
+        type: dict
+        required: true
+  check:
+    short_description: "Internal: Find out whether the server needs the updates that are task files"
+    version_added: 1.1.0
+    description: *used
+    options:
+      exchange_roll_found:
+        description: The facts of the server, from M(mailops.exchange.host_look).
+        type: dict
+        required: true

@@ -1,0 +1,33 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Forget the answer of another update
+  ansible.builtin.set_fact:
+    update_tasks_needed: ""
+    update_tasks_articles: []
+    update_tasks_problem: ""
+
+- name: Run the check of the update
+  block:
+    # It also runs for a plan, which is in check mode. Ansible's own setting decides whether its results are hidden.
+    - name: Run the check of the update
+      ansible.builtin.include_tasks:
+        file: "{{ exchange_roll_found.update_tasks[update_tasks_key].check }}"
+        apply:
+          check_mode: false
+          no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
+
+  rescue:
+    - name: Record why the check has failed, for the preflight checks and the plan
+      ansible.builtin.set_fact:
+        update_tasks_problem: "{{ update_tasks_failure }}"
+
+- name: Add the answer to the facts of the server # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    exchange_roll_found: "{{ exchange_roll_found | combine({'update_tasks': {update_tasks_key: {'answer': update_tasks_answer}}}, recursive=true) }}"
+  vars:
+    update_tasks_answer:
+      needed: "{{ update_tasks_needed }}"
+      articles: "{{ update_tasks_articles }}"
+      problem: "{{ update_tasks_problem }}"

@@ -1,0 +1,22 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# One step of an update that is a task file (exchange_roll_step). In check mode the plan predicts it, and no file runs.
+
+- name: Begin the step
+  mailops.exchange.update_tasks:
+    update: "{{ exchange_roll_step.object }}"
+    step: "{{ exchange_roll_step }}"
+  register: update_tasks_result
+
+- name: Run the tasks of the update
+  ansible.builtin.include_tasks: round.yml
+  vars:
+    update_tasks_key: "{{ exchange_roll_step.object }}"
+  when: update_tasks_result.next is defined
+
+- name: Record whether a restart has to follow # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    exchange_roll_installed: "{{ update_tasks_result }}"
+  when: exchange_roll_step.step == 'install_update'

@@ -1,0 +1,59 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Runs the task file once, and includes itself if the tasks ask for that. The module update_tasks limits how often.
+
+- name: Set what the tasks report unless they say otherwise
+  ansible.builtin.set_fact:
+    update_tasks_restart: true
+    update_tasks_again: false
+    update_tasks_articles: []
+    update_tasks_problem: ""
+
+- name: Run the tasks of the update
+  block:
+    - name: Restart the server before the tasks run again, and wait until it is back
+      mailops.exchange.host_restart:
+        reason: "{{ update_tasks_key }}"
+        boot_time: "{{ update_tasks_result.next.restart_after }}"
+      when: update_tasks_result.next.restart_after | default('', true) | length > 0
+
+    - name: Announce that the run will send no heartbeat for a while
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: still
+        rolespec_validate: false
+      vars:
+        exchange_roll_silent: true
+
+    - name: Run the tasks of the update
+      ansible.builtin.include_tasks:
+        file: "{{ update_tasks_result.next.file }}"
+        apply:
+          no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
+
+  rescue:
+    - name: Record why they have failed
+      ansible.builtin.set_fact:
+        update_tasks_problem: "{{ update_tasks_failure }}"
+
+- name: Check that no other run has taken over the server
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: still
+    rolespec_validate: false
+
+- name: Save the result of the tasks
+  mailops.exchange.update_tasks:
+    update: "{{ update_tasks_key }}"
+    after: "{{ update_tasks_result.next }}"
+    restart: "{{ update_tasks_restart }}"
+    again: "{{ update_tasks_again }}"
+    articles: "{{ update_tasks_articles }}"
+    problem: "{{ update_tasks_problem }}"
+  register: update_tasks_result
+
+- name: Run the tasks again
+  ansible.builtin.include_tasks: round.yml
+  when: update_tasks_result.next is defined
