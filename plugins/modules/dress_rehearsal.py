@@ -41,6 +41,12 @@ options:
     description:
       - Its end. By default C(mailops_exchange_stop_after).
     type: str
+  rehearsed:
+    description:
+      - Whether the update requires a successful rehearsal, for this summary. By default C(mailops_exchange_rehearsed).
+    type: bool
+    default: false
+    version_added: 1.1.0
   gates:
     description:
       - Results of the gates on the real servers. The rehearsal treats closed ones as resolved, and lists them.

@@ -9,12 +9,15 @@ AWX shows a fixed text on the page of an approval. So the job before the approva
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..files import printable
+from ..updates.rollback import rollback_plans
 from . import rehearsal_report
-from .expected_outages import format_estimate, summarise_names
+from .expected_outages import events, format_estimate, format_offset, outages, summarise_names
+from .rollback import receivers
+from .service_gaps import without_server
 
 
 def request_approval(
@@ -23,49 +26,72 @@ def request_approval(
     gates: Sequence[Mapping[str, Any]],
     rehearsal: Mapping[str, Any],
     window: tuple[str, str, float],
+    *,
+    rehearsal_required: bool = False,
 ) -> list[str]:
     """Return the lines. Empty if there is nothing to approve.
 
-    gates: results of the gates. rehearsal: report of the dress rehearsal. window: beginning and end of the maintenance
-    window as the operator has written them, or empty texts, and the seconds between them.
+    gates: results of the gates. rehearsal: report of the dress rehearsal. window: start and end of the maintenance
+    window with their time zone, or empty texts, and the seconds between them.
     """
     if not plan.get("changes"):
         return []
-    begin, end, length = window
     lines = [
         f"TO BE APPROVED  {plan['title']}",
         f"  Plan: {plan['digest']}",
         f"  Servers: {', '.join(host for wave in plan['waves'] for host in wave) or 'none'}",
     ]
     if plan.get("left_out"):
-        lines.append(f"  Left out by a limit: {', '.join(plan['left_out'])}")
+        lines.append(f"  Excluded by a limit: {', '.join(plan['left_out'])}")
     lines += [
-        f"  Begins: {f'at {begin}, or at once if it is approved later' if begin else 'at once, when it is approved'}",
-        f"  Takes: about {format_estimate(schedule['seconds'])}",
+        *_describe_window(plan, schedule, *window),
+        *_describe_impact(plan, schedule),
+        f"  Rehearsal: {rehearsal_report.in_words(rehearsal)}",
+        *_list_unverified(gates),
     ]
-    if end:
-        late = [
-            host
-            for wave, time in zip(plan["waves"], schedule["waves"], strict=True)
-            for host in wave
-            if time["from"] >= length
-        ]
-        over = f". Left for another night: {summarise_names(late)}" if late else ""
-        lines.append(f"  No server is begun after: {end}{over}")
-    lines.append(f"  Rehearsal: {rehearsal_report.in_words(rehearsal)}")
-    closed = [row for row in gates if row["result"] == "failed" and not row.get("overridden")]
-    lines += [f"  Closed gate, which stops the update: {row['title']}, {row['host'] or 'all'}" for row in closed]
+    failed = [row for row in gates if row["result"] == "failed" and not row.get("overridden")]
+    lines += [f"  WILL NOT START: a preflight check failed: {row['title']} ({row['host'] or 'all'})" for row in failed]
+    if rehearsal_required and not plan["resumes"] and not (rehearsal and rehearsal_report.has_succeeded(rehearsal)):
+        lines.append("  WILL NOT START: mailops_exchange_rehearsed requires a successful rehearsal. Deny this request.")
     # Whoever launches the workflow has written parts of these lines, and must not be able to add others.
-    return [printable.line(line) for line in (*lines, *_list_unproved(gates))]
+    return [printable.line(line) for line in lines]
 
 
-def _list_unproved(gates: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Return what no server has proved: statements and overrides, each with the servers for which it counts."""
+def _describe_window(
+    plan: Mapping[str, Any], schedule: Mapping[str, Any], start: str, end: str, length: float
+) -> Iterator[str]:
+    """Yield when the update runs, and what a late approval does."""
+    yield f"  Start: {start or 'as soon as you approve'}"
+    yield f"  Duration: about {format_estimate(schedule['seconds'])}"
+    if end:
+        waves = zip(plan["waves"], schedule["waves"], strict=True)
+        late = [host for wave, time in waves if time["from"] >= length for host in wave]
+        postponed = f" Probably left for the next window: {summarise_names(late)}." if late else ""
+        yield f"  End: {end}. No server's update starts after that, even if you approve later.{postponed}"
+    else:
+        yield "  End: none. However late you approve, the update starts immediately" + (
+            " once the start time has passed." if start else "."
+        )
+    if start:
+        yield "  While the approved job waits for the start, other updates stay pending in AWX."
+
+
+def _describe_impact(plan: Mapping[str, Any], schedule: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the user downtime and what cannot be undone, in the words of the plan."""
+    downtime = events(outages(plan, schedule))
+    yield "  User downtime (hours:minutes after the start):" if downtime else "  User downtime: none expected"
+    yield from (f"  - {format_offset(each['from'])}  {each['words']}" for each in downtime)
+    for way in rollback_plans(plan["entries"], receivers(plan), without_server(plan)):
+        yield f"  {'Cannot be undone' if way.restoring else 'Rollback'}: {way.short} {way.lost}".rstrip()
+
+
+def _list_unverified(gates: Sequence[Mapping[str, Any]]) -> list[str]:
+    """Return the confirmations and overrides, each with the servers for which it counts."""
     told: dict[str, list[str]] = {}
     for row in gates:
         for each in row.get("statement") or ():
-            told.setdefault(f"{row['title']}, stated by {each['who']}", []).append(row["host"] or "all")
+            told.setdefault(f"{row['title']}, confirmed by {each['who']}", []).append(row["host"] or "all")
         if row.get("overridden"):
             told.setdefault(f"{row['title']}, overridden: {row['overridden']}", []).append(row["host"] or "all")
     lines = [f"  - {what} ({summarise_names(list(dict.fromkeys(hosts)))})" for what, hosts in told.items()]
-    return ["  Taken on trust, because no server proves it:", *lines] if lines else []
+    return ["  Not verified on the servers:", *lines] if lines else []

@@ -88,6 +88,12 @@ def window(written: Any) -> float:
     return moment.to_epoch_seconds()
 
 
+def with_zone(written: Any) -> str:
+    """Return a time as it was written, with the time zone of the control node if it has none. Raises InvalidDate."""
+    moment = read(written)
+    return str(written) if moment.has_zone else f"{written} {moment.at.astimezone().tzname()}"
+
+
 def _zone(text: str | None) -> Any:
     if text is None:
         return None

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -73,4 +74,17 @@ def test_in_a_job_of_awx_the_output_ends_with_what_is_to_be_approved(
     monkeypatch.setattr(dress_rehearsal, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     played(**given, stop_after="2099-01-11 04:00+01:00")
     request = capsys.readouterr().out.partition("TO BE APPROVED")[2]
-    assert "Begins: at 2026-01-10 22:00+01:00" in request and "another night" not in request
+    assert "Start: 2026-01-10 22:00+01:00" in request and "next window" not in request
+    played(**given, stop_after="2099-01-11 04:00")
+    assert f"End: 2099-01-11 04:00 {datetime(2099, 1, 11).astimezone().tzname()}." in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("outcome", ["done", "failed"])
+def test_the_approver_is_warned_if_a_required_rehearsal_failed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], played: Any, outcome: str
+) -> None:
+    (tmp_path / "lab/__main__.py").write_text(LAB.replace('"done"', repr(outcome)))
+    monkeypatch.setattr(dress_rehearsal, "load_extra_vars", lambda loader: {"awx_job_id": 7})
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    played(plan=plan, schedule=make_schedule(plan, {}), rehearsed=True)
+    assert ("WILL NOT START" in capsys.readouterr().out) is (outcome == "failed")

@@ -15,7 +15,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.callback import change_record
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record import rehearsal_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.approval_request import request_approval
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import events, outages
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.gate_summary import summarise_gates, verdict_words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import (
     approved_by,
@@ -64,13 +66,29 @@ def test_who_approves_reads_what_happens_when_and_what_nobody_has_proved() -> No
     window = "2026-11-22 22:00+01:00", "2026-11-22 22:10+01:00", 600.0
     text = "\n".join(request_approval({**plan, "left_out": ["n3"]}, schedule, gates, report, window))
     first, last = plan["waves"]
-    assert f"  Plan: {plan['digest']}\n  Servers: {first[0]}, {last[0]}\n  Left out by a limit: n3" in text
-    assert "Begins: at 2026-11-22 22:00+01:00, or at once if it is approved later\n" in text
-    assert f"begun after: 2026-11-22 22:10+01:00. Left for another night: {last[0]}" in text
-    assert "Rehearsal: The last dress rehearsal of this plan was on 20 November 2026, 16:30 UTC: done." in text
-    assert "Closed gate, which stops the update: Disk, n1" in text
-    assert text.endswith("Taken on trust, because no server proves it:\n  - Reached, stated by A. Rossi (n1, n2)")
-    assert "Begins: at once, when it is approved" in request_approval(plan, schedule, [], report, ("", "", 0.0))[3]
+    assert f"  Plan: {plan['digest']}\n  Servers: {first[0]}, {last[0]}\n  Excluded by a limit: n3" in text
+    assert "Start: 2026-11-22 22:00+01:00\n" in text and "other updates stay pending" in text
+    assert "End: 2026-11-22 22:10+01:00. No server's update starts after that" in text
+    assert f"left for the next window: {last[0]}." in text
+    assert f"Rehearsal: {rehearsal_report.in_words(report)}" in text
+    assert "Not verified on the servers:\n  - Reached, confirmed by A. Rossi (n1, n2)" in text
+    assert text.endswith("WILL NOT START: a preflight check failed: Disk (n1)")
+
+
+def test_the_approver_reads_the_downtime_and_what_cannot_be_undone() -> None:
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    schedule = make_schedule(plan, {})
+    text = "\n".join(request_approval(plan, schedule, [], {}, ("", "", 0.0)))
+    downtime = events(outages(plan, schedule))
+    assert downtime and all(each["words"] in text.partition("User downtime")[2] for each in downtime)
+    assert SP2["title"] in text.partition("Cannot be undone: ")[2].partition("\n")[0]
+    assert "Start: as soon as you approve" in text and "WILL NOT START" not in text
+
+
+def test_the_approver_reads_that_a_late_approval_starts_an_update_without_an_end() -> None:
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    lines = request_approval(plan, make_schedule(plan, {}), [], {}, ("2026-11-22 22:00+01:00", "", 0.0))
+    assert any("However late you approve, the update starts immediately" in line for line in lines)
 
 
 def test_no_answer_of_a_survey_adds_a_line_for_the_approver() -> None:
