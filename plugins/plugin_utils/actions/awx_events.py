@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Output in the form that a job of AWX can show: in short pieces, each with the host that it concerns.
+"""Output in the form that a job of AWX can show: in short pieces, each with its host, and without long pauses.
 
 ansible-runner makes an event of each call of ``display`` [V, ansible_runner/display_callback]. AWX shows 1,024
 characters of an event, colours included (EVENT_STDOUT_MAX_BYTES_DISPLAY), and finds the events of a host by ``host`` in
@@ -11,8 +11,10 @@ their data [V, awx/api/serializers.py, awx/main/tasks/callback.py]. On a termina
 from __future__ import annotations
 
 import multiprocessing
-from collections.abc import Iterable, Iterator
+import time
+from collections.abc import Callable, Iterable, Iterator
 from functools import wraps
+from threading import Thread
 from typing import Any
 
 from ansible.utils.display import Display
@@ -21,6 +23,9 @@ LONGEST = 1000
 _COLOUR = 12
 """Characters that a colour adds to a line."""
 _OF_EVENT = ("uuid", "event", "res")
+SILENCE = 180.0
+"""Seconds without output after which a job prints a line. In some Kubernetes clusters AWX loses a job that is silent
+for five minutes [V, https://github.com/ansible/awx/issues/12530]."""
 
 
 class Page(str):
@@ -42,11 +47,30 @@ def runner() -> Any:
     return getattr(Display.display, "__globals__", {}).get("event_context")
 
 
+class KeepAlive:
+    """Prints a line when a job has been silent for too long, whichever task it waits for."""
+
+    def __init__(self, show: Callable[[str], None]) -> None:
+        """Start with the current time."""
+        self._show, self.last_output = show, time.monotonic()
+
+    def run(self) -> None:
+        """Watch the output until the process ends."""
+        while True:
+            left = self.last_output + SILENCE - time.monotonic()
+            if left > 0:
+                time.sleep(left)
+            else:
+                self.last_output = time.monotonic()
+                self._show(f"Still running at {time.strftime('%H:%M %Z')}.")
+
+
 def split_output_into_events(display: Display) -> None:
-    """Split all output into events if ansible-runner has started this run."""
+    """Split all output into events, and keep the job alive, if ansible-runner has started this run."""
     context, show = runner(), display.display
     if context is None or hasattr(show, "in_events"):
         return
+    keep_alive = KeepAlive(show)
 
     @wraps(show)
     def display_in_events(msg: str, *args: Any, **kwargs: Any) -> None:
@@ -54,6 +78,8 @@ def split_output_into_events(display: Display) -> None:
             # This is a worker. Its output goes through the process that started it.
             show(msg, *args, **kwargs)
             return
+        if not kwargs.get("log_only"):
+            keep_alive.last_output = time.monotonic()
         coloured = bool(args[0] if args else kwargs.get("color"))
         pieces = getattr(msg, "pieces", None) or (("", msg),)
         with context.display_lock:
@@ -63,6 +89,8 @@ def split_output_into_events(display: Display) -> None:
 
     vars(display_in_events)["in_events"] = True
     vars(display)["display"] = display_in_events
+    if multiprocessing.parent_process() is None:
+        Thread(target=keep_alive.run, daemon=True).start()
 
 
 class _EventContext:

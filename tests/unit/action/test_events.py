@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pickle
 from threading import RLock
+from types import SimpleNamespace
 from typing import Any, cast
 
 import pytest
@@ -17,6 +18,7 @@ from ansible.utils.display import Display
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import awx_events as awx_events
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx_events import (
     LONGEST,
+    KeepAlive,
     Page,
     events,
     split_output_into_events,
@@ -77,6 +79,7 @@ def shown(monkeypatch: pytest.MonkeyPatch, text: str, **local: Any) -> list[tupl
     runner = Runner(**local)
     screen = Screen(runner)
     monkeypatch.setattr(awx_events, "runner", lambda: runner)
+    monkeypatch.setattr(KeepAlive, "run", lambda self: None)
     for unused in range(2):
         split_output_into_events(cast("Display", screen))
     screen.display(text)
@@ -98,3 +101,21 @@ def test_a_long_failure_goes_on_beside_the_event_of_its_task(monkeypatch: pytest
     first, *others = shown(monkeypatch, "\n".join(["What to do: look."] * 100), **of_task)
     assert first[1] == of_task and others
     assert all(told == {"host": "mbx1"} for unused, told in others)
+
+
+def test_a_silent_job_prints_a_line_every_three_minutes(monkeypatch: pytest.MonkeyPatch) -> None:
+    now, printed = [0.0], list[float]()
+
+    def sleep(seconds: float) -> None:
+        if now[0] == 0:
+            keep_alive.last_output = 100.0
+        now[0] += seconds
+        if now[0] > 700:
+            raise SystemExit
+
+    clock = SimpleNamespace(monotonic=lambda: now[0], sleep=sleep, strftime=str)
+    monkeypatch.setattr(awx_events, "time", clock)
+    keep_alive = KeepAlive(lambda text: printed.append(now[0]))
+    with pytest.raises(SystemExit):
+        keep_alive.run()
+    assert printed == [280, 460, 640]
