@@ -125,6 +125,8 @@ def test_the_rest_of_a_plan_names_the_servers_that_an_earlier_run_has_finished()
         world.do(step)
     world.hosts["mbx1"]["backup_due"] = {"update": "exchange2003-sp2", "noted": True}
     assert "has updated mbx1: send a message through it" in planned(world, **approved)["due"][-1]
+    # The role passes an empty address if none is set.
+    assert "has updated mbx1: send a message through it" in planned(world, **approved, mail_test="")["due"][-1]
     assert planned(world, **approved, mail_test="tests@example.com")["due"] == []
 
 
