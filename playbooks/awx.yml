@@ -2,7 +2,7 @@
 # Sets up AWX or Automation Controller: job templates with their surveys, a workflow with an approval, credential types.
 # Needs the collection awx.awx. ansible-playbook mailops.exchange.awx -e @awx.yml
 
-- name: Set up AWX for updates of Exchange
+- name: Configure AWX for Exchange updates
   hosts: localhost
   connection: local
   strategy: ansible.builtin.linear
@@ -14,7 +14,7 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Make job templates, workflow and credential types
+    - name: Create the job templates, the workflow and the credentials
       ansible.builtin.import_role:
         name: mailops.exchange.awx_setup
         rolespec_validate: false

@@ -36,6 +36,13 @@
         tasks_from: settings
         rolespec_validate: false
 
+    - name: Check the maintenance window of a workflow in AWX
+      ansible.builtin.import_role:
+        name: mailops.exchange.preflight
+        tasks_from: window
+        rolespec_validate: false
+      when: awx_workflow_job_id is defined or tower_workflow_job_id is defined
+
 - name: Read the domain controllers
   hosts: "{{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([]) }}"
   strategy: ansible.builtin.linear

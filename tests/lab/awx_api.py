@@ -3,16 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Simulate AWX's API (version 2) in memory, as far as the modules of awx.awx need it to create objects.
 
-It also shows how AWX passes variables and credentials to a job.
+It also shows how AWX passes variables and credentials to a job, who may cancel or relaunch one, and when it times out.
 """
 
 from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 from threading import Thread
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
@@ -28,6 +29,9 @@ PATH = re.compile(r"v2/(?P<kind>\w+)/(?:(?P<id>\d+)/(?:(?P<part>\w+)/)?)?$")
 INCLUDED_IN = {"approval": ("admin",), "execute": ("admin",), "read": ("admin", "execute", "approval"), "admin": ()}
 """Role for a template -> roles that include it [V, awx/main/models/jobs.py and workflow.py: ImplicitRoleField]."""
 ROLES = {"job_templates": ("admin", "execute", "read"), "workflow_job_templates": (*INCLUDED_IN,)}
+
+APPROVAL_FIELDS = ("name", "description", "timeout")
+"""An approval template ignores all others [V, awx/api/serializers.py: WorkflowApprovalTemplateSerializer]."""
 
 
 class _Unsafe(yaml.SafeDumper):
@@ -73,6 +77,16 @@ class Awx:
         """Whether the project's repository can be reached."""
         self.lacks: set[str] = set()
         """Playbooks that the repository lacks."""
+        self.default_job_timeout = 0
+        """The setting *Default Job Timeout*."""
+
+    @classmethod
+    def load(cls, file: Path) -> Awx:
+        """Return an AWX with the ``objects``, ``surveys`` and ``members`` of a JSON file."""
+        awx, saved = cls(), json.loads(file.read_text(encoding="utf-8"))
+        awx.objects = {kind: {each["id"]: each for each in found} for kind, found in saved["objects"].items()}
+        awx.surveys, awx.members = saved["surveys"], saved["members"]
+        return awx
 
     def add(self, kind: str, /, **fields: Any) -> dict[str, Any]:
         """Create an object."""
@@ -123,11 +137,43 @@ class Awx:
             if f"{each}_role" in roles
         )
 
+    def may_cancel(self, team: str, template: dict[str, Any], *, launched_it: bool) -> bool:
+        """Return whether a member of a team may cancel a job or a workflow job.
+
+        [V, awx/main/access.py: JobAccess.can_cancel, WorkflowJobAccess.can_cancel]
+        """
+        return launched_it or self.may(team, "admin", template)
+
+    def may_relaunch(self, team: str, template: dict[str, Any], variables: Collection[str]) -> bool:
+        """Return whether a member of a team may relaunch a job. Its variables include the artifacts of earlier jobs.
+
+        Even the template's admin may not if the survey lacks one of them [V, awx/main/access.py: JobAccess.can_start;
+        awx/main/models/jobs.py: JobLaunchConfig.has_unprompted].
+        """
+        asked = {question["variable"] for question in self.survey(template).get("spec", [])}
+        return self.may(team, "execute", template) and (
+            template.get("ask_variables_on_launch") or {*variables} <= asked
+        )
+
+    def survey(self, template: dict[str, Any]) -> dict[str, Any]:
+        """Return the survey of a template, if it is enabled."""
+        return self.surveys.get(template["related"]["survey_spec"], {}) if template.get("survey_enabled") else {}
+
+    def job_timeout(self, template: dict[str, Any]) -> int:
+        """Return the seconds after which a job is killed, or 0 [V, awx/main/tasks/jobs.py: get_instance_timeout]."""
+        return max(int(template.get("timeout", 0)) or self.default_job_timeout, 0)
+
+    def has_expired(self, approval: dict[str, Any], waited: float) -> bool:
+        """Return whether an approval has timed out [V, awx/main/scheduler/task_manager.py: timeout_approval_node]."""
+        return 0 < int(approval["timeout"]) <= waited
+
     def find(self, kind: str, query: dict[str, str]) -> list[dict[str, Any]]:
         """Return the result of a search. Conditions with ``or__`` are alternatives."""
         searched = [*KINDS] if kind == "unified_job_templates" else [kind]
         either = {name.removeprefix("or__"): value for name, value in query.items() if name.startswith("or__")}
         every = {name: value for name, value in query.items() if not name.startswith("or__")}
+        if "organization__name" in every:
+            every["organization"] = str(self.named("organizations", every.pop("organization__name"))["id"])
         return [
             each
             for one in searched
@@ -158,7 +204,8 @@ class Awx:
             self.surveys[path] = data
             return 200, {}
         if part == "create_approval_template":
-            approval = self.add("workflow_approval_templates", **data)
+            fields = {"timeout": 0} | {name: data[name] for name in APPROVAL_FIELDS if name in data}
+            approval = self.add("workflow_approval_templates", **fields)
             self.objects[kind][int(match["id"])]["related"]["unified_job_template"] = approval["url"]
             return 201, approval
         members = self.members.setdefault(path, [])
@@ -201,7 +248,8 @@ class Awx:
             if used and data.get("inputs", found["inputs"]) != found["inputs"]:
                 # [V, awx/api/serializers.py: CredentialTypeSerializer]
                 return 403, {"detail": "Modifications to inputs are not allowed for credential types that are in use"}
-            found.update(data)
+            approval = kind == "workflow_approval_templates"
+            found.update({name: value for name, value in data.items() if not approval or name in APPROVAL_FIELDS})
             return 200, found
         return self.post(match, parts.path, data)
 

@@ -20,7 +20,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 from threading import Thread
-from typing import IO, Any
+from typing import IO, Any, NamedTuple
 
 from ansible_runner.interface import run
 
@@ -43,6 +43,7 @@ class Job:
     playbook: str
     variables: dict[str, Any]
     limit: str = ""
+    user: str = "anna"
     status: str = "running"
     events: list[dict[str, Any]] = field(default_factory=list)
 
@@ -130,14 +131,17 @@ class Jobs:
         environment: Mapping[str, str] | None = None,
         cancel: Callable[[dict[str, Any]], bool] | None = None,
         launched: str = "manual",
+        user: str = "anna",
+        timeout: int = 0,
     ) -> Job:
         """Run a job to its end.
 
         ``credential``: user and password of a Machine credential. AWX puts the user on the command line and answers the
-        prompt for the password. ``cancel``: returns whether to cancel the job at an event.
+        prompt for the password. ``cancel``: returns whether to cancel the job at an event. ``timeout``: seconds after
+        which the job is killed.
         """
         self._number += 1
-        job = Job(self._number, playbook, dict(variables), limit)
+        job = Job(self._number, playbook, dict(variables), limit, user)
         sent = self._folder / f"job-{job.number}"
         shutil.copytree(self._project, sent / "project")
         # The lab's files next to its inventory belong to the site's project.
@@ -154,6 +158,7 @@ class Jobs:
             (sent / "env/cmdline").write_text(f"-u '{credential[0]}' --ask-pass", encoding="utf-8")
             (sent / "env/passwords").write_text(json.dumps({r"SSH password:\s*?$": credential[1]}), encoding="utf-8")
         (sent / "env/envvars").write_text(json.dumps({**self._environment, **(environment or {})}), encoding="utf-8")
+        (sent / "env/settings").write_text(json.dumps({"job_timeout": timeout}), encoding="utf-8")
         self._work(job, sent, cancel)
         shutil.rmtree(sent)
         return job
@@ -167,7 +172,9 @@ class Jobs:
 
     def _told(self, job: Job, launched: str) -> dict[str, Any]:
         template = {"job_template_id": 9, "job_template_name": f"Exchange {job.playbook}"}
-        return {"job_id": job.number, "job_launch_type": launched, "user_name": "anna", **template}
+        if launched == "workflow":
+            template |= {"workflow_job_id": 1, "workflow_job_name": "Exchange maintenance"}
+        return {"job_id": job.number, "job_launch_type": launched, "user_name": job.user, **template}
 
     def _work(self, job: Job, sent: Path, cancel: Callable[[dict[str, Any]], bool] | None) -> None:
         """Run ansible-runner in three parts, as AWX does [V, awx/main/tasks/receptor.py]."""
@@ -209,49 +216,62 @@ def _give(pipe: IO[bytes], parcel: bytes) -> None:
         pipe.write(parcel)
 
 
+class User(NamedTuple):
+    """A user who has only the roles of one team."""
+
+    name: str
+    team: str
+
+
+Cancel = tuple[User, Callable[[dict[str, Any]], bool]]
+"""The user who cancels a job, and a function that returns whether to do so at an event."""
+
+
 class Templates:
-    """Launches the job templates and the workflow that the API stores."""
+    """Launches the job templates and the workflow that the API stores. Raises PermissionError where AWX answers 403."""
 
     def __init__(self, awx: Awx, jobs: Jobs) -> None:
         self._awx, self._jobs = awx, jobs
 
-    def launch(self, name: str, answers: Mapping[str, Any] | None = None, **more: Any) -> Job:
-        """Launch a job template with answers to its survey. Artifacts of earlier jobs are passed in the same way."""
+    def launch(self, user: User, name: str, answers: Mapping[str, Any] | None = None, **more: Any) -> Job:
+        """Launch a job template with answers to its survey."""
         template = self._awx.named("job_templates", name)
-        survey = self._awx.surveys.get(template["related"]["survey_spec"], {})
-        variables, environment = answered(survey, answers or {}), {}
-        for number in self._awx.members.get(f"{template['url']}credentials/", []):
-            credential = self._awx.objects["credentials"][number]
-            kind = self._awx.objects["credential_types"].get(credential.get("credential_type", 0))
-            if kind:
-                environment |= injected(kind, credential["inputs"])[1]
-        more.setdefault("limit", template.get("limit") or "")
-        return self._jobs.run(template["playbook"].removesuffix(".yml"), variables, environment=environment, **more)
+        _demand(self._awx.may(user.team, "execute", template), user, f"launch {name}")
+        return self._start(user, template, answered(self._awx.survey(template), answers or {}), **more)
 
-    def page(self, job: Job, team: str) -> str:
-        """Return the output of a job as a team sees it. Raises PermissionError if it may not read it."""
-        if not self._awx.may(team, "read", self._awx.named("job_templates", f"Exchange {job.playbook}")):
-            raise PermissionError(f"{team} may not read the job {job.playbook}")
+    def relaunch(self, user: User, job: Job, **more: Any) -> Job:
+        """Relaunch a job on all hosts."""
+        template = self._template_of(job)
+        _demand(self._awx.may_relaunch(user.team, template, job.variables), user, f"relaunch job {job.number}")
+        return self._start(user, template, job.variables, launched="relaunch", **more)
+
+    def page(self, user: User, job: Job) -> str:
+        """Return the output of a job as a user sees it."""
+        _demand(self._awx.may(user.team, "read", self._template_of(job)), user, f"read job {job.number}")
         return job.page
 
     def workflow(
         self,
+        user: User,
         answers: Mapping[str, Any],
+        approver: User,
         approve: Callable[[dict[str, Job]], bool],
-        approvers: str,
         without: Mapping[str, Callable[[dict[str, Any]], dict[str, Any]]],
+        *,
+        waited: float = 0.0,
         **more: Any,
     ) -> dict[str, Job]:
         """Launch the workflow and return its jobs: name of the node -> job. ``more``: options for the job that updates.
 
-        ``approvers``: team of the person who approves. ``without``: nodes whose jobs are skipped -> a function that
-        returns their artifacts, given those so far.
+        ``without``: nodes whose jobs are skipped -> a function that returns their artifacts, given those so far.
+        ``waited``: seconds until the approver answers.
 
-        Artifacts are passed to later jobs, but the workflow's own answers take precedence [V,
-        awx/main/models/workflow.py: get_job_kwargs].
+        Artifacts are passed to later jobs, but the workflow's own answers take precedence. The jobs belong to the user
+        who launched the workflow [V, awx/main/models/workflow.py: get_job_kwargs].
         """
         (template,) = self._awx.objects["workflow_job_templates"].values()
-        given = answered(self._awx.surveys.get(template["related"]["survey_spec"], {}), answers)
+        _demand(self._awx.may(user.team, "execute", template), user, "launch the workflow")
+        given = answered(self._awx.survey(template), answers)
         nodes, jobs, passed = self._awx.objects["workflow_job_template_nodes"], dict[str, Job](), dict[str, Any]()
         reached = {
             number for each in nodes.values() for when in ("success", "always") for number in self._after(each, when)
@@ -260,14 +280,15 @@ class Templates:
         while True:
             name, well = node["identifier"], True
             if name == "approval":
-                if not self._awx.may(approvers, "approval", template):
-                    raise PermissionError(f"{approvers} may not approve")
-                well = approve(jobs)
+                _demand(self._awx.may(approver.team, "approval", template), approver, "approve")
+                (approval,) = self._awx.objects["workflow_approval_templates"].values()
+                well = not self._awx.has_expired(approval, waited) and approve(jobs)
             elif name in without:
                 passed |= without[name](passed)
             else:
-                launched = self._awx.objects["job_templates"][node["unified_job_template"]]["name"]
-                job = self.launch(launched, {**passed, **given}, **(more if name == "apply" else {}))
+                launched = self._awx.objects["job_templates"][node["unified_job_template"]]
+                variables = {**answered(self._awx.survey(launched), {}), **passed, **given}
+                job = self._start(user, launched, variables, launched="workflow", **(more if name == "apply" else {}))
                 jobs[name], well = job, job.status == "successful"
                 passed |= job.artifacts
             after = [*self._after(node, "always"), *(self._after(node, "success") if well else [])]
@@ -275,5 +296,45 @@ class Templates:
                 return jobs
             node = nodes[after[0]]
 
+    def _template_of(self, job: Job) -> dict[str, Any]:
+        (template,) = self._awx.find("job_templates", {"playbook": f"{job.playbook}.yml"})
+        return template
+
+    def _start(
+        self,
+        user: User,
+        template: dict[str, Any],
+        variables: Mapping[str, Any],
+        /,
+        *,
+        cancel: Cancel | None = None,
+        environment: Mapping[str, str] | None = None,
+        launched: str = "manual",
+    ) -> Job:
+        if cancel:
+            allowed = self._awx.may_cancel(cancel[0].team, template, launched_it=cancel[0] == user)
+            _demand(allowed, cancel[0], f"cancel a job of {user.name}")
+        injections: dict[str, str] = {}
+        for number in self._awx.members.get(f"{template['url']}credentials/", []):
+            credential = self._awx.objects["credentials"][number]
+            kind = self._awx.objects["credential_types"].get(credential.get("credential_type", 0))
+            if kind:
+                injections |= injected(kind, credential["inputs"])[1]
+        return self._jobs.run(
+            template["playbook"].removesuffix(".yml"),
+            variables,
+            limit=template.get("limit") or "",
+            environment={**injections, **(environment or {})},
+            cancel=cancel[1] if cancel else None,
+            launched=launched,
+            user=user.name,
+            timeout=self._awx.job_timeout(template),
+        )
+
     def _after(self, node: Mapping[str, Any], when: str) -> list[int]:
         return self._awx.members.get(f"{node['url']}{when}_nodes/", [])
+
+
+def _demand(allowed: bool, user: User, what: str) -> None:
+    if not allowed:
+        raise PermissionError(f"{user.name} ({user.team}) may not {what}")

@@ -8,9 +8,12 @@ from __future__ import annotations
 import json
 import os
 import re
+import shutil
 import subprocess
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from itertools import product
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -28,6 +31,7 @@ from ansible_collections.mailops.exchange.tests.lab.awx_jobs import (
     Job,
     Jobs,
     Templates,
+    User,
     answered,
 )
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving, two_nodes
@@ -37,6 +41,12 @@ GUIDE = ROOT / "docs/awx.md"
 MODULES = ROOT / ".cache/tree/ansible_collections/awx/awx"
 SECRET = "Zirkel-17"
 MANAGERS = "Change managers"
+APPROVER, OPERATOR = User("maria", MANAGERS), User("otto", "Service desk")
+ADMINISTRATOR = User("anna", "Exchange administrators")
+USERS = {"approvers": APPROVER, "operators": OPERATOR, "administrators": ADMINISTRATOR}
+TEAMS = {kind: [user.team] for kind, user in USERS.items()}
+RELEASES = Path(__file__).with_name("awx_releases")
+NEEDS_MODULES = pytest.mark.skipif(not MODULES.exists(), reason="the collection awx.awx could not be fetched")
 WINDOW = "mailops_exchange_start_after"
 
 
@@ -45,6 +55,8 @@ def of_the_guide() -> dict[str, Any]:
     text = GUIDE.read_text(encoding="utf-8")
     shown = yaml.safe_load(text.partition("# awx.yml\n")[2].partition("```")[0])
     assert isinstance(shown, dict)
+    shown["awx_setup_accounts"] |= {"setup_password": SECRET, "share_password": SECRET}
+    shown["awx_setup_directory"]["password"] = SECRET
     return shown
 
 
@@ -71,38 +83,28 @@ def set_up(awx: Awx, folder: Path, settings: dict[str, Any], *, well: bool = Tru
     return done.stdout
 
 
-@pytest.mark.skipif(not MODULES.exists(), reason="the collection awx.awx could not be fetched")
+@NEEDS_MODULES
 def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path: Path) -> None:
     settings = of_the_guide()
-    settings["awx_setup_accounts"] |= {"setup_password": SECRET, "share_password": SECRET}
-    settings["awx_setup_directory"]["password"] = SECRET
     awx = Awx()
     awx.add("organizations", name="Default")
     for name in settings["awx_setup_credentials"]:
         awx.add("credentials", name=name)
     for (team,) in settings["awx_setup_teams"].values():
         awx.add("teams", name=team, organization=1)
-    # An earlier release has created the type, and a credential of the site uses it.
-    earlier = of_the_role()["awx_setup_credential_types"][0]
-    inputs = {"fields": earlier["fields"], "required": []}
-    injectors = {"extra_vars": earlier["injectors"]["extra_vars"]}
-    there = awx.add("credential_types", name="Exchange accounts", kind="cloud", inputs=inputs, injectors=injectors)
-    awx.add("credentials", name="Exchange accounts of the site", credential_type=there["id"])
+    for name in settings["awx_setup_instance_groups"]:
+        awx.add("instance_groups", name=name)
     with serve(awx):
         awx.repository = False
         failed = set_up(awx, tmp_path, settings, well=False)
         assert "Project update failed" in failed and "awx_setup_new_passwords" not in failed
         # The project was written by an earlier release.
         awx.repository, awx.lacks = True, {"maintenance.yml"}
-        # It has let operators give a limit.
-        doctor = awx.add("job_templates", name="Exchange doctor", organization=1, ask_limit_on_launch=True)
         set_up(awx, tmp_path, settings)
-        assert doctor["playbook"] == "doctor.yml"
-        assert {each["ask_limit_on_launch"] for each in awx.objects["job_templates"].values()} == {False}
         first = awx.changes
         assert "changed=0" in (again := set_up(awx, tmp_path, settings))
-        assert "There is no template for maintenance.yml" in again
-        assert "The credential Exchange accounts was there already, and AWX has kept its passwords." in again
+        assert "the project has no maintenance.yml" in again
+        assert "The credential Exchange accounts keeps its current passwords." in again
     assert awx.changes == first
 
     accounts = awx.named("credential_types", "Exchange accounts")
@@ -114,6 +116,8 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
     assert awx.named("inventory_sources", "Exchange servers")["execution_environment"] == image
 
     update = awx.named("job_templates", "Exchange apply")
+    for each in (update, awx.named("inventories", "Exchange servers")):
+        assert awx.names("instance_groups", each, "instance_groups") == settings["awx_setup_instance_groups"]
     assert (update["playbook"], update["job_slice_count"], update["allow_simultaneous"]) == ("apply.yml", 1, False)
     assert "Exchange accounts" in awx.names("credentials", update, "credentials")
     asked = {each["variable"] for each in awx.surveys[update["related"]["survey_spec"]]["spec"]}
@@ -132,13 +136,14 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
     assert order == ["preflight", "plan", "dress_rehearsal", "approval", "apply", "verify"]
 
 
-@pytest.mark.skipif(not MODULES.exists(), reason="the collection awx.awx could not be fetched")
+@NEEDS_MODULES
 @pytest.mark.parametrize(
     ("mistake", "named"),
     [
         ({"awx_setup_organization": "Nobody"}, "Nobody"),
         ({"awx_setup_teams": {"approver": [MANAGERS]}}, "awx_setup_teams has approver; expected approvers"),
-        ({"awx_setup_accounts": {"setup_usr": "x", "setup_password": SECRET}}, "takes no setup_usr"),
+        ({"awx_setup_accounts": {"setup_usr": "x", "setup_password": SECRET}}, "awx_setup_accounts has setup_usr"),
+        ({"awx_setup_approval_timeout": "1 day"}, "expected a number of seconds"),
     ],
 )
 def test_a_mistake_is_not_hidden_with_the_passwords(tmp_path: Path, mistake: dict[str, Any], named: str) -> None:
@@ -170,19 +175,182 @@ def test_the_token_goes_to_no_other_host(tmp_path: Path, status: int) -> None:
             timeout=LIMIT,
         )
     assert bytes(elsewhere.heard) == b""
-    assert done.returncode != 0 and "CONTROLLER_HOST where AWX itself answers" in " ".join(done.stdout.split())
+    assert done.returncode != 0 and "Set CONTROLLER_HOST to the address of AWX itself" in " ".join(done.stdout.split())
 
 
-def of_the_role() -> dict[str, Any]:
-    """Return the objects that the role creates, with unevaluated templates."""
+def read_yaml(file: Path) -> Any:
+    """Return the content of a file of Ansible, with unevaluated templates."""
 
     class Loader(yaml.SafeLoader):
         pass
 
     Loader.add_constructor("!unsafe", Loader.construct_scalar)
-    said = yaml.load((ROOT / "roles/awx_setup/vars/main.yml").read_text(encoding="utf-8"), Loader)
-    assert isinstance(said, dict)
-    return said
+    return yaml.load(file.read_text(encoding="utf-8"), Loader)
+
+
+def of_the_role() -> Any:
+    """Return the variables that describe the role's objects."""
+    return read_yaml(ROOT / "roles/awx_setup/vars/main.yml")
+
+
+@pytest.fixture(scope="module")
+def exported(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the file that the role writes for infra.aap_configuration, with the variables of the guide."""
+    folder = tmp_path_factory.mktemp("export")
+    more = {
+        "awx_setup_export_file": str(folder / "objects.yml"),
+        "awx_setup_notifications": {"error": ["Mail"], "approvals": ["Chat"]},
+    }
+    set_up(Awx(), folder, of_the_guide() | more)
+    return folder / "objects.yml"
+
+
+def configured(exported: Path) -> Awx:
+    """Return an AWX with the templates and roles of an exported file. This is much cheaper than the real modules."""
+    lists, awx = read_yaml(exported), Awx()
+    for kind, name in (("job_templates", "controller_templates"), ("workflow_job_templates", "controller_workflows")):
+        for each in lists[name]:
+            awx.surveys[awx.add(kind, **each)["related"]["survey_spec"]] = each.get("survey_spec", {})
+    for user in USERS.values():
+        awx.add("teams", name=user.team)
+    for each in (each for each in lists["controller_roles"] if each["state"] == "present"):
+        kind, key = ("workflow_job_templates", "workflows") if "workflows" in each else ("job_templates",) * 2
+        for name, team in product(each[key], each["teams"]):
+            grant(awx, team, each["role"], awx.named(kind, name))
+    return awx
+
+
+def grant(awx: Awx, team: str, role: str, template: Mapping[str, Any]) -> None:
+    number = template["summary_fields"]["object_roles"][f"{role}_role"]["id"]
+    awx.answer("POST", f"{awx.root}v2/roles/{number}/teams/", {"id": awx.named("teams", team)["id"]})
+
+
+def artifacts() -> set[str]:
+    """Return the variables that jobs pass on to the later jobs of a workflow."""
+    texts = (
+        path.read_text(encoding="utf-8") for name in ("playbooks", "roles") for path in (ROOT / name).rglob("*.yml")
+    )
+    blocks = [block for text in texts for block in re.findall(r"set_stats:\n( +)data:\n((?:\1 .*\n)+)", text)]
+    return {name for unused, block in blocks for name in yaml.safe_load(block)}
+
+
+def permissions(awx: Awx, team: str) -> dict[str, bool]:
+    """Return what a member of a team may do, by the rows of the guide's table."""
+    templates = {each["name"].removeprefix("Exchange "): each for each in awx.objects["job_templates"].values()}
+    workflow, update = awx.named("workflow_job_templates", "Exchange maintenance"), templates["apply"]
+    changing = [update, templates["server_maintenance"]]
+    variables = artifacts() | {question["variable"] for question in awx.survey(workflow)["spec"]}
+    harmless = [each for each in templates.values() if each not in changing]
+    return {
+        "Read job output": all(awx.may(team, "read", each) for each in templates.values()),
+        "Approve or deny": awx.may(team, "approval", workflow),
+        "Launch the workflow": awx.may(team, "execute", workflow),
+        "Launch templates that make no changes": all(awx.may(team, "execute", each) for each in harmless),
+        "Launch *apply* or *server_maintenance* without approval": any(
+            awx.may(team, "execute", each) for each in changing
+        ),
+        "Cancel an update that somebody else launched": awx.may_cancel(team, update, launched_it=False),
+        "Relaunch an interrupted update": awx.may_relaunch(team, update, variables),
+    }
+
+
+def assert_permissions_of_the_guide(awx: Awx) -> None:
+    table = GUIDE.read_text(encoding="utf-8").partition("## Permissions")[2].partition("\n## ")[0]
+    head, _rule, *rows = ([cell.strip() for cell in row.split("|")] for row in re.findall(r"(?m)^\|(.*)\|$", table))
+    for kind, user in USERS.items():
+        assert permissions(awx, user.team) == {row[0]: row[head.index(f"`{kind}`")] == "yes" for row in rows}, kind
+
+
+@pytest.mark.integration
+def test_the_teams_have_the_permissions_of_the_guide(exported: Path) -> None:
+    assert "approved_plan_packed" in artifacts()
+    assert_permissions_of_the_guide(configured(exported))
+
+
+@pytest.mark.integration
+def test_no_job_times_out_or_prompts_for_a_limit(exported: Path) -> None:
+    """Ansible would print a file that is given as a limit. Only an explicit false turns an existing prompt off."""
+    awx = configured(exported)
+    awx.default_job_timeout = 3600
+    templates = [*awx.objects["job_templates"].values()]
+    assert {awx.job_timeout(each) for each in templates} == {0}
+    templates += awx.objects["workflow_job_templates"].values()
+    assert {each["ask_limit_on_launch"] for each in templates} == {False}
+
+
+@pytest.mark.integration
+def test_the_export_has_no_password_and_keeps_the_injectors_from_ansible(exported: Path) -> None:
+    text = exported.read_text(encoding="utf-8")
+    assert SECRET not in text
+    templated = [line.strip() for line in text.splitlines() if "{{" in line and "!unsafe" not in line]
+    assert templated == ['inputs: "{{ awx_setup_accounts }}"', 'inputs: "{{ awx_setup_directory }}"']
+
+
+@pytest.mark.integration
+def test_the_export_has_the_options_that_the_role_gives_to_the_modules(exported: Path) -> None:
+    """The keys of infra.aap_configuration are the options of the modules [V, roles/controller_*/tasks there]."""
+    modules = {
+        "controller_credential_types": "credential_type",
+        "controller_credentials": "credential",
+        "controller_execution_environments": "execution_environment",
+        "controller_projects": "project",
+        "controller_inventories": "inventory",
+        "controller_inventory_sources": "inventory_source",
+        "controller_templates": "job_template",
+        "controller_workflows": "workflow_job_template",
+        "controller_roles": "role",
+    }
+    lists, tasks = read_yaml(exported), read_yaml(ROOT / "roles/awx_setup/tasks/controller.yml")
+    assert set(lists) == set(modules)
+    for name, module in modules.items():
+        options = {option for task in tasks for option in task.get(f"awx.awx.{module}", ())}
+        assert {key for each in lists[name] for key in each} <= options, name
+
+
+@NEEDS_MODULES
+@pytest.mark.parametrize("release", sorted(RELEASES.glob("*.json")), ids=lambda path: path.stem)
+def test_the_objects_of_an_earlier_release_are_upgraded_in_place(tmp_path: Path, release: Path) -> None:
+    awx, settings = Awx.load(release), of_the_guide()
+    awx.add("instance_groups", name=settings["awx_setup_instance_groups"][0])
+    awx.default_job_timeout = 3600
+    # The operators were administrators once.
+    grant(awx, OPERATOR.team, "execute", awx.named("job_templates", "Exchange apply"))
+
+    def names() -> dict[int, str]:
+        kept = (found for kind, found in awx.objects.items() if kind != "project_updates")
+        return {number: each.get("name") or each["identifier"] for found in kept for number, each in found.items()}
+
+    before = names()
+    with serve(awx):
+        set_up(awx, tmp_path, settings)
+    assert names() == before
+    assert_permissions_of_the_guide(awx)
+    templates = awx.objects["job_templates"].values()
+    assert {(awx.job_timeout(each), each["ask_limit_on_launch"]) for each in templates} == {(0, False)}
+    approval = awx.named("workflow_approval_templates", "Approve the plan")
+    assert [awx.has_expired(approval, hours * 3600) for hours in (23, 24)] == [False, True]
+    assert awx.named("projects", "Exchange updates")["scm_update_cache_timeout"] > 0
+
+
+@NEEDS_MODULES
+def test_a_removed_team_loses_its_roles_and_a_foreign_team_keeps_them(tmp_path: Path) -> None:
+    awx, former = Awx("/api/controller/"), 'Büro "Nord", alt'
+    awx.add("organizations", name="Default")
+    for team in (former, "Deleted", "Auditors", ADMINISTRATOR.team):
+        awx.add("teams", name=team, organization=1)
+    settings = {"awx_setup_project": of_the_guide()["awx_setup_project"]}
+    with serve(awx):
+        set_up(awx, tmp_path, settings | {"awx_setup_teams": {"administrators": [former, "Deleted"]}})
+        update = awx.named("job_templates", "Exchange apply")
+        assert awx.may(former, "admin", update)
+        grant(awx, "Auditors", "read", update)
+        awx.named("teams", "Deleted")["organization"] = None
+        set_up(awx, tmp_path, settings | {"awx_setup_teams": {"administrators": [ADMINISTRATOR.team]}})
+    assert not any(permissions(awx, former).values()) and not awx.may(former, "read", update)
+    assert awx.may("Auditors", "read", update)
+    assert awx.named("workflow_job_templates", "Exchange maintenance")["description"].endswith(
+        f'["{ADMINISTRATOR.team}"]'
+    )
 
 
 def test_the_surveys_ask_what_the_output_names() -> None:
@@ -191,16 +359,9 @@ def test_the_surveys_ask_what_the_output_names() -> None:
     assert asked == [statement_text.QUESTION, mail.QUESTION]
 
 
-def test_no_template_asks_for_a_limit() -> None:
-    """Ansible would print a file that is given as one. Only an explicit false turns an existing prompt off."""
-    tasks = yaml.safe_load((ROOT / "roles/awx_setup/tasks/controller.yml").read_text(encoding="utf-8"))
-    templates = [options for task in tasks for module, options in task.items() if module.endswith("job_template")]
-    assert [each["ask_limit_on_launch"] for each in templates] == [False, False]
-
-
 def test_every_playbook_of_a_template_is_in_the_project() -> None:
     playbooks = {each["playbook"] for each in of_the_role()["awx_setup_templates"]}
-    assert playbooks == {each.stem for each in PROJECT.glob("*.yml")}
+    assert playbooks == {each.name for each in PROJECT.glob("*.yml")}
 
 
 def arrived(
@@ -252,23 +413,69 @@ def test_what_is_typed_into_a_credential_reaches_the_job_as_it_is(tmp_path: Path
 def test_what_nobody_has_filled_in_leaves_the_inventory_as_it_is(tmp_path: Path) -> None:
     role = of_the_role()
     names = [f"mailops_exchange_{who}_{what}" for who in ("setup", "share") for what in ("user", "password")]
-    names.append("mailops_exchange_stop_after")
+    names += ["mailops_exchange_stop_after", "mailops_exchange_update"]
     inventory = {name: f"{name} of the inventory" for name in names}
     typed = {"share_user": "updshare", "share_password": SECRET}
     got = arrived(
         tmp_path,
         [f"{{{{ {name} }}}}" for name in names],
         injected(role["awx_setup_credential_types"][0], typed),
-        (handed_on(answered({"spec": role["awx_setup_ask_end"]}, {})), {}),
+        (
+            handed_on(answered({"spec": role["awx_setup_ask_window"] + role["awx_setup_ask_update"]}, {names[5]: ""})),
+            {},
+        ),
         inventory=inventory,
     )
-    assert got == [inventory[names[0]], inventory[names[1]], *typed.values(), inventory[names[4]]]
+    assert got == [inventory[names[0]], inventory[names[1]], *typed.values(), inventory[names[4]], inventory[names[5]]]
 
 
 def rehearsed(passed: dict[str, Any]) -> dict[str, Any]:
     """Return the artifacts of a dress rehearsal for the plan."""
     report = {"digest": passed["approved_plan"], "outcome": "done", "nights": []}
     return {"dress_rehearsal": report | {"ended": "2026-12-22T20:31:58.989Z"}}
+
+
+def in_hours(hours: float) -> str:
+    return (datetime.now(UTC) + timedelta(hours=hours)).isoformat(" ", "minutes")
+
+
+def test_an_update_that_would_be_refused_at_night_is_refused_at_its_launch(tmp_path: Path, exported: Path) -> None:
+    answers = {"mailops_exchange_update": "", "stated": "A. Rossi: backup_system_state", WINDOW: in_hours(72)}
+    with serving(tmp_path, two_nodes()) as lab:
+        jobs = Jobs(lab, tmp_path)
+        in_workflow = jobs.run("preflight", answers, launched="workflow")
+        direct = Templates(configured(exported), jobs).launch(ADMINISTRATOR, "Exchange apply", answers)
+    for job in (in_workflow, direct):
+        assert job.status == "failed" and "expires before the maintenance window" in job.page, job.output
+
+
+def test_a_waiting_job_says_that_it_blocks_others_and_can_be_cancelled(tmp_path: Path, exported: Path) -> None:
+    with serving(tmp_path, two_nodes()) as lab:
+        templates = Templates(configured(exported), Jobs(lab, tmp_path))
+        cancel = User("boris", ADMINISTRATOR.team), lambda event: "stay pending" in event["stdout"]
+        job = templates.launch(ADMINISTRATOR, "Exchange apply", {WINDOW: in_hours(0.05)}, cancel=cancel)
+    assert job.status == "canceled", job.output
+
+
+def test_a_job_is_not_silent_during_a_long_task(tmp_path: Path) -> None:
+    project = tmp_path / "project"
+    (project / "callback_plugins").mkdir(parents=True)
+    shutil.copy(PROJECT / "ansible.cfg", project)
+    # Ansible imports every file of this folder. This one turns the three minutes into a second.
+    (project / "callback_plugins/hurry.py").write_text(
+        "from ansible.plugins.callback import CallbackBase\n"
+        "from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import awx_events\n"
+        "awx_events.SILENCE = 1\n"
+        "class CallbackModule(CallbackBase): pass\n"
+    )
+    tasks = [
+        {"mailops.exchange.settings": {"hosts": [], "update": False}},
+        {"ansible.builtin.wait_for": {"timeout": 4}},
+    ]
+    (project / "wait.yml").write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
+    with serving(tmp_path, two_nodes()) as lab:
+        job = Jobs(lab, tmp_path, project=project).run("wait", {})
+    assert job.status == "successful" and job.page.count("Still running at") >= 3, job.output
 
 
 def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
@@ -284,32 +491,31 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
         "awx_setup_project": {"scm_url": "https://git.contoso.example/exchange-updates.git"},
         "awx_setup_record_folder": str(mounted),
         "awx_setup_update": "exchange2003-sp2",
-        "awx_setup_teams": {"approvers": [MANAGERS], "operators": ["Operators"]},
+        "awx_setup_teams": TEAMS,
     }
-    for team in (MANAGERS, "Operators"):
-        awx.add("teams", name=team, organization=1)
+    for user in USERS.values():
+        awx.add("teams", name=user.team, organization=1)
     with serve(awx):
-        assert "launch that workflow" in " ".join(set_up(awx, tmp_path, settings).split())
-    update, (workflow,) = awx.named("job_templates", "Exchange apply"), awx.objects["workflow_job_templates"].values()
-    assert [awx.may(team, "execute", workflow) for team in (MANAGERS, "Operators")] == [False, True]
-    assert not awx.may("Operators", "execute", update) and awx.may("Operators", "read", update)
+        assert "launch the workflow" in " ".join(set_up(awx, tmp_path, settings).split())
+    assert_permissions_of_the_guide(awx)
+    # This would kill every job that has no timeout of its own.
+    awx.default_job_timeout = 1
     # An administrator has added limits to the templates.
     for name in ("Exchange plan", "Exchange apply"):
         awx.named("job_templates", name)["limit"] = "exchange_servers"
     with serving(tmp_path, two_nodes(operator={"read_release_notes": False})) as lab:
-        jobs = Jobs(lab, tmp_path)
-        templates = Templates(awx, jobs)
+        templates = Templates(awx, Jobs(lab, tmp_path))
 
         # A refused job names the question and the answer that it needs. Its relaunch on failed hosts includes all
         # hosts.
-        refused = templates.launch("Exchange preflight")
+        refused = templates.launch(OPERATOR, "Exchange preflight")
         assert refused.status == "failed" and refused.failed == ["n1", "n2"], refused.output
-        assert 'answer "What you have seen to"' in refused.page and "YOUR NAME: release_notes" in refused.page
+        assert 'answer "Completed prerequisites"' in refused.page and "YOUR NAME: release_notes" in refused.page
 
         def approve(done: dict[str, Job]) -> bool:
             plan = done["plan"]
-            assert f"Plan {plan.artifacts['approved_plan']}" in templates.page(plan, MANAGERS)
-            assert "release_notes" in templates.page(done["preflight"], MANAGERS)
+            assert f"Plan {plan.artifacts['approved_plan']}" in templates.page(APPROVER, plan)
+            assert "release_notes" in templates.page(APPROVER, done["preflight"])
             assert all(len(event["stdout"]) <= SHOWN for event in plan.events), plan.output
             assert plan.page == plan.output
             assert "Install Exchange Server 2003 Service Pack 2 on n1." in plan.of_host("n1")
@@ -317,16 +523,19 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
             return True
 
         night = templates.workflow(
+            OPERATOR,
             {"stated": "A. Rossi: release_notes", "mailops_exchange_stop_after": "", WINDOW: "2026-01-10 22:00+01:00"},
+            APPROVER,
             approve,
-            MANAGERS,
             {} if request.config.getoption("all_rehearsals") else {"dress_rehearsal": rehearsed},
-            cancel=lambda event: re.search(r"\d/\d+ Install Exchange", event["stdout"]) is not None,
+            waited=4 * 3600,
+            cancel=(ADMINISTRATOR, lambda event: re.search(r"\d/\d+ Install Exchange", event["stdout"]) is not None),
         )
         if rehearsal := night.get("dress_rehearsal"):
             assert rehearsal.status == "successful", rehearsal.output
-            request = templates.page(rehearsal, MANAGERS).partition("TO BE APPROVED")[2]
-            assert "Begins: at 2026-01-10 22:00+01:00" in request and "stated by A. Rossi" in request
+            request = templates.page(APPROVER, rehearsal).partition("TO BE APPROVED")[2]
+            assert "Start: 2026-01-10 22:00+01:00" in request and "confirmed by A. Rossi" in request
+            assert "User downtime (" in request and "Cannot be undone" in request
             assert f"The model: {mounted}/rehearsal/estate.yml" in rehearsal.page
             assert (mounted / "rehearsal/night/record.html").exists()
         cut_off = night["apply"]
@@ -338,12 +547,13 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
 
         # Only the files on the servers are left of that job, and of the plan only a digest was typed.
         assert cut_off.variables["approved_plan_packed"]
-        typed = {name: value for name, value in cut_off.variables.items() if name != "approved_plan_packed"}
-        launched = replace(cut_off, variables=typed)
-        done = jobs.relaunch(launched, environment={"MAILOPS_EXCHANGE_RECORD_DIR": str(another)})
+        with pytest.raises(PermissionError):
+            templates.relaunch(OPERATOR, cut_off)
+        launched = replace(cut_off, variables=cut_off.variables | {"approved_plan_packed": ""})
+        done = templates.relaunch(ADMINISTRATOR, launched, environment={"MAILOPS_EXCHANGE_RECORD_DIR": str(another)})
         assert done.status == "successful", done.output
-        verified = templates.launch("Exchange verify")
-        assert verified.status == "successful" and "Nothing is to be done" in templates.page(verified, MANAGERS)
+        verified = templates.launch(OPERATOR, "Exchange verify")
+        assert verified.status == "successful" and "Nothing to do" in templates.page(APPROVER, verified)
     record = json.loads((another / "record.json").read_text(encoding="utf-8"))
     assert record["outcome"] == "done" and (another / "record.html").exists()
     assert f"Record: {another}/record.html" in done.page

@@ -15,7 +15,7 @@ from ..settings.values import is_blank
 RELAUNCH = "relaunch"
 _PREFIXES = ("awx", "tower")
 _FIELDS = {
-    **{f"{PREFIX}{name}": f"{PREFIX}{name}" for name in ("start_after", "stop_after")},
+    **{f"{PREFIX}{name}": f"{PREFIX}{name}" for name in ("update", "start_after", "stop_after")},
     **{
         f"{PREFIX}{account}_{part}": f"{PREFIX}{account}_user"
         for account in ("setup", "share")

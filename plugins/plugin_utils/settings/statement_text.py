@@ -12,7 +12,7 @@ from datetime import datetime
 FORM = "NAME: GATE GATE"
 PLACEHOLDER = "YOUR NAME"
 """Stands for the name in every text that is offered for copying."""
-QUESTION = "What you have seen to"
+QUESTION = "Completed prerequisites"
 """The question in surveys of AWX."""
 
 

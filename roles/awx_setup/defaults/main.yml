@@ -1,34 +1,39 @@
 ---
-# Variables of the AWX setup: copy what differs, and pass it with -e @awx.yml. docs/awx.md has a short one.
+# Copy what you want to change to a file, and pass it with -e @awx.yml. docs/awx.md has an example.
 
-# Organisation in AWX for all objects. It must exist
+# Existing AWX organization that owns all objects
 awx_setup_organization: Default
-# Prefix of the names of all objects
+# Prefix for the names of all objects
 awx_setup_prefix: Exchange
-# Folder on this computer, usually a checkout of your project. The role writes playbooks for AWX and an ansible.cfg into
-# it, and changes nothing in AWX. Existing files stay unchanged
+# Local checkout of your project. If set, the role adds the missing playbooks and ansible.cfg, and does not contact AWX
 awx_setup_project_folder: ""
-# Your project: scm_url, scm_branch, credential. Empty: a project named "PREFIX updates" exists already
+# If set, the role writes its objects to this file for infra.aap_configuration, and does not contact AWX
+awx_setup_export_file: ""
+# Your Git repository: scm_url, scm_branch, credential. If empty, the project "PREFIX updates" must exist
 awx_setup_project: {}
-# Inventory file in that project
+# Inventory file in the project
 awx_setup_inventory_source: inventory.yml
-# Image of an execution environment with this collection. Empty: the default of the organisation
+# Execution environment image that contains this collection. If empty, the organization's default is used
 awx_setup_image: ""
-# Names of existing credentials: at least the Machine credential for the servers
+# Existing instance groups or container groups that can reach the servers
+awx_setup_instance_groups: []
+# Existing credentials, including the Machine credential for the servers
 awx_setup_credentials: []
-# Accounts of Exchange setup and of the share with the packages: setup_user, setup_password, share_user, share_password
+# Separate accounts for Exchange Setup and the package share: setup_user, setup_password, share_user, share_password
 awx_setup_accounts: {}
-# A domain controller: uri, user, password, ca_file
+# Domain controller: uri, user, password, ca_file
 awx_setup_directory: {}
-# Replace the passwords of existing credentials with those above
+# Overwrite the passwords of existing credentials
 awx_setup_new_passwords: false
-# Key of the update catalogue, offered when the workflow is launched. Empty: the inventory names the update
+# Default answer to the survey question "Update". If empty, the inventory specifies the update
 awx_setup_update: ""
-# Maximum of hosts in parallel: at least as many as the largest load-balanced set has members
+# Seconds after which an unanswered approval expires. 0: never
+awx_setup_approval_timeout: 86400
+# Forks of the job templates: at least the number of servers that are updated at the same time
 awx_setup_forks: 25
-# Names of existing notification templates: started, success, error, approvals
+# Existing notification templates: started, success, error, approvals
 awx_setup_notifications: {}
-# Names of existing teams: approvers, operators, administrators. docs/awx.md says who may do what
+# Existing teams: approvers, operators, administrators. docs/awx.md lists their permissions
 awx_setup_teams: {}
-# Folder of the execution environment for the change record, if one is mounted. Empty: nothing is kept
+# Mounted folder in the execution environment for change records. If empty, they are lost with the container
 awx_setup_record_folder: ""

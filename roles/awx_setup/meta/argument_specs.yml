@@ -1,97 +1,122 @@
 ---
 argument_specs:
   main:
-    short_description: Set up AWX or Automation Controller to update Exchange
+    short_description: Configure AWX or Automation Controller for Exchange updates
     description:
-      - Creates or updates credential types, a project, an inventory, job templates with surveys, and a workflow with an
-        approval between plan and update.
-      - It needs the collection awx.awx. The address and the token of AWX are read from the environment
-        (CONTROLLER_HOST, CONTROLLER_OAUTH_TOKEN) or from ~/.tower_cli.cfg.
+      - Creates or updates the credentials, the project, the inventory, the job templates with their surveys, a workflow with an
+        approval step, and the roles of your teams.
+      - Requires the awx.awx collection, which reads the address and the token of AWX from the environment (CONTROLLER_HOST,
+        CONTROLLER_OAUTH_TOKEN) or from ~/.tower_cli.cfg.
     options:
       awx_setup_organization:
-        description: Existing organisation in AWX for all objects.
+        description: Existing AWX organization that owns all objects.
         default: Default
       awx_setup_prefix:
-        description: Beginning of the name of every object.
+        description: Prefix for the names of all objects.
         default: Exchange
       awx_setup_project_folder:
         description:
-          - Folder on the control node with the checkout of your project. The role only writes the playbooks for AWX and an
-            ansible.cfg into it, and replaces no file. Commit and push them, then start the playbook again without this
-            variable.
+          - Local checkout of your project. If set, the role adds the playbooks for AWX and an ansible.cfg, and does not contact AWX.
+            It overwrites no file. Commit and push, then rerun without this variable.
         default: ""
+      awx_setup_export_file:
+        description:
+          - If set, the role writes its objects to this file as the variables of C(infra.aap_configuration), such as
+            C(controller_templates), and does not contact AWX.
+          - The file contains no passwords. Its credentials refer to O(awx_setup_accounts) and O(awx_setup_directory).
+        default: ""
+        version_added: 1.1.0
       awx_setup_project:
-        description: Your project. Without it, a project named after the prefix ("Exchange updates") must exist.
+        description: Your Git repository. If omitted, a project named after the prefix ("Exchange updates") must exist.
         type: dict
         default: {}
         options:
           scm_url:
-            description: Address of its repository.
+            description: URL of the repository.
           scm_branch:
-            description: Its branch.
+            description: Branch to check out.
           credential:
-            description: Credential for the repository.
+            description: Existing Source Control credential.
       awx_setup_inventory_source:
-        description: The inventory file in that project.
+        description: Path of the inventory file in the project.
         default: inventory.yml
       awx_setup_image:
-        description: Image of an execution environment with this collection. By default that of the organisation.
+        description: Execution environment image that contains this collection. If omitted, the organization's default is used.
         default: ""
+      awx_setup_instance_groups:
+        description: >-
+          Existing instance groups or container groups that can reach the servers, in order of preference. They run the jobs and
+          the inventory sync. If omitted, the current assignments are kept.
+        type: list
+        elements: str
+        default: []
+        version_added: 1.1.0
       awx_setup_credentials:
-        description: Names of existing credentials, at least the Machine credential for the servers.
+        description: Existing credentials for the job templates, including the Machine credential for the servers.
         type: list
         elements: str
         default: []
       awx_setup_accounts:
         description: >-
-          Accounts for Exchange setup and for the share with the packages. Without them the role only creates the credential
-          type. Create a credential of this type yourself, and name it in O(awx_setup_credentials).
+          Separate accounts for Exchange Setup and the package share. If omitted, the role creates only the credential type. You can
+          then create the credential in AWX and add it to O(awx_setup_credentials).
         type: dict
         default: {}
         options:
-          setup_user: {description: Account that runs Exchange setup.}
-          setup_password: {description: Its password., no_log: true}
-          share_user: {description: Account that reads the share with the packages.}
-          share_password: {description: Its password., no_log: true}
+          setup_user: {description: Account that runs Exchange Setup.}
+          setup_password: {description: Password of the Setup account., no_log: true}
+          share_user: {description: Account that reads the package share.}
+          share_password: {description: Password of the share account., no_log: true}
       awx_setup_directory:
-        description: Domain controller from which Active Directory is read. Without it the role only creates the credential type.
+        description: Domain controller and account for reading Active Directory. If omitted, the role creates only the credential type.
         type: dict
         default: {}
         options:
-          uri: {description: "For example ldap://dc1.contoso.example."}
-          user: {description: Account that reads the directory.}
-          password: {description: Its password., no_log: true}
-          ca_file: {description: Certificates of your own authority. A path in the execution environment.}
+          uri: {description: "Address of the domain controller, such as ldap://dc1.contoso.example."}
+          user: {description: Account that reads Active Directory.}
+          password: {description: Password of that account., no_log: true}
+          ca_file: {description: Path of your CA certificate file in the execution environment.}
       awx_setup_new_passwords:
-        description: Whether the passwords above replace those of existing credentials in AWX.
+        description: Whether to overwrite the passwords of existing credentials.
         type: bool
         default: false
       awx_setup_update:
-        description: Key of the update that the workflow suggests when it is launched. By default the update of the inventory.
+        description: Default answer to the survey question "Update". If the answer is blank, the inventory specifies the update.
         default: ""
+      awx_setup_approval_timeout:
+        description: >-
+          Seconds after which an unanswered approval expires, or V(0) for never. Until then, further launches of the workflow
+          stay pending.
+        type: int
+        default: 86400
+        version_added: 1.1.0
       awx_setup_forks:
-        description: Number of hosts in parallel, at least the number of members of the largest load-balanced set.
+        description: Forks of the job templates. Must be at least the number of servers that are updated at the same time.
         type: int
         default: 25
       awx_setup_notifications:
-        description: Names of existing notification templates.
+        description: Existing notification templates.
         type: dict
         default: {}
         options:
-          started: {description: For the start of a job., type: list, elements: str}
-          success: {description: For a job that succeeded., type: list, elements: str}
-          error: {description: For a job that failed., type: list, elements: str}
-          approvals: {description: For a plan that waits for approval., type: list, elements: str}
+          started: {description: Sent when a job starts., type: list, elements: str}
+          success: {description: Sent when a job succeeds., type: list, elements: str}
+          error: {description: Sent when a job fails., type: list, elements: str}
+          approvals: {description: Sent when a plan needs approval., type: list, elements: str}
       awx_setup_teams:
-        description: >-
-          Names of existing teams. Each team gets the roles that it needs for the workflow and the job templates. A team that
-          you remove from here keeps its roles.
+        description:
+          - Existing teams, which get their roles on the workflow and the job templates.
+          - A team that you move to another list or remove loses its previous roles at the next run. For this purpose the workflow's
+            description lists the teams. The roles of other teams and of users are not changed.
         type: dict
         default: {}
         options:
-          approvers: {description: "Approve updates, and read the output of every job.", type: list, elements: str}
-          operators: {description: "Launch the workflow, and all templates that change nothing.", type: list, elements: str}
-          administrators: {description: "Launch everything, also without an approval.", type: list, elements: str}
+          approvers: {description: Can approve updates and read the output of all jobs., type: list, elements: str}
+          operators: {description: Can launch the workflow and the templates that make no changes., type: list, elements: str}
+          administrators:
+            description: Can launch all templates without approval. Can also cancel and relaunch any update, and edit its template.
+            type: list
+            elements: str
       awx_setup_record_folder:
-        description: Mounted folder of the execution environment for the change record.
+        description: Mounted folder in the execution environment in which jobs save their change records.
         default: ""

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Job templates, workflow, surveys and credential types of AWX for updates of Exchange
+  description: Configures AWX or Automation Controller for Exchange updates
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

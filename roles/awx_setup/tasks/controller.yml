@@ -1,48 +1,43 @@
 ---
-- name: Check the kinds of teams
-  ansible.builtin.assert:
-    that: awx_setup_strange | length == 0
-    quiet: true
-    fail_msg: "awx_setup_teams has {{ awx_setup_strange | join(' and ') }}; expected {{ awx_setup_kinds | join(', ') }}."
-  vars:
-    awx_setup_kinds: "{{ awx_setup_rights | map(attribute='team') | unique }}"
-    awx_setup_strange: "{{ awx_setup_teams.keys() | difference(awx_setup_kinds) }}"
+# Creates or updates the objects of awx_setup_objects.
 
-- name: Make the credential types
+# AWX rejects any change to the inputs of a type that is in use, even a label [V, awx/api/serializers.py:
+# CredentialTypeSerializer]. So only a new type gets them.
+- name: Create the missing credential types
   awx.awx.credential_type:
     name: "{{ item.name }}"
     description: "{{ item.description }}"
-    kind: cloud
-    inputs:
-      fields: "{{ item.fields }}"
-      required: "{{ item.required | default([]) }}"
+    kind: "{{ item.kind }}"
+    inputs: "{{ item.inputs }}"
     injectors: "{{ item.injectors }}"
-  loop: "{{ awx_setup_credential_types }}"
+    state: exists
+  loop: "{{ awx_setup_objects.controller_credential_types }}"
   loop_control:
     label: "{{ item.name }}"
+  register: awx_setup_types
 
-# Before the credentials, because Ansible hides mistakes in those together with their passwords.
-- name: Make the inventory
-  awx.awx.inventory:
-    name: "{{ awx_setup_inventory_name }}"
-    organization: "{{ awx_setup_organization }}"
-
-- name: Check the keys of the credentials
-  ansible.builtin.assert:
-    that: awx_setup_unknown | length == 0
-    quiet: true
-    fail_msg: >-
-      The credential {{ item.name }} takes no {{ awx_setup_unknown | join(' and no ') }}, but
-      {{ awx_setup_known | join(', ') }}.
+- name: Update the existing credential types
+  awx.awx.credential_type:
+    name: "{{ item.name }}"
+    description: "{{ item.description }}"
+    injectors: "{{ item.injectors }}"
+  loop: "{{ awx_setup_credential_types | selectattr('name', 'in', awx_setup_existing) }}"
+  loop_control:
+    label: "{{ item.name }}"
   vars:
-    awx_setup_known: "{{ item.fields | map(attribute='id') | list }}"
-    # Only the keys, because Ansible would show the lines around an undefined value.
-    awx_setup_unknown: "{{ (awx_setup_values[item.name] | default({}, true)).keys() | difference(awx_setup_known) }}"
-  loop: "{{ awx_setup_credential_types }}"
+    awx_setup_existing: "{{ awx_setup_types.results | rejectattr('changed') | map(attribute='item.name') | list }}"
+
+# Before the credentials, because Ansible hides their errors together with their passwords.
+- name: Create the inventory
+  awx.awx.inventory:
+    name: "{{ item.name }}"
+    organization: "{{ item.organization }}"
+    instance_groups: "{{ item.instance_groups | default(omit) }}"
+  loop: "{{ awx_setup_objects.controller_inventories }}"
   loop_control:
     label: "{{ item.name }}"
 
-- name: Make the credentials whose values are given
+- name: Create the credentials
   awx.awx.credential:
     name: "{{ item }}"
     organization: "{{ awx_setup_organization }}"
@@ -53,131 +48,172 @@
   register: awx_setup_written
   no_log: true
 
-- name: Report which passwords AWX has kept
+- name: Report unchanged passwords
   ansible.builtin.debug:
-    msg: >-
-      The credential {{ item }} was there already, and AWX has kept its passwords. If those given here are new, start this
-      playbook once more with -e awx_setup_new_passwords=true.
+    msg: The credential {{ item }} keeps its current passwords. To replace them, add -e awx_setup_new_passwords=true.
   loop: "{{ awx_setup_written.results | rejectattr('changed') | map(attribute='item') | list }}"
   when:
     - not awx_setup_new_passwords | bool
     - awx_setup_values[item] | select('search', 'password') | length > 0
 
-- name: Make the execution environment
+- name: Create the execution environment
   awx.awx.execution_environment:
-    name: "{{ awx_setup_environment }}"
-    organization: "{{ awx_setup_organization }}"
-    image: "{{ awx_setup_image }}"
-  when: awx_setup_image | length > 0
-
-- name: Make the project
-  awx.awx.project:
-    name: "{{ awx_setup_project_name }}"
-    organization: "{{ awx_setup_organization }}"
-    scm_type: git
-    scm_url: "{{ awx_setup_project.scm_url }}"
-    scm_branch: "{{ awx_setup_project.scm_branch | default(omit) }}"
-    credential: "{{ awx_setup_project.credential | default(omit) }}"
-    scm_update_on_launch: true
-    # After a failed first update, AWX knows no playbook of the project, and does not retry by itself.
-    update_project: true
-    default_environment: "{{ awx_setup_environment }}"
-  when: awx_setup_project | length > 0
-
-- name: Read the inventory from the project
-  awx.awx.inventory_source:
-    name: "{{ awx_setup_inventory_name }}"
-    inventory: "{{ awx_setup_inventory_name }}"
-    organization: "{{ awx_setup_organization }}"
-    source: scm
-    source_project: "{{ awx_setup_project_name }}"
-    source_path: "{{ awx_setup_inventory_source }}"
-    execution_environment: "{{ awx_setup_environment }}" # has the plugin that reads it from Active Directory
-    overwrite: true
-    overwrite_vars: true
-    update_on_launch: true
-
-# One job at a time, without slices or a time limit, because a single run orders the work on all servers.
-- name: Make the job templates
-  awx.awx.job_template:
-    name: "{{ awx_setup_prefix }} {{ item.name | default(item.playbook) }}"
-    description: "{{ item.description }}"
-    organization: "{{ awx_setup_organization }}"
-    project: "{{ awx_setup_project_name }}"
-    playbook: "{{ item.playbook }}.yml"
-    inventory: "{{ awx_setup_inventory_name }}"
-    execution_environment: "{{ awx_setup_environment }}"
-    credentials: "{{ awx_setup_credentials + awx_setup_own_credentials }}"
-    forks: "{{ awx_setup_forks }}"
-    job_slice_count: 1
-    allow_simultaneous: false
-    timeout: 0
-    # Ansible reads a limit @FILE and prints the file, such as the environment with the passwords. If this line were
-    # missing, an existing template would keep its prompt.
-    ask_limit_on_launch: false
-    survey_enabled: "{{ item.survey | default([]) | length > 0 }}"
-    survey_spec: "{{ {'name': '', 'description': '', 'spec': item.survey} if item.survey | default([]) else omit }}"
-    notification_templates_started: "{{ awx_setup_notifications.started | default(omit) }}"
-    notification_templates_success: "{{ awx_setup_notifications.success | default(omit) }}"
-    notification_templates_error: "{{ awx_setup_notifications.error | default(omit) }}"
-  loop: "{{ awx_setup_templates }}"
+    name: "{{ item.name }}"
+    organization: "{{ item.organization }}"
+    image: "{{ item.image }}"
+  loop: "{{ awx_setup_objects.controller_execution_environments }}"
   loop_control:
-    label: "{{ item.playbook }}"
+    label: "{{ item.name }}"
+
+- name: Create the project
+  awx.awx.project:
+    name: "{{ item.name }}"
+    organization: "{{ item.organization }}"
+    scm_type: "{{ item.scm_type }}"
+    scm_url: "{{ item.scm_url }}"
+    scm_branch: "{{ item.scm_branch | default(omit) }}"
+    credential: "{{ item.credential | default(omit) }}"
+    scm_update_on_launch: "{{ item.scm_update_on_launch }}"
+    scm_update_cache_timeout: "{{ item.scm_update_cache_timeout }}"
+    # After a failed first sync, AWX knows no playbook of the project, and does not retry by itself.
+    update_project: "{{ item.update_project }}"
+    default_environment: "{{ item.default_environment | default(omit) }}"
+  loop: "{{ awx_setup_objects.controller_projects }}"
+  loop_control:
+    label: "{{ item.name }}"
+
+- name: Create the inventory source
+  awx.awx.inventory_source:
+    name: "{{ item.name }}"
+    inventory: "{{ item.inventory }}"
+    organization: "{{ item.organization }}"
+    source: "{{ item.source }}"
+    source_project: "{{ item.source_project }}"
+    source_path: "{{ item.source_path }}"
+    execution_environment: "{{ item.execution_environment | default(omit) }}" # has the plugin for Active Directory
+    overwrite: "{{ item.overwrite }}"
+    overwrite_vars: "{{ item.overwrite_vars }}"
+    update_on_launch: "{{ item.update_on_launch }}"
+    update_cache_timeout: "{{ item.update_cache_timeout }}"
+  loop: "{{ awx_setup_objects.controller_inventory_sources }}"
+  loop_control:
+    label: "{{ item.name }}"
+
+- name: Create the job templates
+  awx.awx.job_template:
+    name: "{{ item.name }}"
+    description: "{{ item.description }}"
+    organization: "{{ item.organization }}"
+    project: "{{ item.project }}"
+    playbook: "{{ item.playbook }}"
+    inventory: "{{ item.inventory }}"
+    execution_environment: "{{ item.execution_environment | default(omit) }}"
+    instance_groups: "{{ item.instance_groups | default(omit) }}"
+    credentials: "{{ item.credentials }}"
+    forks: "{{ item.forks }}"
+    job_slice_count: "{{ item.job_slice_count }}"
+    allow_simultaneous: "{{ item.allow_simultaneous }}"
+    timeout: "{{ item.timeout }}"
+    ask_limit_on_launch: "{{ item.ask_limit_on_launch }}"
+    survey_enabled: "{{ item.survey_enabled }}"
+    survey_spec: "{{ item.survey_spec | default(omit) }}"
+    notification_templates_started: "{{ item.notification_templates_started | default(omit) }}"
+    notification_templates_success: "{{ item.notification_templates_success | default(omit) }}"
+    notification_templates_error: "{{ item.notification_templates_error | default(omit) }}"
+  loop: "{{ awx_setup_objects.controller_templates }}"
+  loop_control:
+    label: "{{ item.name }}"
   register: awx_setup_made
-  # A project of an earlier release lacks some of them.
+  # A project of an earlier release lacks this playbook.
   failed_when:
     - awx_setup_made is failed
-    - not item.optional | default(false) or 'Playbook not found' not in awx_setup_made.msg
+    - item.playbook != 'maintenance.yml' or 'Playbook not found' not in awx_setup_made.msg
 
-- name: Report the playbooks that the project lacks
+- name: Report missing playbooks
   ansible.builtin.debug:
     msg: >-
-      There is no template for {{ item.item.playbook }}.yml, which the project does not have. Start this playbook with
-      awx_setup_project_folder to get the file, push it, and start it once more.
+      The template {{ item.item.name }} was not created, because the project has no {{ item.item.playbook }}. Run this playbook with
+      awx_setup_project_folder to add the file, push it, and rerun.
   loop: "{{ awx_setup_made.results }}"
   loop_control:
-    label: "{{ item.item.playbook }}"
+    label: "{{ item.item.name }}"
   when: "'Playbook not found' in item.msg | default('', true)"
 
-- name: Make the workflow
-  awx.awx.workflow_job_template:
-    name: "{{ awx_setup_prefix }} maintenance"
-    description: Gates, plan, dress rehearsal, approval of just that plan, update, verification
-    organization: "{{ awx_setup_organization }}"
-    allow_simultaneous: false
-    ask_limit_on_launch: false # As for the job templates.
-    survey_enabled: true
-    survey_spec:
-      name: ""
-      description: ""
-      spec: "{{ awx_setup_asked + awx_setup_ask_stated + awx_setup_ask_window + awx_setup_ask_mail }}"
-    notification_templates_approvals: "{{ awx_setup_notifications.approvals | default(omit) }}"
-    workflow_nodes: "{{ awx_setup_workflow_nodes }}"
-
-# A role for the workflow alone would not show the output of its jobs (https://github.com/ansible/awx/issues/9033).
-- name: Give the teams their roles
-  awx.awx.role:
-    teams: "{{ awx_setup_teams[item.team] }}"
-    role: "{{ item.role }}"
-    workflows: "{{ [awx_setup_prefix ~ ' maintenance'] if item.templates is undefined else omit }}"
-    job_templates: >-
-      {{ item.templates | difference(awx_setup_missing) | map('regex_replace', '^', awx_setup_prefix ~ ' ') | list
-      if item.templates is defined else omit }}
-    lookup_organization: "{{ awx_setup_organization }}"
+- name: Find the teams that are no longer in awx_setup_teams
+  ansible.builtin.set_fact:
+    awx_setup_former_teams: >-
+      {{ awx_setup_all_teams | map('to_json', ensure_ascii=false) | select('in', awx_setup_listed) | map('from_json')
+      | reject('in', awx_setup_named_teams) | list if awx_setup_listed else [] }}
   vars:
-    awx_setup_missing: "{{ awx_setup_made.results | rejectattr('id', 'defined') | map(attribute='item.name', default='') | list }}"
-  loop: "{{ awx_setup_rights | selectattr('team', 'in', awx_setup_teams) | list }}"
+    awx_setup_filter: {organization__name: "{{ awx_setup_organization }}"}
+    awx_setup_found: >-
+      {{ query('awx.awx.controller_api', awx_setup_api_path ~ 'workflow_job_templates',
+      query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
+    awx_setup_listed: "{{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[2] }}"
+    awx_setup_all_teams: >-
+      {{ query('awx.awx.controller_api', awx_setup_api_path ~ 'teams', query_params=awx_setup_filter, return_all=true, max_objects=100000)
+      | map(attribute='name') | list }}
+
+- name: Create the workflow
+  awx.awx.workflow_job_template:
+    name: "{{ item.name }}"
+    # Former teams stay in the list until their roles are revoked.
+    description: "{{ item.description ~ (awx_setup_teams_heading ~ awx_setup_managed | to_json(ensure_ascii=false) if awx_setup_managed else '') }}"
+    organization: "{{ item.organization }}"
+    allow_simultaneous: "{{ item.allow_simultaneous }}"
+    ask_limit_on_launch: "{{ item.ask_limit_on_launch }}"
+    survey_enabled: "{{ item.survey_enabled }}"
+    survey_spec: "{{ item.survey_spec }}"
+    notification_templates_approvals: "{{ item.notification_templates_approvals | default(omit) }}"
+    # This module reports a change for an approval at every run, so the next task fills in that node.
+    workflow_nodes: >-
+      {{ item.workflow_nodes | rejectattr('identifier', 'eq', 'approval') | list + [awx_setup_node | combine(awx_setup_no_template)] }}
+  vars:
+    awx_setup_node: "{{ item.workflow_nodes | selectattr('identifier', 'eq', 'approval') | first }}"
+    awx_setup_no_template: {unified_job_template: {name: "", type: ""}}
+    awx_setup_managed: "{{ awx_setup_named_teams + awx_setup_former_teams }}"
+  loop: "{{ awx_setup_objects.controller_workflows }}"
   loop_control:
-    label: "{{ item.team }}: {{ item.role }}"
+    label: "{{ item.name }}"
+
+- name: Create the approval node
+  awx.awx.workflow_job_template_node:
+    workflow_job_template: "{{ awx_setup_workflow_name }}"
+    organization: "{{ awx_setup_organization }}"
+    identifier: approval
+    approval_node: "{{ awx_setup_approval | combine({'timeout': awx_setup_approval.timeout | int}) }}"
+
+- name: Grant and revoke the roles of the teams
+  awx.awx.role:
+    teams: "{{ item.teams }}"
+    role: "{{ item.role }}"
+    state: "{{ item.state }}"
+    workflows: "{{ item.workflows | default(omit) }}"
+    job_templates: "{{ item.job_templates | reject('in', awx_setup_missing) | list if item.job_templates is defined else omit }}"
+    lookup_organization: "{{ item.lookup_organization }}"
+  vars:
+    awx_setup_missing: "{{ awx_setup_made.results | rejectattr('id', 'defined') | map(attribute='item.name') | list }}"
+  loop: "{{ awx_setup_objects.controller_roles }}"
+  loop_control:
+    label: "{{ item.role }} {{ item.state }}: {{ item.teams | join(', ') }}"
   register: awx_setup_given
   ignore_errors: true # The next task reports errors.
 
 # Automation Platform 2.6 refuses it (https://github.com/redhat-cop/infra.aap_configuration/pull/1198).
-- name: Report the roles that AWX has not given
+- name: Report the roles that could not be set
   ansible.builtin.fail:
     msg: >-
-      AWX is set up, but has not given all teams their roles: {{ awx_setup_refused | first }} Correct the names in
-      awx_setup_teams, or give the roles by hand, as the guide has them ("Who may do what?").
+      The templates are ready, but the roles of the teams could not be set: {{ awx_setup_refused | first }} Correct the names in
+      awx_setup_teams, or assign the roles manually as described in docs/awx.md ("Permissions").
   vars:
     awx_setup_refused: "{{ awx_setup_given.results | selectattr('failed', 'defined') | selectattr('failed') | map(attribute='msg') | list }}"
   when: awx_setup_given is failed
+
+- name: Remove the former teams from the workflow's description
+  awx.awx.workflow_job_template:
+    name: "{{ awx_setup_workflow_name }}"
+    organization: "{{ awx_setup_organization }}"
+    description: >-
+      {{ awx_setup_workflow.description
+      ~ (awx_setup_teams_heading ~ awx_setup_named_teams | to_json(ensure_ascii=false) if awx_setup_named_teams else '') }}
+  when: awx_setup_former_teams | length > 0

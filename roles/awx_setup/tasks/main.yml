@@ -1,5 +1,8 @@
 ---
-- name: Write the missing files of the project
+- name: Check the variables
+  ansible.builtin.import_tasks: check.yml
+
+- name: Add the missing files to the project
   ansible.builtin.copy:
     src: project/
     dest: "{{ awx_setup_project_folder }}/"
@@ -7,17 +10,34 @@
     mode: preserve
   when: awx_setup_project_folder | length > 0
 
-- name: Find the API of AWX
-  ansible.builtin.include_tasks: address.yml
-  when: awx_setup_project_folder | length == 0
+- name: Export the objects for infra.aap_configuration
+  ansible.builtin.template:
+    src: export.yml.j2
+    dest: "{{ awx_setup_export_file }}"
+    mode: "0644"
+  when: awx_setup_export_file | length > 0
 
-- name: Make job templates, workflow and credential types
-  ansible.builtin.include_tasks:
-    file: controller.yml
-    apply:
-      environment: "{{ awx_setup_api }}"
-  when: awx_setup_project_folder | length == 0
+- name: Configure AWX
+  when: awx_setup_project_folder | length == 0 and awx_setup_export_file | length == 0
+  block:
+    - name: Locate the AWX API
+      ansible.builtin.include_tasks: address.yml
 
-- name: Report what there is now
+    - name: Create the objects
+      ansible.builtin.include_tasks:
+        file: controller.yml
+        apply:
+          environment: "{{ awx_setup_api }}"
+
+- name: Show the next step
   ansible.builtin.debug:
-    msg: "{{ awx_setup_project_written if awx_setup_project_folder else awx_setup_done }}"
+    msg: "{{ awx_setup_next | select | join(' ') or awx_setup_done }}"
+  vars:
+    awx_setup_next:
+      - >-
+        {{ awx_setup_project_folder and 'The playbooks for AWX are in ' ~ awx_setup_project_folder ~ '. Existing files were not changed.
+        Commit and push, then rerun this playbook without awx_setup_project_folder.' }}
+      - >-
+        {{ awx_setup_export_file and 'The objects are in ' ~ awx_setup_export_file ~ '. AWX was not contacted. Apply the file with the
+        role infra.aap_configuration.dispatch.' }}
+    awx_setup_done: AWX is configured. To update the servers, launch the workflow "{{ awx_setup_workflow_name }}".

@@ -5,30 +5,47 @@ awx_setup_api: >-
   {{ {'CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX': '/api/controller/'}
   if (awx_setup_gateway.json | default({})).version is defined
   and not lookup('ansible.builtin.env', 'CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX') else {} }}
-awx_setup_project_written: >-
-  The playbooks for AWX are in {{ awx_setup_project_folder }}. Files that were there already are as they were. Commit and push
-  them, then start this playbook again without awx_setup_project_folder.
-awx_setup_done: >-
-  AWX has the workflow "{{ awx_setup_prefix }} maintenance", its job templates ("{{ awx_setup_prefix }} ..."), and what they need.
-  To update the servers, launch that workflow.
+# Lookups do not get the environment of a task, so they need the whole path.
+awx_setup_api_path: "{{ '/api/controller/v2/' if awx_setup_api else '' }}"
+
 awx_setup_project_name: "{{ awx_setup_prefix }} updates"
 awx_setup_inventory_name: "{{ awx_setup_prefix }} servers"
-awx_setup_environment: "{{ (awx_setup_prefix ~ ' updates') if awx_setup_image else omit }}"
+awx_setup_workflow_name: "{{ awx_setup_prefix }} maintenance"
+awx_setup_environment: "{{ {'execution_environment': awx_setup_prefix ~ ' updates'} if awx_setup_image else {} }}"
+# Without this setting, instance groups that were assigned by hand stay.
+awx_setup_placement: "{{ {'instance_groups': awx_setup_instance_groups} if awx_setup_instance_groups else {} }}"
+# Seconds for which a sync is reused. Otherwise AWX syncs the project and the inventory before each job of the workflow.
+awx_setup_cache_timeout: 300
+
+# All objects, in the format of infra.aap_configuration. controller.yml creates them, and export.yml.j2 writes them to a file.
+awx_setup_objects:
+  controller_credential_types: "{{ awx_setup_credential_types }}"
+  controller_execution_environments: "{{ [awx_setup_execution_environment] if awx_setup_image else [] }}"
+  controller_projects: "{{ [awx_setup_git_project | combine(awx_setup_project)] if awx_setup_project else [] }}"
+  controller_inventories: "{{ [awx_setup_inventory | combine(awx_setup_placement)] }}"
+  controller_inventory_sources: "{{ [awx_setup_source | combine(awx_setup_environment)] }}"
+  controller_templates: "{{ awx_setup_job_templates }}"
+  controller_workflows: "{{ [awx_setup_workflow | combine(awx_setup_workflow_notifications)] }}"
+  controller_roles: "{{ awx_setup_roles }}"
+
+# Credentials
 
 # Their values reach a job as extra variables. AWX fills in the braces, so Ansible must not. The environment has the
 # typed text as well: ansible-core 2.19 and later turn such variables into numbers or booleans, and inventory sources
 # get no variables at all.
-# Fields that nobody has filled in arrive as empty texts. plugin_utils/actions/awx.py removes them, so that the
-# inventory applies.
-# Fields can only be made required in a type without credentials.
+# Blank fields arrive as empty strings. plugin_utils/actions/awx.py removes them, so that the inventory applies.
+# AWX freezes the inputs of a type that is in use, so a new field needs a new type.
 awx_setup_credential_types:
   - name: "{{ awx_setup_prefix }} accounts"
-    description: Accounts of Exchange setup and of the share with the packages
-    fields:
-      - {id: setup_user, type: string, label: Account of Exchange setup}
-      - {id: setup_password, type: string, label: Its password, secret: true}
-      - {id: share_user, type: string, label: Account that reads the share with the packages}
-      - {id: share_password, type: string, label: Its password, secret: true}
+    description: Accounts for Exchange Setup and for the package share
+    kind: cloud
+    inputs:
+      fields:
+        - {id: setup_user, type: string, label: Exchange Setup account}
+        - {id: setup_password, type: string, label: Exchange Setup password, secret: true}
+        - {id: share_user, type: string, label: Package share account}
+        - {id: share_password, type: string, label: Package share password, secret: true}
+      required: []
     injectors:
       extra_vars:
         mailops_exchange_setup_user: !unsafe '{{ setup_user }}'
@@ -41,13 +58,15 @@ awx_setup_credential_types:
         MAILOPS_EXCHANGE_SHARE_USER: !unsafe '{{ share_user }}'
         MAILOPS_EXCHANGE_SHARE_PASSWORD: !unsafe '{{ share_password }}'
   - name: "{{ awx_setup_prefix }} directory"
-    description: The domain controller from which versions of virtual servers are read
-    fields:
-      - {id: uri, type: string, label: Address (ldap://dc1.contoso.example)}
-      - {id: user, type: string, label: Account}
-      - {id: password, type: string, label: Its password, secret: true}
-      - {id: ca_file, type: string, label: Certificates of the site's own authority (a path in the execution environment)}
-    required: [uri, user, password]
+    description: Domain controller and account for reading Active Directory
+    kind: cloud
+    inputs:
+      fields:
+        - {id: uri, type: string, label: Domain controller (ldap://dc1.contoso.example)}
+        - {id: user, type: string, label: Username}
+        - {id: password, type: string, label: Password, secret: true}
+        - {id: ca_file, type: string, label: CA certificate file (path in the execution environment)}
+      required: [uri, user, password]
     injectors:
       extra_vars:
         mailops_exchange_directory:
@@ -60,10 +79,12 @@ awx_setup_credential_types:
         MAILOPS_EXCHANGE_DIRECTORY_USER: !unsafe '{{ user }}'
         MAILOPS_EXCHANGE_DIRECTORY_PASSWORD: !unsafe '{{ password }}'
   - name: "{{ awx_setup_prefix }} change record"
-    description: The mounted folder that keeps the change record of each job
-    fields:
-      - {id: folder, type: string, label: Folder in the execution environment}
-    required: [folder]
+    description: Mounted folder in which jobs save their change records
+    kind: cloud
+    inputs:
+      fields:
+        - {id: folder, type: string, label: Folder in the execution environment}
+      required: [folder]
     injectors:
       env:
         MAILOPS_EXCHANGE_RECORD_DIR: !unsafe '{{ folder }}'
@@ -73,51 +94,75 @@ awx_setup_values: >-
   awx_setup_prefix ~ ' change record': {'folder': awx_setup_record_folder} if awx_setup_record_folder else {}} }}
 awx_setup_own_credentials: "{{ awx_setup_values | dict2items | selectattr('value') | map(attribute='key') | list }}"
 
-# Not required, because schedules and the API would have to answer it then, and AWX only uses the default for them. No
-# blank answer either, because it would hide the value of the inventory.
+# Execution environment, project and inventory
+
+awx_setup_execution_environment:
+  name: "{{ awx_setup_prefix }} updates"
+  organization: "{{ awx_setup_organization }}"
+  image: "{{ awx_setup_image }}"
+awx_setup_git_project: >-
+  {{ {'name': awx_setup_project_name, 'organization': awx_setup_organization, 'scm_type': 'git',
+  'scm_update_on_launch': true, 'scm_update_cache_timeout': awx_setup_cache_timeout, 'update_project': true}
+  | combine({'default_environment': awx_setup_execution_environment.name} if awx_setup_image else {}) }}
+awx_setup_inventory:
+  name: "{{ awx_setup_inventory_name }}"
+  organization: "{{ awx_setup_organization }}"
+awx_setup_source:
+  name: "{{ awx_setup_inventory_name }}"
+  inventory: "{{ awx_setup_inventory_name }}"
+  organization: "{{ awx_setup_organization }}"
+  source: scm
+  source_project: "{{ awx_setup_project_name }}"
+  source_path: "{{ awx_setup_inventory_source }}"
+  overwrite: true
+  overwrite_vars: true
+  update_on_launch: true
+  update_cache_timeout: "{{ awx_setup_cache_timeout }}"
+
+# Surveys
+
+# Keep the variables' names: AWX ignores answers to removed questions, and schedules have some. No question is required
+# without need, because schedules and the API would have to answer it. Blank answers are removed, as for the accounts.
 awx_setup_ask_update:
   - question_name: Update
-    question_description: A key of the update catalogue; several with commas, in their order.
+    question_description: >-
+      The update to install, such as exchange-newest-su, windows-updates or pending-restart. Separate several with commas.
+      Leave blank to use the inventory's setting.
     variable: mailops_exchange_update
     type: text
     required: false
-    min: 1
     default: "{{ awx_setup_update }}"
-# Keep the name: AWX ignores answers to removed questions, and schedules have some. Blank answers are removed, as for
-# the accounts above.
-awx_setup_ask_begin:
-  - question_name: Beginning of the maintenance window
+awx_setup_ask_window:
+  - question_name: Maintenance window start
     question_description: >-
-      The approved update waits until then. A time with its zone, for example 2026-11-21 22:00+01:00. Blank: as the
-      inventory says, else the update begins at once when it is approved.
+      Date, time and UTC offset, such as 2026-11-21 22:00+01:00. Leave blank to use the inventory's setting. Without a start
+      time, the update starts as soon as it is approved.
     variable: mailops_exchange_start_after
     type: text
     required: false
     default: ""
-awx_setup_ask_end:
-  - question_name: End of the maintenance window
+  - question_name: Maintenance window end
     question_description: >-
-      No server's turn begins later. A time with its zone, for example 2026-11-22 04:00+01:00. Blank: as the inventory
-      says.
+      No server's update starts after this time, such as 2026-11-22 04:00+01:00. Leave blank to use the inventory's setting.
+      Without an end time, a late approval starts the update immediately.
     variable: mailops_exchange_stop_after
     type: text
     required: false
     default: ""
-awx_setup_ask_window: "{{ awx_setup_ask_begin + awx_setup_ask_end }}"
 awx_setup_ask_plan:
   - question_name: Approved plan
     question_description: >-
-      The digest at the top of the plan. The job stops where what it finds has changed. Blank: any plan.
+      The digest at the top of the plan. The job stops if the plan has changed since. Leave blank to accept any plan.
     variable: approved_plan
     type: text
     required: false
     default: ""
 # The output quotes the names of these two questions.
 awx_setup_ask_stated:
-  - question_name: What you have seen to
+  - question_name: Completed prerequisites
     question_description: >-
-      What no server can prove, with your name, as the job that was refused shows it: YOUR NAME: release_notes
-      backup_system_state
+      Confirm what the preflight checks cannot verify. A failed preflight job shows the text to enter, such as
+      YOUR NAME: release_notes backup_system_state
     variable: stated
     type: text
     required: false
@@ -125,15 +170,14 @@ awx_setup_ask_stated:
 awx_setup_ask_mail:
   - question_name: Address for test messages
     question_description: >-
-      A mailbox to which a message is sent through each server when its turn is over. Blank: as the inventory says.
+      This mailbox receives a test message through each updated server. Leave blank to use the inventory's setting.
     variable: mail_test
     type: text
     required: false
     default: ""
 awx_setup_ask_mishaps:
-  - question_name: Mishaps
-    question_description: >-
-      So many more nights are played, each with something that goes wrong. Each takes about as long as the first.
+  - question_name: Runs with injected faults
+    question_description: The number of additional rehearsals, each with a random fault. Each takes about as long as the first.
     variable: mishaps
     type: integer
     required: false
@@ -143,46 +187,130 @@ awx_setup_ask_mishaps:
 # Required, so that no server is restarted by default.
 awx_setup_ask_maintenance:
   - question_name: Server
-    question_description: Its name in the inventory. Several with commas, which are worked on one after the other.
+    question_description: The server's inventory name. Separate several with commas; they are processed one at a time.
     variable: maintenance_server
     type: text
     required: true
     min: 1
     default: ""
-  - question_name: Maintenance
+  - question_name: Action
     question_description: >-
-      restarted: out of service, restarted and back. entered: out of service until it is left.
+      restarted: enter maintenance mode, restart, and return to service. entered: enter maintenance mode and stay there.
+      left: return to service.
     variable: maintenance
     type: multiplechoice
     choices: [restarted, entered, left]
     required: true
     default: restarted
-awx_setup_asked: "{{ awx_setup_ask_update if awx_setup_update else [] }}"
+# The artifacts of the workflow's earlier jobs (set_stats). If a job has a variable that its survey lacks, only a user who
+# may execute everything in the organization can relaunch it [V, awx/main/access.py: JobAccess.can_start].
+awx_setup_ask_artifacts:
+  - question_name: Time of confirmation (leave blank)
+    question_description: &awx_setup_artifact The workflow fills this in. AWX needs the question to allow a relaunch.
+    variable: stated_at
+    type: text
+    required: false
+  - question_name: Plan data (leave blank)
+    question_description: *awx_setup_artifact
+    variable: approved_plan_packed
+    type: text
+    required: false
+  - question_name: Rehearsal report (leave blank)
+    question_description: *awx_setup_artifact
+    variable: dress_rehearsal
+    type: text
+    required: false
+
+# Job templates
 
 awx_setup_templates:
-  - {playbook: doctor, description: Looks step by step whether a server can be worked with}
-  - playbook: preflight
-    description: Judges the gates; changes nothing
-    survey: "{{ awx_setup_asked + awx_setup_ask_stated }}"
-  - {playbook: plan, description: Shows what would be done and why; changes nothing, survey: "{{ awx_setup_asked }}"}
-  - playbook: dress_rehearsal
-    description: The whole night on a model of the servers, and what would happen with mishaps; changes nothing
-    survey: "{{ awx_setup_asked + awx_setup_ask_stated + awx_setup_ask_mishaps }}"
-  - playbook: rehearse
-    description: The whole run in check mode; changes nothing
-    survey: "{{ awx_setup_asked + awx_setup_ask_stated }}"
-  - playbook: apply
-    description: Brings the updates onto the servers
-    survey: "{{ awx_setup_asked + awx_setup_ask_stated + awx_setup_ask_window + awx_setup_ask_plan + awx_setup_ask_mail }}"
-  - {playbook: verify, description: Fails where an update is not complete; changes nothing, survey: "{{ awx_setup_asked }}"}
+  - name: "{{ awx_setup_prefix }} doctor"
+    playbook: doctor.yml
+    description: Tests the connection and the permissions on each server. Makes no changes.
+    survey_enabled: false
+  - name: "{{ awx_setup_prefix }} preflight"
+    playbook: preflight.yml
+    description: Runs the preflight checks. Makes no changes.
+    survey_enabled: true
+    survey_spec: {name: "", description: "", spec: "{{ awx_setup_ask_update + awx_setup_ask_stated }}"}
+  - name: "{{ awx_setup_prefix }} plan"
+    playbook: plan.yml
+    description: Shows the steps of the update and the expected user downtime. Makes no changes.
+    survey_enabled: true
+    survey_spec: {name: "", description: "", spec: "{{ awx_setup_ask_update }}"}
+  - name: "{{ awx_setup_prefix }} dress_rehearsal"
+    playbook: dress_rehearsal.yml
+    description: Rehearses the update on a simulation of your servers. Makes no changes.
+    survey_enabled: true
+    survey_spec: {name: "", description: "", spec: "{{ awx_setup_ask_update + awx_setup_ask_stated + awx_setup_ask_mishaps }}"}
+  - name: "{{ awx_setup_prefix }} rehearse"
+    playbook: rehearse.yml
+    description: Runs the update in check mode against the real servers. Makes no changes.
+    survey_enabled: true
+    survey_spec: {name: "", description: "", spec: "{{ awx_setup_ask_update + awx_setup_ask_stated }}"}
+  - name: "{{ awx_setup_prefix }} apply"
+    playbook: apply.yml
+    description: Installs the update. While a job runs or waits for its maintenance window, further jobs stay pending.
+    survey_enabled: true
+    survey_spec:
+      name: ""
+      description: ""
+      spec: >-
+        {{ awx_setup_ask_update + awx_setup_ask_stated + awx_setup_ask_window + awx_setup_ask_plan + awx_setup_ask_mail
+        + awx_setup_ask_artifacts }}
+  - name: "{{ awx_setup_prefix }} verify"
+    playbook: verify.yml
+    description: Fails if the update is incomplete on any server. Makes no changes.
+    survey_enabled: true
+    survey_spec: {name: "", description: "", spec: "{{ awx_setup_ask_update }}"}
   # The workflow is called maintenance.
-  - playbook: maintenance
-    name: server_maintenance
-    optional: true
-    description: Takes a server out of service, restarts it and puts it back, for work that is no update
-    survey: "{{ awx_setup_ask_maintenance }}"
+  - name: "{{ awx_setup_prefix }} server_maintenance"
+    playbook: maintenance.yml
+    description: Puts a server into maintenance mode, restarts it, or returns it to service.
+    survey_enabled: true
+    survey_spec: {name: "", description: "", spec: "{{ awx_setup_ask_maintenance }}"}
+# These change servers, and need no approval.
+awx_setup_changing: ["{{ awx_setup_prefix }} apply", "{{ awx_setup_prefix }} server_maintenance"]
+awx_setup_harmless: "{{ awx_setup_templates | map(attribute='name') | reject('in', awx_setup_changing) | list }}"
 
-# Each one runs only after the previous one has succeeded, except after the dress rehearsal. The update gets the digest
+awx_setup_template_defaults:
+  organization: "{{ awx_setup_organization }}"
+  project: "{{ awx_setup_project_name }}"
+  inventory: "{{ awx_setup_inventory_name }}"
+  credentials: "{{ awx_setup_credentials + awx_setup_own_credentials }}"
+  forks: "{{ awx_setup_forks }}"
+  # One job at a time and no slices, because a single run orders the work on all servers.
+  job_slice_count: 1
+  allow_simultaneous: false
+  # No timeout. 0 would mean AWX's Default Job Timeout [V, awx/main/tasks/jobs.py: get_instance_timeout].
+  timeout: -1
+  # Ansible reads a limit @FILE and prints the file, such as the environment with the passwords. If this line were
+  # missing, an existing template would keep its prompt.
+  ask_limit_on_launch: false
+awx_setup_template_notifications: >-
+  {{ dict(awx_setup_notifications | map('regex_replace', '^', 'notification_templates_') | zip(awx_setup_notifications.values())
+  | rejectattr(0, 'eq', 'notification_templates_approvals')) }}
+awx_setup_job_templates: >-
+  {{ awx_setup_templates
+  | map('combine', awx_setup_template_defaults, awx_setup_environment, awx_setup_placement, awx_setup_template_notifications) | list }}
+
+# Workflow
+
+awx_setup_workflow:
+  name: "{{ awx_setup_workflow_name }}"
+  description: "Updates the Exchange servers: preflight checks, plan, dress rehearsal, approval, installation, verification."
+  organization: "{{ awx_setup_organization }}"
+  allow_simultaneous: false
+  ask_limit_on_launch: false # As for the job templates.
+  survey_enabled: true
+  survey_spec:
+    name: ""
+    description: ""
+    spec: "{{ awx_setup_ask_update + awx_setup_ask_stated + awx_setup_ask_window + awx_setup_ask_mail }}"
+  workflow_nodes: "{{ awx_setup_workflow_nodes }}"
+awx_setup_workflow_notifications: >-
+  {{ {'notification_templates_approvals': awx_setup_notifications.approvals} if 'approvals' in awx_setup_notifications else {} }}
+# Each node runs only after the previous one has succeeded, except after the dress rehearsal. The update gets the digest
 # of the approved plan.
 awx_setup_workflow_nodes:
   - identifier: preflight
@@ -196,13 +324,7 @@ awx_setup_workflow_nodes:
     unified_job_template: "{{ awx_setup_job | combine({'name': awx_setup_prefix ~ ' dress_rehearsal'}) }}"
     related: {always_nodes: [{identifier: approval}]}
   - identifier: approval
-    unified_job_template:
-      type: workflow_approval
-      name: Approve the plan
-      description: >-
-        This allows the update. It begins at the beginning of the maintenance window, or at once if none is given. The output
-        of the job "{{ awx_setup_prefix }} dress_rehearsal" ends with TO BE APPROVED: which servers, when, for how long, how
-        the rehearsal went, and what was only stated. Every step is in the output of "{{ awx_setup_prefix }} plan".
+    unified_job_template: "{{ awx_setup_approval | combine({'type': 'workflow_approval'}) }}"
     related: {success_nodes: [{identifier: apply}]}
   - identifier: apply
     unified_job_template: "{{ awx_setup_job | combine({'name': awx_setup_prefix ~ ' apply'}) }}"
@@ -210,16 +332,28 @@ awx_setup_workflow_nodes:
   - identifier: verify
     unified_job_template: "{{ awx_setup_job | combine({'name': awx_setup_prefix ~ ' verify'}) }}"
 awx_setup_job: {type: job_template, organization: {name: "{{ awx_setup_organization }}"}}
+awx_setup_approval:
+  name: Approve the plan
+  description: >-
+    Before you approve, read TO BE APPROVED at the end of the job "{{ awx_setup_prefix }} dress_rehearsal". It shows the servers, the
+    maintenance window, the user downtime and what cannot be undone. If that section is missing, deny. The job
+    "{{ awx_setup_prefix }} plan" lists every step. Further launches of this workflow stay pending until this one ends.
+  timeout: "{{ awx_setup_approval_timeout | int }}"
 
-# Roles of the teams: for the workflow, or for some job templates. Who may execute may also read.
+# Roles
+
+# The kinds of teams that get each role. A role on the workflow alone would not show the output of its jobs
+# (https://github.com/ansible/awx/issues/9033). Only Admin can cancel the job of another user [V, awx/main/access.py:
+# JobAccess.can_cancel]. Nobody gets Admin on the workflow, because it includes Approve.
 awx_setup_rights:
-  - {team: approvers, role: approval}
-  - {team: approvers, role: read, templates: "{{ awx_setup_harmless + awx_setup_changing }}"}
-  - {team: operators, role: execute}
-  - {team: operators, role: execute, templates: "{{ awx_setup_harmless }}"}
-  - {team: operators, role: read, templates: "{{ awx_setup_changing }}"}
-  - {team: administrators, role: execute}
-  - {team: administrators, role: execute, templates: "{{ awx_setup_harmless + awx_setup_changing }}"}
-awx_setup_harmless: [doctor, preflight, plan, dress_rehearsal, rehearse, verify]
-# Their templates need no approval
-awx_setup_changing: [apply, server_maintenance]
+  - {kinds: [approvers], role: approval, workflows: ["{{ awx_setup_workflow_name }}"]}
+  - {kinds: [operators, administrators], role: execute, workflows: ["{{ awx_setup_workflow_name }}"]}
+  - {kinds: [approvers, operators, administrators], role: read, job_templates: "{{ awx_setup_harmless + awx_setup_changing }}"}
+  - {kinds: [operators, administrators], role: execute, job_templates: "{{ awx_setup_harmless }}"}
+  - {kinds: [administrators], role: execute, job_templates: "{{ awx_setup_changing }}"}
+  - {kinds: [administrators], role: admin, job_templates: "{{ awx_setup_changing }}"}
+awx_setup_named_teams: "{{ awx_setup_teams.values() | select | flatten | unique | sort }}"
+# Each role is granted to its teams, and revoked from the other teams that are named now or were named before.
+awx_setup_roles: "{{ lookup('ansible.builtin.template', 'roles.yml.j2') | from_yaml | default([], true) }}"
+# AWX does not record who has granted a role. So the workflow's description ends with the teams whose roles come from here.
+awx_setup_teams_heading: " Teams managed by the playbook mailops.exchange.awx: "

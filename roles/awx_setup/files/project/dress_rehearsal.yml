@@ -1,3 +1,3 @@
 ---
-- name: Rehearse the night on a model of the servers
+- name: Rehearse the update on a simulation of the servers
   ansible.builtin.import_playbook: mailops.exchange.dress_rehearsal

@@ -1,3 +1,3 @@
 ---
-- name: Work on one server
+- name: Enter or leave maintenance mode
   ansible.builtin.import_playbook: mailops.exchange.maintenance

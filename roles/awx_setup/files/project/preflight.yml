@@ -1,3 +1,3 @@
 ---
-- name: Judge the gates
+- name: Run the preflight checks
   ansible.builtin.import_playbook: mailops.exchange.preflight

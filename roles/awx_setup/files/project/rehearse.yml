@@ -1,3 +1,3 @@
 ---
-- name: Rehearse the updates in check mode
+- name: Run the update in check mode
   ansible.builtin.import_playbook: mailops.exchange.rehearse

@@ -1,0 +1,41 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Filter: why an update could not start in its maintenance window, as far as that is certain in advance."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from datetime import UTC, datetime
+from typing import Any
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import DATED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import dates, statement_text
+
+
+def window_problem(
+    stated: str, start: str | None, stop: str | None, backup_age: float, stated_at: float | str = 0.0
+) -> str:
+    """Return the problem and its remedy, or an empty text. The settings must have been checked."""
+    now = time.time()
+    if stop and dates.window(stop) <= now:
+        return f"The maintenance window ended at {dates.with_zone(stop)}. Specify a later end."
+    confirmed = statement_text.read(str(stated), datetime.now(UTC))
+    backups = [each["gate"] for each in confirmed if each["gate"] in DATED]
+    expires = float(stated_at or now) + float(backup_age) * 3600
+    if not (backups and start and dates.window(start) > max(now, expires)):
+        return ""
+    return (
+        f"The confirmation of {', '.join(backups)} is valid for {float(backup_age):g} hours"
+        f" (mailops_exchange_backup_age), and expires before the maintenance window starts at {dates.with_zone(start)}."
+        " Launch the update closer to the window, or omit the confirmation if the servers record their backups."
+    )
+
+
+class FilterModule:
+    """Filters of this file, for Ansible."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Return the filters by name."""
+        return {"window_problem": window_problem}
