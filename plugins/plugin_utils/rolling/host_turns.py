@@ -49,7 +49,7 @@ def server_turn(draft: Draft, name: str) -> Turn | None:
     steps = leave_rotation(draft, name) + own.conclude(draft, name) + stop_services(draft, name)
     steps += [*install_chain(draft, name), *own.after_install(draft, name), verify_host(draft, name, minutes)]
     steps += [*own.complete(draft, name), *upgrade_connector(draft, name)]
-    reason = "The server is to be updated." if install else "The installer has asked for a restart."
+    reason = "The server needs the update." if install else "The installer has requested a restart."
     reason = _WAITS if host.chain and not install else reason
     return {**make_turn(draft, name, install, steps, reason), "after": after(draft, name)}
 
@@ -94,9 +94,9 @@ def leave_rotation(draft: Draft, name: str) -> list[Step]:
     host = draft.model.hosts[name]
     if host.rotation in (None, "out"):
         return []
-    others = "the members of a set are updated together"
+    others = "the members of a pool are updated together"
     if not PROCEDURES[host.product].sets_together:
-        others = f"the other members of {host.balanced} serve meanwhile, and go later"
+        others = f"the other members of {host.balanced} stay in service, and are updated later"
     reason = f"No users are sent to it while it is updated; {others}."
     before, after = {"rotation": host.rotation}, {"rotation": "out"}
     return [draft.on_host("leave_rotation", name, "leave", reason, before, after, host.balanced, turn=name)]
@@ -109,7 +109,7 @@ def stop_services(draft: Draft, name: str) -> list[Step]:
     installers = [key for key in host.chain if kind_of(draft.updates.by_id[key]).packaged]
     if not host.interfering or not [key for key in installers if host.phases.get(key) != "running"]:
         return []
-    reason = "They hold files or restart services that the installer has to replace."
+    reason = "They lock files or restart services that the installer has to replace."
     before, after = ({"services": dict.fromkeys(host.interfering, state)} for state in ("running", "stopped"))
     return [draft.on_host("stop_services", name, "free", reason, before, after, turn=name)]
 
@@ -132,14 +132,14 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
         asking, due = ["always"], {"restart_due": True}
     elif host.restart_pending or first.only_restarts:
         before, after = {"restart_pending": True}, {"restart_pending": False}
-        why = "The installer has asked for it." if host.restart_pending else _WAITS
+        why = "The installer has requested it." if host.restart_pending else _WAITS
         steps.append(draft.on_host("restart_host", name, "update", why, before, after, turn=name))
         restarted, host = "certain", draft.model.hosts[name]
     for key in host.chain:
         entry = draft.updates.by_id[key]
         if restarted and host.cluster:
             sure: dict[str, Any] = {} if restarted == "certain" else {"unpredictable": True}
-            why = "The restart has started it." if sure == {} else "Only if there was a restart: that starts it."
+            why = "The restart has started it." if sure == {} else "A restart, if there is one, starts it."
             steps.append(draft.service("stop_cluster_service", name, why, update=key, **sure))
         steps.append(install_update(draft, name, key, **due))
         due = {}
@@ -154,16 +154,16 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
             continue
         if "always" in asked:
             before, after = {"restart_pending": True}, {"restart_pending": False}
-            why = "This update takes" if len(asked) == 1 else "These updates take"
-            why, restarted = f"{why} effect with a restart only.", "certain"
+            why = "This update needs" if len(asked) == 1 else "These updates need"
+            why, restarted = f"{why} a restart.", "certain"
             steps.append(draft.on_host("restart_host", name, "update", why, before, after, turn=name, update=key))
         else:
-            why, restarted = "Only if the installer asks for it, which it says at its end.", "perhaps"
+            why, restarted = "Only if the installer requests it.", "perhaps"
             if kind_of(entry).by_tasks:
                 why = "Unless its tasks need no restart, or have had theirs."
             by_seat = kind_of(entry).as_product and PROCEDURES[host.product].session_restart
             if by_seat and not host.cluster and by_hand(draft, key):
-                why = "Only if its setup asks for it, or was not run in the console's session (KB 328839)."
+                why = "Only if Setup requests it, or did not run in the console session (KB 328839)."
             steps.append(
                 draft.on_host("restart_host", name, "update", why, {}, {}, turn=name, update=key, unpredictable=True)
             )
@@ -184,14 +184,14 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
     """Add the installation of an update. extra: further keys of the step."""
     host, entry = draft.model.hosts[name], draft.updates.by_id[key]
     reason = {
-        "running": "The installer is already running; the run waits for its end.",
+        "running": "The installer is already running; the run waits for it to finish.",
         "armed": "An earlier run has prepared the installation.",
-        "finished": "An earlier run has begun the installation; the server does not have the update.",
+        "finished": "An earlier run started the installation, but the server does not have the update.",
     }.get(host.phases.get(key, ""), "")
     if host.phases.get(key) == "finished" and levels.has(entry, host.level):
         reason = "The server has the update; the hook after_installation has not finished."
     if not reason and entry.get("prerequisite"):
-        reason = "Another update of this run needs it on the server first."
+        reason = "It is a prerequisite of another update in this run."
     if key in host.articles:
         begun = host.phases.get(key) == "finished"
         reason = (
@@ -225,7 +225,7 @@ def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:
     minutes: how long the store may upgrade its databases before that, or None if it does not.
     """
     level = draft.model.hosts[name].level.words
-    reason = "The level that the update promises is read back from the server."
+    reason = "The server has to report the new build."
     if minutes is None:
         return draft.on_host("verify_host", name, "update", reason, level, level, turn=name)
     reason = f"{reason} Before that, the run waits until the store has upgraded its databases."
@@ -251,7 +251,7 @@ def export_schema_maps(draft: Draft, name: str) -> list[Step]:
     host = draft.model.hosts[name]
     if not _connector(draft, host) or host.connector == "begun":
         return []
-    reason = "The setup of the Active Directory Connector may overwrite them; from the file they can be put back."
+    reason = "The setup of the Active Directory Connector may overwrite them. They can be restored from the file."
     return [draft.on_host("export_schema_maps", name, "prepare", reason, {"exported": False}, {"exported": True})]
 
 
@@ -259,9 +259,9 @@ def upgrade_connector(draft: Draft, name: str) -> list[Step]:
     """Upgrade the Active Directory Connector, which no service pack of Exchange does (KB 328839: G6 to G8)."""
     if not _connector(draft, draft.model.hosts[name]):
         return []
-    reason = "The service pack does not upgrade it, also where it runs on the same server: it has a setup of its own."
+    reason = "It has its own setup. The service pack does not upgrade it, even on the same server."
     steps = [draft.on_host("upgrade_connector", name, "update", reason, {"due": True}, {"due": False}, turn=name)]
-    reason = "What its setup has changed of the schema maps is shown, with the way back."
+    reason = "The run shows what its setup has changed in the schema maps, and how to undo that."
     before, after = {"compared": False}, {"compared": True}
     return [*steps, draft.on_host("compare_schema_maps", name, "update", reason, before, after, turn=name)]
 
@@ -276,12 +276,12 @@ def after(draft: Draft, name: str) -> list[Step]:
         stopped = {"services": dict.fromkeys(host.noted_services, "stopped")}
         steps.append(draft.on_host("start_services", name, "after", reason, stopped, states, turn=name))
     if host.backup_due:
-        lost = "cannot be restored" if PROCEDURES[host.product].backups_lost else "may be of no use"
-        reason = f"Backups from before the service pack {lost} any more."
+        lost = "can no longer be restored" if PROCEDURES[host.product].backups_lost else "may no longer be usable"
+        reason = f"Backups from before the service pack {lost}."
         due = {"backup_due": host.backup_due}
         steps.append(draft.on_host("note_backup_due", name, "after", reason, {"backup_due": None}, due, turn=name))
     if host.rotation not in (None, "in", "unknown"):
-        reason = f"{name} is updated and serves in {host.balanced} again."
+        reason = f"{name} is updated, and can take connections from {host.balanced} again."
         before, joined = {"rotation": host.rotation}, {"rotation": "in"}
         steps.append(draft.on_host("join_rotation", name, "join", reason, before, joined, host.balanced, turn=name))
     return steps

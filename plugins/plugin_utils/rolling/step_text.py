@@ -51,7 +51,7 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
     words = says.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
         words += f": {', '.join(names(step['articles']))}"
-    return {**step, "words": f"{words}, if it is needed" if step.get("unpredictable") else words, "place": place}
+    return {**step, "words": f"{words}, if needed" if step.get("unpredictable") else words, "place": place}
 
 
 def _differing(then: Collection[str], now: Collection[str]) -> str:

@@ -17,7 +17,7 @@ from typing import Any, Literal
 from .security import MODERN, parts
 
 _ADMINISTRATOR = "a local administrator"
-_RESTORE = "Going back means to restore the server and its databases from the backups made before."
+_RESTORE = "To roll back, restore the server and its databases from backup."
 
 
 @dataclass(frozen=True)
@@ -155,9 +155,9 @@ _SERVICE_PACK = Kind(
     brings_parts=True,
     cluster55="in_place",
     # V, KB 328839
-    restoring="Going back means, server by server: remove Exchange, install it anew at the level that it had (with the"
-    " hotfixes that it had), and restore every database from the last full backup before the service pack.",
-    lost="What was received after that backup is lost.",
+    restoring="To roll back, on each server: remove Exchange, reinstall it at its previous level (with its previous"
+    " hotfixes), and restore every database from the last full backup before the service pack.",
+    lost="Mail received after that backup is lost.",
 )
 _CUMULATIVE_UPDATE = Kind(
     name="cumulative_update",
@@ -201,7 +201,7 @@ _SECURITY_UPDATE = Kind(
     changes_directory=False,
     # V, rafaelpfister.ch on the security update of November 2026: Microsoft's questions and answers to it say so.
     removal="{each}: Microsoft advises against it.",
-    each="{them} should not be removed again{there}",
+    each="{them} should not be uninstalled{there}",
     restoring=_RESTORE,
 )
 _WINDOWS_HOTFIX = Kind(

@@ -93,9 +93,8 @@ def _way(kind: Kind, updates: Sequence[Mapping[str, Any]], servers: Mapping[str,
 
 def _of_tools(hosts: Sequence[str]) -> RollbackPlan:
     return RollbackPlan(
-        f"On {join_names(hosts, 'computers')} only the management tools are updated: going back means to "
-        "uninstall them,"
-        " and to install the former version again."
+        f"On {join_names(hosts, 'computers')} only the management tools are updated: to roll back, uninstall them"
+        " and reinstall the previous version."
     )
 
 

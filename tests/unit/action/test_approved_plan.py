@@ -85,7 +85,7 @@ def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, mo
     (tmp_path / "plan.json").write_text(json.dumps(plan))
     assert "was on N1 when the plan was approved" in planned(world, approved_digest=approved)["msg"]
     refused = planned(world, rehearsed=True)
-    assert "somebody else can have written" in refused["msg"] and "Launch the workflow" in refused["remedy"]
+    assert "another user could have written" in refused["msg"] and "Launch the workflow" in refused["remedy"]
     assert planned(world, rehearsed=True, rehearsal=report)["failed"] is False
 
 
@@ -165,7 +165,7 @@ def test_a_site_asks_for_a_dress_rehearsal_of_this_very_plan(
     # A file that other users can write to does not prove the outcome of a rehearsal.
     file_of(tmp_path, refused["digest"]).write_text(json.dumps({**report, "outcome": "done"}))
     file_of(tmp_path, refused["digest"]).chmod(0o666)
-    assert "somebody else can have written" in planned(world, rehearsed=True)["msg"]
+    assert "another user could have written" in planned(world, rehearsed=True)["msg"]
     file_of(tmp_path, refused["digest"]).chmod(0o600)
     assert planned(world, rehearsed=True)["failed"] is False
     # In AWX the report comes from the previous job.

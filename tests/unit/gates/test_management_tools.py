@@ -35,7 +35,7 @@ def test_nothing_is_asked_that_it_does_not_have(alone: bool) -> None:
     assert {"channel", "package", "setup_account"} <= about
     assert bool([each for each in found["gates"] if each["id"] == "remote_shell"]) is not alone
     back = row(found, "rollback")["observed"]
-    assert "On adm1 only the management tools are updated: going back means to uninstall them" in back
+    assert "On adm1 only the management tools are updated: to roll back, uninstall them" in back
     assert ("from ex1: Microsoft advises against it" in back) is not alone
 
 

@@ -24,7 +24,7 @@ def test_when_each_is_done_and_what_is_to_be_seen_to() -> None:
     text = " ".join(runbook(plan, schedule).split())
     made = documents(plan, schedule, [])
     for page in (text, made["plan.html"]):
-        assert "DAG1" in page.partition("Expected completion")[2][:200] and "site Milan" in page
+        assert "DAG1" in page.partition("Expected completion")[2].partition("To arrange")[0] and "site Milan" in page
         assert "custom tasks in before_run" in page and "custom tasks in after_turn" in page
     assert "None may run on" in made["plan.md"]
 

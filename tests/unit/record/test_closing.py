@@ -57,7 +57,7 @@ def test_a_run_that_stopped_says_who_is_out_what_lacks_and_which_database_has_on
     page = " ".join(re.sub(r"<[^>]+>", " ", render(found)).split())
     assert 0 < page.find(f"OUT OF SERVICE: {second} since") < page.index("Started"), "before all else"
     assert f"{first} build 15.2.1748.55 yes not owa 5 min nothing" in page
-    assert f"{second} Version 15.2 (Build 1748.10) NO not asked 2 min exchange2019" in page
+    assert f"{second} Version 15.2 (Build 1748.10) NO not tested 2 min exchange2019" in page
     assert "DB01 EX1 yes 1 of 2" in page and "Archive EX3 NO 0 of 1" in page
 
 

@@ -61,7 +61,7 @@ def test_what_each_server_lacks() -> None:
     assert found["ex1"]["lacks"][0] == "exchange-2026-10-su"
     # The update of November 2024 was withdrawn and replaced by its second version.
     assert (found["ex2"]["lacks"], found["ex2"]["newest"]) == (["exchange-2024-11-su-v2"], "exchange-2024-11-su-v2")
-    assert "no security updates for CU13 any more" in found["ex2"]["remarks"][0]
+    assert "no longer releases security updates for CU13" in found["ex2"]["remarks"][0]
 
 
 @pytest.mark.parametrize("build", ["15.2.2956.6", "15.2.3311.5"])
@@ -173,7 +173,7 @@ def test_what_is_lacking_is_said_as_one_looks_for_it() -> None:
     )
     assert (found["last"]["state"], in_words(found["last"])) == ("current", "is up to date, and gets no more updates.")
     assert "was for holders of a paid contract" in found["late"]["to_get"]
-    assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last one for everybody")[2]
+    assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last public one")[2]
     assert any("nothing (no more updates)" in line for line in table(list(found.values())))
 
 

@@ -19,6 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record import reh
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.approval_request import request_approval
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import events, outages
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.gate_summary import summarise_gates, verdict_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_of_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import (
     approved_by,
     find_approved,
@@ -107,8 +108,26 @@ def test_it_says_who_made_it_and_what_the_gates_said(tmp_path: Path, write: Any)
     for name in ("plan.md", "plan.html"):
         text = (tmp_path / name).read_text()
         assert "rossi on ctl1" in text
-        assert "open (1 passed, 1 overridden), judged 20 November 2026, 09:00 UTC" in text
+        assert "passed (1 passed, 1 overridden)" in text and "checked 20 November 2026, 09:00 UTC" in text
         assert "the driver is known" in text
+
+
+@pytest.mark.parametrize(("title", "found"), [(SP2["title"], True), ("The update of last month", False)])
+def test_the_plan_has_the_verdict_of_the_preflight_run_before_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, title: str, found: bool
+) -> None:
+    """The record of that run has the update as it was specified, and the plan has the keys of the catalogue."""
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    gates = [gate(host, id="backup_databases", observed="backed up last night") for host in ("n1", "n2")]
+    record = {"update": "newest", "title": title, "gates": gates, "ended": "2026-11-20T09:00:00.000Z"}
+    (tmp_path / "record.json").write_text(json.dumps(record))
+    callback = CallbackModule()
+    monkeypatch.setattr(callback, "get_option", lambda name: str(tmp_path))
+    callback._asked = ["newest"]
+    callback._write_plan({"plan": plan, "schedule": make_schedule(plan, {}), "rollback": rollback_of_plan(plan, [])})
+    page = (tmp_path / "plan.html").read_text()
+    assert ["passed (2 passed)" in page, "backed up last night" in page] == [found, found]
+    assert ["not run yet" in page, "not checked yet" in page] == [not found, not found]
 
 
 def test_an_approved_plan_is_not_written_anew(tmp_path: Path, write: Any) -> None:
@@ -120,7 +139,7 @@ def test_an_approved_plan_is_not_written_anew(tmp_path: Path, write: Any) -> Non
     # Without an approval, the plan gets the newest results of the gates.
     write(plan, gates=[gate("n1")])
     assert names(tmp_path) == ["plan.html", "plan.json", "plan.md"]
-    assert "open (1 passed)" in (tmp_path / "plan.md").read_text()
+    assert "passed (1 passed)" in (tmp_path / "plan.md").read_text()
 
 
 def test_another_plan_leaves_the_earlier_one_under_its_time(tmp_path: Path, write: Any) -> None:
@@ -178,7 +197,7 @@ def test_the_last_judgement_of_these_servers_counts(
 
 
 def test_the_verdict_in_words() -> None:
-    assert "not judged yet" in verdict_words(summarise_gates([], None))
+    assert "not run yet" in verdict_words(summarise_gates([], None))
     closed = summarise_gates([gate("n1", "failed"), gate("n2", "warning"), gate("n3")], None)
     assert verdict_words(closed) == "closed (1 passed, 1 failed, 1 with a warning)"
 

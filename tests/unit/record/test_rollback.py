@@ -28,7 +28,7 @@ def gate(id_: str, host: str, result: str, observed: str, overridden: str | None
 def test_a_service_pack_cannot_be_uninstalled() -> None:
     text = " ".join(rollback_words([SP2], {SP2["id"]: ["mbx2", "mbx1"]}))
     assert "There is no uninstall: Exchange Server 2003 Service Pack 2 cannot be removed again from mbx1, mbx2." in text
-    for words in ("remove Exchange", "install it anew", "restore every database", "not checked yet"):
+    for words in ("remove Exchange", "reinstall it", "restore every database", "not checked yet"):
         assert words in text
 
 

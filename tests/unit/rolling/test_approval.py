@@ -73,7 +73,7 @@ def test_an_approved_order_that_is_not_allowed_any_more_is_left() -> None:
     approved = kept(world.plan(copies_left=1))
     world.dags["DAG1"]["databases"]["D4"]["copies"]["EX2"]["status"] = "Failed"
     differences = plan_differences(approved, make_plan(world.estate(), UPDATES, {"copies_left": 1}, approved))
-    assert "not approved: Move the database D4 from EX1 to EX3" in differences
+    assert "not approved: Switch over D4 from EX1 to EX3" in differences
 
 
 def mail() -> World:
@@ -169,11 +169,11 @@ def test_a_night_begun_with_a_release_that_chose_other_ways_goes_on() -> None:
     now, earlier = world.plan(), kept(plan)
     ways = [step for step in earlier["steps"] if step["step"] == "move_database" and step["cluster"] == "DAG2"]
     ways[0]["node"] = "EX6"
-    assert any("not approved: Move the database DB01" in line for line in plan_differences(earlier, now))
+    assert any("not approved: Switch over DB01" in line for line in plan_differences(earlier, now))
     del earlier["planner"]
     assert plan_differences(earlier, now) == []
     earlier["steps"].remove(ways[0])
-    assert any("not approved: Move the database DB01" in line for line in plan_differences(earlier, now))
+    assert any("not approved: Switch over DB01" in line for line in plan_differences(earlier, now))
 
 
 def test_a_database_of_a_complete_group_is_no_business_of_the_run_any_more() -> None:

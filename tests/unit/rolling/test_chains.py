@@ -130,7 +130,7 @@ def test_who_else_is_away_during_a_certain_restart() -> None:
     world.server("mbx1")["other_work"] = ["domain controller", "DNS server"]
     without_fix(world)
     (notice,) = make_plan(world.estate(), [IIS_FIX], {})["notices"]
-    assert notice.startswith("mbx1 is restarted in any case") and "domain controller, DNS server" in notice
+    assert notice.startswith("mbx1 will be restarted") and "domain controller, DNS server" in notice
     world.hosts["mbx1"]["exchange"]["hotfixes"] = ["KB831464"]
     assert make_plan(world.estate(), [SP2, NEEDED], {})["notices"] == []
 

@@ -77,7 +77,7 @@ def test_each_set_is_a_wave_of_its_own() -> None:
     assert (leave["host"], leave["object"], leave["phase"]) == ("web1", "web", "leave")
     assert (leave["before"], leave["after"]) == ({"rotation": "in"}, {"rotation": "out"})
     assert (join["phase"], join["before"], join["after"]) == ("join", {"rotation": "out"}, {"rotation": "in"})
-    assert "the load-balanced set mobile: mob1, mob2" in runbook(plan)
+    assert "the load-balanced pool mobile: mob1, mob2" in runbook(plan)
 
 
 @pytest.mark.parametrize(("held", "told"), [(False, True), (True, False), (None, False)])
@@ -135,7 +135,7 @@ def test_an_updated_member_that_cannot_be_seen_is_left_alone() -> None:
     balanced(world, "web1", "web", "unknown", method="hook", service_pack=2)
     plan = make_plan(world.estate(), [SP2], {})
     assert plan["changes"] is False
-    assert any("web1" in notice and "cannot be seen" in notice for notice in plan["notices"])
+    assert any("web1" in notice and "It is unknown whether" in notice for notice in plan["notices"])
 
 
 def test_who_is_a_front_end() -> None:
@@ -320,7 +320,7 @@ def test_a_member_that_never_comes_back() -> None:
     assert "mailops_exchange_dead_members: [web2]" in problems(parted(), [SP2])["web2"][1]
     plan = make_plan(parted(), [SP2], {"dead_members": ["WEB2"]})
     assert (plan["waves"], plan["load_balanced"]) == ([["web1"]], {"web": ["web1"]})
-    assert any("web2: left out" in notice and "update it before it serves" in notice for notice in plan["notices"])
+    assert any("web2: skipped" in notice and "update it before users connect" in notice for notice in plan["notices"])
     assert "dead_members" not in plan["options"], "plans that were approved before count"
     assert "mailops_exchange_dead_members: [fe1" in problems(limited(), [SP2])["fe1.contoso.example"][1]
     for estate, updates in ((limited(), [SP2]), (limited(known=False), [SP2]), (limited(), [HOTFIX])):
@@ -375,7 +375,7 @@ def test_without_the_directory_a_limited_run_needs_to_know_the_front_ends() -> N
     world.server("mbx1")
     world.directory = None
     estate = world.estate()
-    assert "directory was not read" in make_plan(estate, [SP2], {})["notices"][0]
+    assert "Directory was not read" in make_plan(estate, [SP2], {})["notices"][0]
     estate["inventory"] = {"mbx2": {"front_end": None, "limited_out": True}, "dc1": {"front_end": None}}
     found = problems(estate, [SP2])
     assert "mbx2" in found[""][0]

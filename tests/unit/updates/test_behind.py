@@ -98,4 +98,4 @@ def test_who_could_get_it_after_another_update_is_refused() -> None:
 def test_a_newer_server_is_left_as_it_is_and_named(found: dict[str, Any]) -> None:
     made = plan(found, "exchange2016-cu23")
     assert (made["changes"], made["staying"]) == (False, [])
-    assert [text for text in made["notices"] if text.startswith("ex1: left as it is, with a newer Exchange")]
+    assert [text for text in made["notices"] if text.startswith("ex1: skipped, because its Exchange is newer")]

@@ -94,7 +94,7 @@ def test_of_several_updates_the_one_that_is_in_reach_is_told() -> None:
 def test_who_is_newer_is_left_as_it_is() -> None:
     made = plan(site(SE_SU), "exchange-2026-10-su", ex1="15.2.2562.17", ex2="15.2.3311.5")
     assert brought(made) == {"ex1": SE_SU}
-    assert any("ex2: left as it is, with a newer Exchange" in notice for notice in made["notices"])
+    assert any("ex2: skipped, because its Exchange is newer" in notice for notice in made["notices"])
 
 
 @pytest.mark.parametrize("build", ["15.2.2562.57", "15.2.1258.12"])

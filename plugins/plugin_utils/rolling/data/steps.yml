@@ -16,13 +16,13 @@ stage_package:
   title: Copy the package
   says: "Copy {update} to {host}"
   tasks: "Prepare {update} on {host}"
-  in_place: "Check from {host} that the medium of {update} is there"
+  in_place: "Check that {host} can read the installation media of {update}"
   does: Copies the update's package to the host and checks its hash; nothing is installed. Of a cumulative update it looks whether the
     medium can be read and is the right one, and copies it where that is wanted.
   seconds: 300
 note_owners:
-  title: Record the owners
-  says: "Record on {host} where each group of the cluster stands and who may own it"
+  title: Save the owners
+  says: "Save the current and possible owners of the cluster groups on {host}"
   does: Writes down on the host which node owns which group, so that everything can be brought home at the end.
   seconds: 5
 move_group:
@@ -37,34 +37,34 @@ stop_cluster_service:
   does: Stops the Cluster service on a node that owns no virtual server and not the group of the quorum resource.
   seconds: 30
 note_databases:
-  title: Record where the databases are active
-  says: "Record on {host} where each database of {object} is active"
+  title: Save the active copies
+  says: "Save the database layout of {object} on {host}"
   does: Writes down on the host where the databases of its availability group are active and how often the group moves them home by
     itself, and has that rest until the end.
   seconds: 10
 move_database:
-  title: Move a database
-  says: "Move the database {object} from {origin} to {node}"
+  title: Switch over a database
+  says: "Switch over {object} from {origin} to {node}"
   does: Makes another copy of a mailbox database the active one; its users are without mail for some seconds.
   seconds: 30
 move_database_home:
-  title: Move a database home
-  says: "Move the database {object} home: from {origin} to {node}"
+  title: Fail back a database
+  says: "Fail back {object} from {origin} to {node}"
   does: Makes the copy on which the database belongs the active one; its users are without mail for some seconds.
   seconds: 30
 remove_databases_note:
-  title: Remove the record of the databases
-  says: "Remove the record of the databases of {object} from {host}"
+  title: Remove the saved database layout
+  says: "Remove the saved database layout of {object} from {host}"
   does: Lets the availability group move databases home by itself again, as it did before, and deletes the note from the host.
   seconds: 10
 begin_maintenance:
-  title: Take the server out of service
-  says: "Take {host} out of service"
+  title: Start maintenance mode
+  says: "Put {host} into maintenance mode"
   does: Drains the transport of a server of Exchange 2013 or later, has its queues emptied, and takes its components offline.
   seconds: 300
 end_maintenance:
-  title: Put the server back into service
-  says: "Put {host} back into service"
+  title: End maintenance mode
+  says: "Take {host} out of maintenance mode"
   does: Gives components and services of a server the states in which they were found, and waits until it is healthy.
   seconds: 180
 install_update:
@@ -83,8 +83,8 @@ start_cluster_service:
   does: Starts the Cluster service and waits until the node has joined the cluster.
   seconds: 60
 verify_host:
-  title: Check the server
-  says: "Check the version and the services of {host}"
+  title: Verify the server
+  says: "Verify the build and the services of {host}"
   does: Waits until Exchange's services run (a store may upgrade its databases first), reads the product, service pack
     and hotfixes of the host and compares them with what the update promises.
   seconds: 5
@@ -115,18 +115,18 @@ failover_test:
   does: Moves a virtual server to another node to show that it comes online there; it is offline meanwhile.
   seconds: 90
 move_home:
-  title: Move a group home
-  says: "Move {object} home: from {origin} to {node}"
+  title: Fail back a group
+  says: "Fail back {object} from {origin} to {node}"
   does: Moves a group to the node where it belongs; a virtual server that is online is offline meanwhile.
   seconds: 90
 remove_note:
-  title: Remove the record of the owners
-  says: "Remove the record of the owners from {host}"
+  title: Remove the saved owners
+  says: "Remove the saved owners from {host}"
   does: Deletes from the host the note of the owners; the update is complete.
   seconds: 5
 limit_owners:
-  title: Keep on updated nodes
-  says: "Keep {object} on updated nodes: {nodes}, not {others}"
+  title: Restrict to updated nodes
+  says: "Restrict {object} to the updated nodes: {nodes}, not {others}"
   does: Takes the nodes that are not updated out of the possible owners, so that nothing can move the virtual server back.
   seconds: 5
 restore_owners:
@@ -135,13 +135,13 @@ restore_owners:
   does: Adds nodes that are updated by now to the possible owners of a virtual server again.
   seconds: 5
 leave_rotation:
-  title: Leave the load-balanced set
-  says: "Take {host} out of the load-balanced set {object}"
+  title: Leave the load-balanced pool
+  says: "Take {host} out of the load-balanced pool {object}"
   does: Takes a load-balanced server out of its set, and waits until its connections have ended.
   seconds: 300
 join_rotation:
-  title: Join the load-balanced set
-  says: "Put {host} back into the load-balanced set {object}"
+  title: Join the load-balanced pool
+  says: "Put {host} back into the load-balanced pool {object}"
   does: Takes an updated server back into its load-balancing set.
   seconds: 30
 stop_services:

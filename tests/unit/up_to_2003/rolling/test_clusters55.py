@@ -76,7 +76,7 @@ def test_the_active_node_comes_first_and_nothing_moves() -> None:
         "The users of Exchange (mail) have no mail while exchange55-sp4 is installed on N1, which owns the group: "
         "about 30 minutes."
     )
-    assert "no unattended form" in plan["notices"][1]
+    assert "cannot run unattended" in plan["notices"][1]
     outage = make_schedule(plan, {SP4["id"]: 30})["outages"]["mail/Exchange"]
     assert [(each["to"] - each["from"], each["part"]) for each in outage] == [(1800, "update")]
 
@@ -306,7 +306,7 @@ def test_an_installer_of_the_hotfix_is_waited_for() -> None:
     step = plan_of(world)["turns"]["n1"]["steps"][0]
     assert (step["step"], step["reason"]) == (
         "install_update",
-        "The installer is already running; the run waits for its end.",
+        "The installer is already running; the run waits for it to finish.",
     )
 
 

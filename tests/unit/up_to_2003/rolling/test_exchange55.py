@@ -358,7 +358,7 @@ def test_what_people_read() -> None:
     text = runbook(plan)
     assert text.count(", for 10 min: no mail, the Exchange services are stopped") == 2, "once more for the optimizer"
     assert "Stop Exchange on mbx2: MSExchangeDS, MSExchangeIS, MSExchangeMTA, MSExchangeSA" in text
-    assert "has no unattended form (Q180404)" in " ".join(plan["notices"])
+    assert "cannot run unattended (Q180404)" in " ".join(plan["notices"])
     schedule = make_schedule(plan, {SP4["id"]: 30})
     made = documents(plan, schedule, rollback_words(plan["entries"]))
     assert "Run the Performance Optimizer" in made["plan.md"]

@@ -219,9 +219,7 @@ def test_what_cannot_be_seen_of_a_cluster_in_which_nothing_is_to_be_done() -> No
     some_offline(world)
     plan = plan_of(world)
     assert plan["changes"] is False
-    assert plan["notices"] == [
-        "Some resources of the virtual server Exchange of mail are offline; nothing is done about it."
-    ]
+    assert plan["notices"] == ["Some resources of the virtual server Exchange of mail are offline, and stay offline."]
 
 
 def test_the_way_out_of_a_group_on_the_older_node() -> None:
