@@ -47,6 +47,7 @@ from .awx_events import Page, split_output_into_events
 from .credential_hints import TRANSPORTS, foreign_connection, hints
 from .folders import with_authority
 from .kerberos import is_kerberos_chosen, know_realm
+from .lockout_guard import is_accepted
 from .own_connection import is_wanted, open_beside
 from .reachability import changed_lately, note_change, read_when_reachable
 from .restarts import wait_after_restart
@@ -386,9 +387,15 @@ class HostAction(ControlAction):
         Only a host that a run has changed recently is retried, unless ``starting`` says otherwise: see
         ``read_when_reachable``. Raises Unreachable with the last error.
         """
-        if starting is None:
-            starting = session.mutated or changed_lately(self._address)
-        return read_when_reachable(session, read, seconds, starting=starting)
+        if starting is not None:
+            return read_when_reachable(session, read, seconds, starting=starting)
+        starting = session.mutated or changed_lately(self._address)
+        return read_when_reachable(session, read, seconds, starting=starting, accepted=partial(self._accepted, session))
+
+    def _accepted(self, session: Session) -> bool:
+        """Return whether the connection's password has worked in this run, or there is none that could be mistyped."""
+        user, password = self.own_account()
+        return self._in_turn or session.mutated or not (user and password) or is_accepted(user, password, session.host)
 
     def preview(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Return ``before`` and ``after`` of a change that check mode does not make."""

@@ -297,9 +297,33 @@ def without_ntlm(found: Sequence[Finding]) -> list[Finding]:
     refused, read = by_id.get("logon"), by_id.get("directory")
     if not (refused and read and (refused.result, read.result) == ("failed", "ok")):
         return [*found]
-    seen = "the host refuses the logon by NTLM, and the domain takes the same name and password: they are right"
+    seen = "the host refuses the logon by NTLM, and the domain takes the same name and password, so they are right"
     remedy = f"Mostly {WITHOUT_NTLM}. Else see what keeps the account from this host (Log On To, silos, rights)."
     return [replace(each, seen=seen, remedy=remedy) if each is refused else each for each in found]
+
+
+def without_local_account(found: Sequence[Finding], options: Mapping[str, Any], *names: str) -> list[Finding] | None:
+    """Return the findings with the right advice if an Edge Transport server has refused a domain account, else None.
+
+    ``options``: those of the directory, which lists subscribed servers. ``names``: the host's name and address.
+    """
+    results = {each.id: each.result for each in found}
+    if (results.get("logon"), results.get("directory")) != ("failed", "ok"):
+        return None
+    try:
+        servers = asked_by_each(options).servers().values()
+    except HostError:
+        return None
+    own = {name.casefold().partition(".")[0] for name in names}
+    edge = next((each["name"] for each in servers if each["role"] == EDGE and each["name"].casefold() in own), None)
+    if edge is None:
+        return None
+    seen = "this Edge Transport server is not a domain member, so it does not accept a domain account"
+    remedy = (
+        f"Give it a local account in its host_vars: ansible_user ({edge}\\Administrator), ansible_password from a"
+        " vault, and mailops_exchange_transport: ntlm. Then run the playbooks with -k -J."
+    )
+    return [replace(each, seen=seen, remedy=remedy) if each.id == "logon" else each for each in found]
 
 
 def setup_logon(

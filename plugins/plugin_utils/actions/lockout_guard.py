@@ -200,6 +200,11 @@ def trying(
     return partial(try_on_one_host_first, run, user, password, host, **limits) if user and password else nullcontext
 
 
+def is_accepted(user: str, password: str, host: str) -> bool:
+    """Return whether any server or the domain has accepted the password in this run."""
+    return _Note(folder(), user, password, host).read().let_in
+
+
 def by_controllers() -> Callable[[str, str, str], AbstractContextManager[None]]:
     """Return the context in which a domain controller tries a password. One that refused it is not asked again."""
     return partial(try_on_one_host_first, folder(), again=1)

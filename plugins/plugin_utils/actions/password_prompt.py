@@ -5,20 +5,21 @@
 
 from __future__ import annotations
 
-import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from ansible import context
+from ansible.errors import AnsibleError
 
 from ..hosts.accounts import same_account
-from .credential_hints import CREDENTIALS, PASSWORDS, TRANSPORTS
+from .credential_hints import PASSWORDS, TRANSPORTS, USERS
+from .kerberos import has_ticket, logons
+from .own_connection import can_go_beside
 
 OPTION = "-k"
 """Option that makes Ansible ask for the password."""
-_HAVE_IT = {*PASSWORDS, *(name for name in CREDENTIALS if name.endswith("pass"))}
-# Other logons than the default one may work with a ticket or a certificate.
-_OTHER_LOGONS = ("ansible_winrm_transport", "mailops_exchange_transport")
+_HAVE_IT = {*PASSWORDS, "ansible_ssh_pass", "ansible_ssh_password"}
 _NO_USER = "root"
 """User that AWX names if its credential has none [V, awx/main/tasks/jobs.py: build_args]."""
 _MOST = 4
@@ -30,19 +31,20 @@ def find_missing_passwords(hosts: Mapping[str, Mapping[str, Any]], of_play: Mapp
     ``hosts``: their variables. ``of_play``: variables that the play sets for all hosts.
     """
     asked = context.CLIARGS.get("ask_pass") or context.CLIARGS.get("connection_password_file")
-    if asked or _HAVE_IT & set(of_play) or _OTHER_LOGONS[1].upper() in os.environ:
+    if asked or _HAVE_IT & set(of_play):
         return None
-    without = [
-        name
-        for name, variables in hosts.items()
-        if str(variables.get("ansible_connection")).startswith(TRANSPORTS)
-        and not {*_HAVE_IT, *_OTHER_LOGONS} & set(variables)
-    ]
+    readers = {name: _reader(of_play["hostvars"][name]) for name in hosts if not _HAVE_IT & set(hosts[name])}
+    readers = {name: read for name, read in readers.items() if _is_for_windows(read("ansible_connection"))}
+    chosen = dict(zip(readers, logons(*readers.values()), strict=True))
+    by_ticket = {"kerberos", "negotiate"} & {*chosen.values()}
+    needing = ("ntlm", *(by_ticket if by_ticket and not has_ticket() else ()))
+    without = [name for name, logon in chosen.items() if logon in needing]
     if not without:
         return None
+    ticket = ", and there is no Kerberos ticket" if any(chosen[name] in by_ticket for name in without) else ""
     return {
         "host": "",
-        "what": f"no password is given for {_join_hosts(without)}",
+        "what": f"no password is given for {_join_hosts(without)}{ticket}",
         "remedy": f"Add {OPTION}, which asks for it. An unattended run needs ansible_password from a vault, and a job"
         " of AWX a machine credential.",
     }
@@ -60,24 +62,36 @@ def find_foreign_passwords(
     own = hosts.get(of_play["inventory_hostname"], {})
     if not context.CLIARGS.get("ask_pass") or user in (None, _NO_USER) or _HAVE_IT & (set(of_play) - set(own)):
         return None
+    readers = {name: _reader(evaluated[name]) for name in hosts if not _HAVE_IT & set(hosts[name])}
     others = {
-        name: str(evaluated[name]["ansible_user"])
-        for name, variables in hosts.items()
-        if variables.get("ansible_user") and not _HAVE_IT & set(variables) and not _by_certificate(evaluated[name])
+        name: str(other)
+        for (name, read), logon in zip(readers.items(), logons(*readers.values()), strict=True)
+        if logon != "certificate" and (other := next(filter(None, map(read, USERS[::-1])), None))
     }
     wrong = [name for name, other in others.items() if not same_account(user, other)]
     if not wrong:
         return None
+    variable = next(filter(readers[wrong[0]], USERS[::-1]))
     return {
         "host": "",
         "what": f"the inventory names {others[wrong[0]]} for {_join_hosts(wrong)}, and AWX has the password of {user}",
-        "remedy": "Take ansible_user out of the inventory: then the user of the Machine credential counts.",
+        "remedy": f"Take {variable} out of the inventory: then the user of the Machine credential counts.",
     }
 
 
-def _by_certificate(variables: Mapping[str, Any]) -> bool:
-    """Return whether a host uses a certificate instead of a password."""
-    return any(str(variables.get(name)).casefold() == "certificate" for name in _OTHER_LOGONS)
+def _reader(variables: Mapping[str, Any]) -> Callable[[str], Any]:
+    """Return a function that reads a host's variable. One whose template fails is reported elsewhere."""
+
+    def read(name: str) -> Any:
+        with suppress(AnsibleError):
+            return variables.get(name) or None
+        return None
+
+    return read
+
+
+def _is_for_windows(connection: Any) -> bool:
+    return str(connection).startswith(TRANSPORTS) or can_go_beside(connection)
 
 
 def _join_hosts(hosts: Sequence[str]) -> str:

@@ -22,7 +22,7 @@ from typing import TypeVar, cast
 
 from ansible import constants
 
-from ..hosts.errors import OTHER_SETTINGS, HostError, NotAnswering, Unreachable, WaitTimeout
+from ..hosts.errors import NOT_LET_IN, OTHER_SETTINGS, HostError, NoCredential, NotAnswering, Unreachable, WaitTimeout
 from ..hosts.session import Session
 from .folders import record_folder
 
@@ -33,14 +33,23 @@ LATELY = 4 * 3600.0
 _PAUSE = 2.0
 _SLOW = 5.0
 """Seconds. A first attempt that took longer before it failed is not repeated."""
+_STARTING = "a server that is just starting refuses a correct password, too: then rerun in a minute"
 _FOLDER = "changed-hosts"
 
 
-def read_when_reachable(session: Session, read: Callable[[], T], seconds: float, *, starting: bool) -> T:
+def read_when_reachable(
+    session: Session,
+    read: Callable[[], T],
+    seconds: float,
+    *,
+    starting: bool,
+    accepted: Callable[[], bool] = lambda: True,
+) -> T:
     """Return what ``read`` returns. If the host may be ``starting``, retry for so many seconds.
 
-    A host that is starting first refuses connections, then logons. Raises Unreachable with the last error. A Cluster
-    service that does not respond is always waited for, because its host does respond.
+    A host that is starting first refuses connections, then logons. So a refused logon is only retried if the host was
+    seen to be down, or the password is known to be right (``accepted``). Raises Unreachable with the last error. A
+    Cluster service that does not respond is always waited for, because its host does respond.
     """
     last: list[HostError] = []
 
@@ -51,7 +60,10 @@ def read_when_reachable(session: Session, read: Callable[[], T], seconds: float,
             last[:] = [error]
             raise
         except Unreachable as error:
-            if not starting or error.why == OTHER_SETTINGS:
+            if not starting or error.why == OTHER_SETTINGS or isinstance(error, NoCredential):
+                return None, error
+            if error.why == NOT_LET_IN and not last and not _is_soon(session, accepted):
+                error.remedy += f"{'; ' if error.remedy else ''}{_STARTING}"
                 return None, error
             last[:] = [error]
             raise
@@ -66,6 +78,13 @@ def read_when_reachable(session: Session, read: Callable[[], T], seconds: float,
     if problem is not None:
         raise problem
     return cast("T", result)
+
+
+def _is_soon(session: Session, accepted: Callable[[], bool]) -> bool:
+    """Return whether the password is accepted now or in a moment, in which the other servers of the run try it."""
+    if not accepted():
+        session.clock.sleep(_PAUSE)
+    return accepted()
 
 
 def _first_look(session: Session, read: Callable[[], T]) -> T:

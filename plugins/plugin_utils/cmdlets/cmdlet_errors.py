@@ -12,6 +12,7 @@ from typing import Any
 
 from ..hosts import certificates
 from ..hosts.errors import NO_SUCH_NAME, NOT_LET_IN, OTHER_SETTINGS, ConnectionLost, HostError, Unreachable
+from ..hosts.kerberos_packages import installing_kerberos, missing_library
 from ..hosts.winrm import kerberos_errors, wsman_faults
 from ..hosts.winrm.transport import Endpoint
 from ..hosts.winrm.winrm_errors import COMMAND_GONE, NOT_EXECUTED, PORTS, SHELL_GONE, Redirected, fault_code, translate
@@ -202,11 +203,12 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
         )
     elif why == NO_SUCH_NAME:
         error.remedy = "correct the server's name, or the control node's DNS"
+    elif why == NOT_LET_IN and endpoint.auth == "kerberos" and missing_library():
+        error.remedy = f"Kerberos' libraries are missing on the control node. {installing_kerberos()}"
     elif why == NOT_LET_IN and endpoint.auth == "kerberos":
         error.remedy = (
-            "see user (name@REALM, in capitals) and password, that the control node's krb5.conf knows the realm, that"
-            " the server is called by its full name, and that pypsrp[kerberos] is installed for the Python that runs"
-            " Ansible; without user and password a ticket from kinit is used"
+            "see user (name@REALM, in capitals) and password, that the control node's krb5.conf knows the realm, and"
+            " that the server is called by its full name; without user and password a ticket from kinit is used"
         )
     elif why == NOT_LET_IN:
         error.remedy = "see user and password, and that the account is not locked"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import importlib
 import platform
 import shutil
 import sys
@@ -18,6 +19,17 @@ _INSTALLS = {
 }
 """Command that installs everything, by the family of the distribution (ID and ID_LIKE of os-release)."""
 _PIP = f"{sys.executable} -m pip install 'pypsrp[kerberos]'"
+
+
+def missing_library() -> str:
+    """Return which of the libraries cannot be imported and why, or an empty text."""
+    for module in ("krb5", "gssapi"):
+        try:
+            importlib.import_module(module)
+        except Exception as error:
+            # Compiled libraries fail in many ways, for example if Kerberos' own library is missing.
+            return f"{module} is missing, needed for the logon by Kerberos ({' '.join(str(error).split())[:150]})"
+    return ""
 
 
 def installing_kerberos() -> str:

@@ -76,11 +76,20 @@ def inventory(
         ("exchange2003-sp2", "what they are to get"),
     )
     update = newest if today else older
-    by_ticket = ("mailops_exchange_transport", "kerberos", "it proves the servers, too; ntlm does not")
+    logon = ("kerberos", "it proves the servers, too; ntlm does not") if kerberos else ("ntlm", "or kerberos")
+    # Windows Server 2003 and earlier have no PowerShell that Ansible's own connections could use.
+    connection = (
+        (
+            ("ansible_connection", "psrp", "also for ansible.windows, in custom tasks"),
+            ("ansible_psrp_protocol", "http", "port 5985; the logon encrypts every message"),
+            ("ansible_psrp_auth", *logon),
+        )
+        if today
+        else (("ansible_connection", "mailops.exchange.winrm", "servers without WinRM: mailops.exchange.rpc"),)
+    )
     variables = (
-        ("ansible_connection", "mailops.exchange.winrm", "servers without WinRM: mailops.exchange.rpc"),
+        *connection,
         ("ansible_user", _with_realm(user), "the password is asked for with -k, and kept nowhere"),
-        *([by_ticket] if kerberos and today else []),
         ("mailops_exchange_update", *update),
         ("mailops_exchange_catalogue", [PACKAGES], "Microsoft's packages, as they were downloaded"),
         ("mailops_exchange_directory", directory, ""),
@@ -134,14 +143,17 @@ def host_lines(server: Server, indent: int = 4) -> Iterator[str]:
     if name is None:
         return
     variables = {"ansible_host": address} if address not in (None, name) else {}
-    if server["role"] == _EDGE:
-        variables["mailops_exchange_transport"] = "ntlm"
-    line = f"{_inline(name)}: {_inline(variables)}"
-    if server["role"] == _EDGE:
-        yield "    # In no domain: give it a local account (ansible_user, ansible_password), and take the # away."
-        yield _add_remark(f"    # {line}", describe_server(server))
-    else:
-        yield _add_remark(f"{blank}{line}", describe_server(server))
+    if server["role"] != _EDGE:
+        yield _add_remark(f"{blank}{_inline(name)}: {_inline(variables)}", describe_server(server))
+        return
+    variables |= {"ansible_user": f"{name.partition('.')[0].upper()}\\Administrator"}
+    # The second one also counts in an inventory of an earlier release, whose group sets it to kerberos.
+    variables |= {"ansible_psrp_auth": "ntlm", "mailops_exchange_transport": "ntlm"}
+    secret = f"vault_{re.sub(r'[^a-z0-9]', '_', name.lower())}_password"
+    yield f"    # In no domain, so it needs a local account. Put {secret} into group_vars/all/vault.yml"
+    yield "    # (ansible-vault create), remove the # below, and run the playbooks with -k -J."
+    line = f"""    # {_inline(name)}: {_inline(variables)[:-1]}, ansible_password: "{{{{ {secret} }}}}"}}"""
+    yield _add_remark(line, describe_server(server))
 
 
 def describe_server(server: Server) -> str:

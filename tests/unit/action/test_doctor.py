@@ -11,6 +11,7 @@ import threading
 from collections.abc import Iterator
 from types import ModuleType
 from typing import Any
+from unittest import mock
 
 import pytest
 
@@ -21,12 +22,14 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import connection_doctor
 from ansible_collections.mailops.exchange.plugins.action.connection_doctor import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import doctor, doctor_report
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import Finding, knock, resolve
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.scrub import scrub
 
 from .runner import FakeSession, make
 
@@ -66,6 +69,17 @@ def examine(
         action._connection.open_session = opened
     result = action.run(task_vars={"inventory_hostname": "mbx2"})
     return {check["id"]: check for check in result["checks"]}, result
+
+
+def test_an_edge_server_with_a_domain_account_is_told_to_get_a_local_one() -> None:
+    hosts = {"ex1": {"product": "se"}, "mbx2": {"product": "se", "role": "edge", "subscribed": True}}
+    with Lab(complete({"speed": 600, "update": "exchange-2026-10-su", "hosts": hosts})) as lab:
+        own = Account("CONTOSO\\exadmin", lab.password("exadmin"))
+        with mock.patch.object(ActionModule, "own_account", return_value=own):
+            directory = {"uri": f"ldap://{lab.controller_address}:{lab.ldap_port}"}
+            logon = examine(endpoint(lab), {"directory": directory})[0]["logon"]
+    assert "local account" in logon["remedy"] and "MBX2\\Administrator" in logon["remedy"], logon
+    assert "Kerberos" not in logon["remedy"] and scrub(logon) == logon
 
 
 def test_what_the_night_needs_of_a_server_of_today(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -251,7 +265,7 @@ def test_a_clock_that_is_wrong(lab: Lab) -> None:
 
 
 def test_another_connection_is_told(lab: Lab) -> None:
-    checks, result = examine(None, transport="ssh")
+    checks, result = examine(None, transport="local")
     assert (checks["channel"]["result"], result["failed"]) == ("failed", True)
     assert "mailops.exchange.winrm" in checks["channel"]["remedy"]
 
@@ -372,7 +386,7 @@ def test_a_password_that_the_domain_takes_is_not_called_wrong() -> None:
     refused = Finding("logon", "Logon", "failed", "ex1 does not accept user exadmin (ntlm)", "See ansible_password.")
     read = Finding("directory", "Directory", "ok", "it shows 2 Exchange servers")
     (told, unchanged) = doctor.without_ntlm([refused, read])
-    assert "they are right" in told.seen and "Kerberos" in told.remedy and unchanged is read
+    assert "password, so they are right" in scrub(told.seen) and "Kerberos" in told.remedy and unchanged is read
     unread = Finding("directory", "Directory", "failed", "the password is wrong")
     assert doctor.without_ntlm([refused, unread]) == [refused, unread]
 

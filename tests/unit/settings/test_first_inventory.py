@@ -44,7 +44,9 @@ def test_it_is_an_inventory() -> None:
     content = yaml.safe_load(written(server("EX1"), server("EX2")))["exchange_servers"]
     assert content["hosts"] == {name: {"ansible_host": f"{name}.contoso.example"} for name in ("ex1", "ex2")}
     assert content["vars"] == {
-        "ansible_connection": "mailops.exchange.winrm",
+        "ansible_connection": "psrp",
+        "ansible_psrp_protocol": "http",
+        "ansible_psrp_auth": "ntlm",
         "ansible_user": "exadmin@CONTOSO.EXAMPLE",
         "mailops_exchange_update": "exchange-newest-su",
         "mailops_exchange_catalogue": ["packages"],
@@ -56,20 +58,22 @@ def test_older_servers_are_in_a_group_of_their_version() -> None:
     unknown = server("X", **{**OLDER, "product": None})
     content = yaml.safe_load(written(server("MBX1", **OLDER), server("MBX2", **OLDER), unknown))["exchange_servers"]
     assert list(content["children"]["exchange_2003"]["hosts"]) == ["mbx1", "mbx2"]
-    assert list(content["hosts"]) == ["x"]
+    assert list(content["hosts"]) == ["x"] and content["vars"]["ansible_connection"] == "mailops.exchange.winrm"
 
 
 def test_it_logs_on_by_kerberos_where_that_is_possible() -> None:
     """NTLM does not authenticate the server. Exchange 2003 and earlier has no remote shell that would need Kerberos."""
     for servers, kerberos, transport in (([server("EX1")], True, "kerberos"), ([server("MBX1", **OLDER)], True, None)):
         variables = yaml.safe_load(written(*servers, kerberos=kerberos))["exchange_servers"]["vars"]
-        assert variables.get("mailops_exchange_transport") == transport
+        assert variables.get("ansible_psrp_auth") == transport
 
 
 def test_an_edge_server_waits_for_an_account_of_its_own() -> None:
     text = written(server("EX1"), server("EDGE1", role="edge"))
     assert list(yaml.safe_load(text)["exchange_servers"]["hosts"]) == ["ex1"]
-    assert "    # edge1: {ansible_host: edge1.contoso.example, mailops_exchange_transport: ntlm}" in text
+    edge = yaml.safe_load(text.replace("# edge1:", "edge1:"))["exchange_servers"]["hosts"]["edge1"]
+    assert (edge["ansible_user"], edge["ansible_password"]) == ("EDGE1\\Administrator", "{{ vault_edge1_password }}")
+    assert edge["ansible_psrp_auth"] == "ntlm" and "-k -J" in text
 
 
 def test_what_a_server_is() -> None:

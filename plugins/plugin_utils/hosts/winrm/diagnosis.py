@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import contextlib
-import importlib
 import re
 import warnings
 from collections.abc import Iterator
@@ -15,7 +14,7 @@ from typing import TYPE_CHECKING
 from .. import diagnosis
 from ..diagnosis import Finding
 from ..errors import HostError
-from ..kerberos_packages import installing_kerberos
+from ..kerberos_packages import installing_kerberos, missing_library
 from .transport import IDENTIFY, Endpoint, prepare, require
 from .winrm_errors import Redirected, translate
 
@@ -62,13 +61,8 @@ def of_session(session: WinrmSession) -> Iterator[Finding]:
 def kerberos() -> Finding:
     """Return whether the libraries exist that only a logon by Kerberos needs."""
     title = "Library kerberos"
-    for module in ("krb5", "gssapi"):
-        try:
-            importlib.import_module(module)
-        except Exception as error:
-            # Compiled libraries fail in many ways, for example if Kerberos' own library is missing.
-            seen = f"{module} is missing, needed for the logon by Kerberos ({' '.join(str(error).split())[:150]})"
-            return Finding("library_kerberos", title, "failed", seen, installing_kerberos())
+    if seen := missing_library():
+        return Finding("library_kerberos", title, "failed", seen, installing_kerberos())
     return Finding("library_kerberos", title, "ok", "krb5 and gssapi are there")
 
 

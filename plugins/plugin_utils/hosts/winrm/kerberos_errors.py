@@ -9,18 +9,20 @@ import re
 
 # krb5.h: the numbers of the protocol (RFC 4120) start here, followed by MIT's own errors [V].
 _BASE = -1765328384
-_NO_TICKET = ("there is no ticket", "get one by kinit, or give user and password")
+_NO_TICKET = ("there is no ticket", "give user and password (-k asks for it), or get a ticket by kinit")
 # In a logon name with an @, the suffix need not be a domain, and the part before it may differ from the account's short
 # name.
 _OTHER_NAME = r"write the user as whoami shows it on a server: DOMAIN\name; or as name@REALM, the domain's full name"
 _WRONG = ("the password is wrong", "correct the password; each attempt counts towards a lockout")
 _LOCKED = ("the account is locked or disabled", "have it unlocked in the directory")
 _EXPIRED = ("the password has expired", "change it")
+_NO_USER = ("the realm does not know the user", _OTHER_NAME)
 _CAUSES: dict[int, tuple[str, str]] = {
-    _BASE + 6: ("the realm does not know the user", _OTHER_NAME),
+    _BASE + 6: _NO_USER,
     _BASE + 7: (
         "the realm does not know the server by this name",
-        "call the server by its full name, as the directory has it (setspn -L lists its names)",
+        "call the server by its full name, as the directory has it (setspn -L lists its names); a server in no domain,"
+        " such as an Edge Transport server, needs a local account and mailops_exchange_transport: ntlm",
     ),
     # Samba's KDC returns this for an account that may not log on from a computer, as Windows' does; silos, and trusts
     # with selective authentication: [V, MS-KILE].
@@ -64,6 +66,11 @@ def cause(error: Exception) -> tuple[str, str] | None:
 def is_wrong_password(error: Exception) -> bool:
     """Return whether the domain itself reports a wrong password."""
     return cause(error) is _WRONG
+
+
+def is_about_the_account(error: Exception) -> bool:
+    """Return whether there is no ticket or the domain refuses the account, so that no server can be logged on to."""
+    return cause(error) in (_NO_TICKET, _NO_USER, _WRONG, _LOCKED, _EXPIRED)
 
 
 def is_unusable_account(error: Exception) -> bool:

@@ -13,7 +13,17 @@ from urllib.parse import urljoin, urlsplit
 from .. import certificates, tls_probe
 from ..accounts import is_local
 from ..addresses import format_address
-from ..errors import NO_SUCH_NAME, NOT_LET_IN, OTHER_SETTINGS, ConnectionLost, HostError, Refused, Unreachable
+from ..errors import (
+    NO_SUCH_NAME,
+    NOT_LET_IN,
+    OTHER_SETTINGS,
+    ConnectionLost,
+    HostError,
+    NoCredential,
+    Refused,
+    Unreachable,
+)
+from ..kerberos_packages import installing_kerberos, missing_library
 from . import kerberos_errors, wsman_faults
 
 with contextlib.suppress(ImportError):  # require() reports it, when a session is opened
@@ -230,9 +240,9 @@ def _logon(error: Exception, endpoint: Endpoint, where: str) -> HostError:
             why=NOT_LET_IN,
         )
     remedy = "see ansible_user (DOMAIN\\name or name@domain) and ansible_password, and that the account is not locked"
-    if endpoint.auth == "ntlm":
+    if endpoint.auth in ("ntlm", "negotiate"):
         # The response is the same for every reason.
-        remedy += f"; where all of that is right, {WITHOUT_NTLM}"
+        remedy += f"; an Edge Transport server needs a local account; where all of that is right, {WITHOUT_NTLM}"
     return Unreachable(f"{where} does not accept user {endpoint.user} ({endpoint.auth})", remedy=remedy, why=NOT_LET_IN)
 
 
@@ -249,13 +259,16 @@ def _no_logon(error: Exception, endpoint: Endpoint, where: str) -> HostError:
     known = kerberos_errors.cause(error)
     if known:
         what, remedy = known
-        return Unreachable(f"no Kerberos ticket for {where}: {what}", remedy=remedy, why=NOT_LET_IN)
+        kind = NoCredential if kerberos_errors.is_about_the_account(error) else Unreachable
+        return kind(f"no Kerberos ticket for {where}: {what}", remedy=remedy, why=NOT_LET_IN)
     text = f"the {endpoint.auth} logon to {where} is not possible: {_short(error)}"
+    if endpoint.auth == "kerberos" and missing_library():
+        return NoCredential(text, remedy=installing_kerberos(), why=NOT_LET_IN)
     remedy = "see ansible_user and ansible_password"
     if endpoint.auth == "kerberos":
         remedy = (
-            "see that pypsrp[kerberos] is installed for the Python that runs Ansible, that krb5.conf knows the realm, "
-            "and that ansible_host is the host's full name; without ansible_password get a ticket by kinit"
+            "see that krb5.conf knows the realm, and that ansible_host is the host's full name; without"
+            " ansible_password get a ticket by kinit"
         )
     return Unreachable(text, remedy=remedy, why=NOT_LET_IN)
 
