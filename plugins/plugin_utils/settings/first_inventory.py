@@ -73,7 +73,7 @@ def inventory(
     directory = {"uri": controller, **({"ca_file": AUTHORITY} if authority else {})}
     newest, older = (
         (NEWEST, "or one release, such as exchange-2026-12-su"),
-        ("exchange2003-sp2", "what they are to get"),
+        ("exchange2003-sp2", "the update to install"),
     )
     update = newest if today else older
     logon = ("kerberos", "it proves the servers, too; ntlm does not") if kerberos else ("ntlm", "or kerberos")
@@ -160,14 +160,14 @@ def describe_server(server: Server) -> str:
     """Return a short description of a server."""
     product = str(server["product"] or "").upper()
     level = server["cumulative_update"] or (f"SP{server['service_pack']}" if server["service_pack"] else "")
-    version = " ".join(filter(None, ("Exchange", product, level))) if product else "a version that is not known"
+    version = " ".join(filter(None, ("Exchange", product, level))) if product else "unknown version"
     places = (
         "Edge Transport" if server["role"] == _EDGE else "",
         "front-end" if server["front_end"] else "",
         f"site {for_person(server['site'])}" if server["site"] not in (None, _ONLY_SITE) else "",
-        f"group {for_person(server['dag'])}" if server["dag"] else "",
+        f"member of {for_person(server['dag'])}" if server["dag"] else "",
         # The directory does not distinguish it from a single server.
-        "" if server["full_build"] or not product else "of a cluster? Then write its nodes instead",
+        "" if server["full_build"] or not product else "if it is a cluster, list its nodes instead",
     )
     return ", ".join(filter(None, (version, *places)))
 

@@ -297,7 +297,7 @@ def test_restart(fresh: Callable[..., Lab]) -> None:
         result = restart_and_wait(session, "update, planned", 3600)
         assert result["before"] != result["after"]
         assert session.run("echo back", changes=False).stdout == "back\n"
-    assert said[0].startswith("n1: waiting for Windows to start anew: ")
+    assert said[0].startswith("n1: waiting for the restart to finish: ")
 
 
 def test_a_request_for_a_restart_that_got_lost_is_made_again(fresh: Callable[..., Lab]) -> None:
@@ -310,7 +310,7 @@ def test_a_request_for_a_restart_that_got_lost_is_made_again(fresh: Callable[...
 
 def test_a_host_that_stays_down(fresh: Callable[..., Lab]) -> None:
     lab = fresh(faults=[{"host": "n1", "on": "restart", "do": "stay_down"}])
-    with opened(lab) as session, pytest.raises(WaitTimeout, match="Windows to start anew") as caught:
+    with opened(lab) as session, pytest.raises(WaitTimeout, match="the restart to finish") as caught:
         restart_and_wait(session, "update", 900)
     assert "Look at the host's console" in str(caught.value.remedy)
 

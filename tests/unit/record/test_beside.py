@@ -26,7 +26,7 @@ def test_when_each_is_done_and_what_is_to_be_seen_to() -> None:
     for page in (text, made["plan.html"]):
         assert "DAG1" in page.partition("Expected completion")[2].partition("To arrange")[0] and "site Milan" in page
         assert "custom tasks in before_run" in page and "custom tasks in after_turn" in page
-    assert "None may run on" in made["plan.md"]
+    assert "Pause them on" in made["plan.md"]
 
 
 def test_where_nothing_is_done_there_is_nothing_to_see_to() -> None:

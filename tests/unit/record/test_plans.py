@@ -199,7 +199,7 @@ def test_the_last_judgement_of_these_servers_counts(
 def test_the_verdict_in_words() -> None:
     assert "not run yet" in verdict_words(summarise_gates([], None))
     closed = summarise_gates([gate("n1", "failed"), gate("n2", "warning"), gate("n3")], None)
-    assert verdict_words(closed) == "closed (1 passed, 1 failed, 1 with a warning)"
+    assert verdict_words(closed) == "FAILED (1 passed, 1 failed, 1 with a warning)"
 
 
 @pytest.mark.parametrize(("owner", "named", "warned"), [(54321, "", True), (0, "", False), (54321, "here", False)])

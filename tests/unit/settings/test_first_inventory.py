@@ -77,11 +77,13 @@ def test_an_edge_server_waits_for_an_account_of_its_own() -> None:
 
 
 def test_what_a_server_is() -> None:
-    assert first.describe_server(server("EX1", site="Rome", dag="DAG1")) == "Exchange 2019 CU15, site Rome, group DAG1"
+    assert (
+        first.describe_server(server("EX1", site="Rome", dag="DAG1")) == "Exchange 2019 CU15, site Rome, member of DAG1"
+    )
     assert first.describe_server(server("EX1", product="se", cumulative_update="RTM")) == "Exchange SE RTM"
     old = first.describe_server(server("FE1", **{**OLDER, "service_pack": 1, "front_end": True}))
-    assert old == "Exchange 2003 SP1, front-end, of a cluster? Then write its nodes instead"
-    assert first.describe_server(server("X", **{**OLDER, "product": None})) == "a version that is not known"
+    assert old == "Exchange 2003 SP1, front-end, if it is a cluster, list its nodes instead"
+    assert first.describe_server(server("X", **{**OLDER, "product": None})) == "unknown version"
 
 
 def test_which_servers_are_new() -> None:

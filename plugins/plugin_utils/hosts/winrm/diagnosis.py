@@ -26,8 +26,8 @@ if TYPE_CHECKING:
 
 # MS-WSMV: with this header and this message a client may identify the service before it logs on [V].
 _HEADERS = {"WSMANIDENTIFY": "unauthenticated", "Content-Type": "application/soap+xml;charset=UTF-8"}
-_SCHEME = "See that scheme and port belong together: http on 5985 (WinRM 1.1: 80), https on 5986 (443)."
-_LISTENER = "See `winrm enumerate winrm/config/listener` on the host, and the options port, scheme and path."
+_SCHEME = "Check that scheme and port match: http on 5985 (WinRM 1.1: 80), https on 5986 (443)."
+_LISTENER = "Check `winrm enumerate winrm/config/listener` on the host, and the options port, scheme and path."
 
 
 def of_session(session: WinrmSession) -> Iterator[Finding]:
@@ -63,7 +63,7 @@ def kerberos() -> Finding:
     title = "Library kerberos"
     if seen := missing_library():
         return Finding("library_kerberos", title, "failed", seen, installing_kerberos())
-    return Finding("library_kerberos", title, "ok", "krb5 and gssapi are there")
+    return Finding("library_kerberos", title, "ok", "krb5 and gssapi are installed")
 
 
 def identify(endpoint: Endpoint, host: str) -> Finding:
@@ -86,11 +86,11 @@ def identify(endpoint: Endpoint, host: str) -> Finding:
             )
     except requests.exceptions.Timeout:
         # The port has just accepted a connection, so its service expects another protocol.
-        seen = f"what listens there accepts connections, but does not respond to {endpoint.scheme.upper()}"
+        seen = f"the port accepts connections, but does not respond to {endpoint.scheme.upper()}"
         return Finding("dialect", title, "failed", seen, f"{_SCHEME} {_LISTENER}")
     except requests.exceptions.ConnectionError as error:
         if endpoint.scheme == "http" and "BadStatusLine" in str(error):
-            return Finding("dialect", title, "failed", "what answers there does not speak HTTP", _LISTENER)
+            return Finding("dialect", title, "failed", "the service on this port does not speak HTTP", _LISTENER)
         return diagnosis.of_error("dialect", title, translate(error, endpoint, host, may_have_run=False))
     except Exception as error:
         return diagnosis.of_error("dialect", title, translate(error, endpoint, host, may_have_run=False))
@@ -113,4 +113,4 @@ def identify(endpoint: Endpoint, host: str) -> Finding:
 
 def _skip_steps(*ids: str) -> Iterator[Finding]:
     for each in ids:
-        yield Finding(each, each.capitalize(), "skipped", "what it needs has failed")
+        yield Finding(each, each.capitalize(), "skipped", "an earlier check has failed")
