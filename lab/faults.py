@@ -21,6 +21,7 @@ KNOWN: dict[str, dict[str, set[str]]] = {
         "install": {"exit", "file_in_use", "hang", "crash", "services_disabled"},
         "call": {"drop", "refuse", "crash", "timeout", "gateway"},
         "method": {"timeout", "gateway"},
+        "copy": {"cut"},
         "shell": {"drop", "refuse"},
         "restart": {"stay_down", "suspend_copy", "again", "late", "quarantine"},
         "start_cluster_service": {"fail"},

@@ -50,6 +50,7 @@ faults:
     install: [exit, file_in_use, hang, crash, services_disabled]
     call: [drop, refuse, crash, timeout, gateway]
     method: [timeout, gateway]
+    copy: [cut]
     shell: [drop, refuse]
     start: [fail, late]
     mount: [fail]

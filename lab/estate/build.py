@@ -33,7 +33,7 @@ from ..windows.volumes import add_database_volumes
 from ..world import World
 from .custom_packages import own_packages
 from .initial_files import place_files
-from .machines import build_accounts, build_controller, build_host, set_free_space
+from .machines import build_accounts, build_controller, build_host, fill_drives, set_free_space
 
 #: Drive letters for the disks of cluster groups, in the order in which they are assigned. Q: is the quorum's.
 _LETTERS = "EFGHIJKLMNOPRSTUVWXYZ"
@@ -86,6 +86,7 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
         place_files(host, (estate["hosts"][name] or {}).get("files") or {})
     for name, settings in [*world.controllers.items(), *(estate.get("hosts") or {}).items()]:
         set_free_space(world.machines[name], (settings or {}).get("free_mb"))
+        fill_drives(world.machines[name], (settings or {}).get("used_percent") or {})
     world.person = HumanOperator(world, estate.get("operator", {}))
     return world
 

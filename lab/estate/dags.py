@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Database availability groups and databases in an estate: their defaults, and what Exchange allows [V, its manual].
 
-`complete_dags` gives each group members, witness, core, core_seconds, index_minutes, moves_home_every and databases
-(copies, active, states, activation_suspended, lag_hours, recovery, mounted), and each host its `dag`. `databases`:
-host, recovery, mounted.
+`complete_dags` gives each group members, witness, core, core_seconds, index_minutes, moves_home_every,
+moves_home_read_at_start and databases (copies, active, states, activation_suspended, failed_indexes, burst_seconds,
+lag_hours, recovery, mounted), and each host its `dag`. `databases`: host, recovery, mounted.
 """
 
 from __future__ import annotations
@@ -48,6 +48,7 @@ def complete_databases(estate: Estate) -> None:
         dag.setdefault("core", (up or dag["members"])[0])
         dag.setdefault("core_seconds", 0)
         dag.setdefault("index_minutes", 0)
+        dag.setdefault("moves_home_read_at_start", False)
         dag.setdefault("moves_home_every", None if any(host.get("product") == "2013" for host in members) else 60)
         databases = {name: usual | (value or {}) for name, value in (dag.get("databases") or {}).items()}
         for database in databases.values():
@@ -55,6 +56,8 @@ def complete_databases(estate: Estate) -> None:
             database.setdefault("copies", holders)
             database.setdefault("active", database["copies"][0])
             database.setdefault("activation_suspended", [])
+            database.setdefault("failed_indexes", [])
+            database.setdefault("burst_seconds", 0)
             for key in ("states", "lag_hours"):
                 database[key] = database.get(key) or {}
         dag["databases"] = databases
@@ -160,10 +163,12 @@ def _check_databases(rules: Rules, name: str) -> None:
             text = f"found {len(database['copies'])} copies of a recovery database, which has none; expected one member"
             rules.wrong((*here, "copies"), text)
         rules.known((*here, "active"), database["active"], database["copies"], "a server with a copy")
-        for key in ("states", "lag_hours", "activation_suspended"):
+        for key in ("states", "lag_hours", "activation_suspended", "failed_indexes"):
             for holder in database[key]:
-                place = (*here, key, holder) if key != "activation_suspended" else (*here, key)
+                place = (*here, key, holder) if isinstance(database[key], dict) else (*here, key)
                 rules.known(place, holder, database["copies"], "a server with a copy")
+        if database["failed_indexes"] and rules.estate["hosts"][members[0]]["product"] not in ("2013", "2016"):
+            rules.wrong((*here, "failed_indexes"), "only Exchange 2013 and 2016 have content indexes; expected nothing")
         state = database["states"].get(database["active"], "Healthy")
         if state != "Healthy":
             text = f"the active copy is {state}; expected this of another one, or nothing here"

@@ -42,6 +42,7 @@ class Chances:
             ("host", "mount"): self._mount,
             ("host", "shell"): self._shell,
             ("host", "method"): self._method,
+            ("host", "copy"): self._copy,
             ("host", "start_cluster_service"): self._cluster_service,
             ("host", "mail"): self._mail,
             ("cluster", "mail"): self._mail,
@@ -104,6 +105,10 @@ class Chances:
     def _method(self, fault: dict[str, Any], here: Place, about: str) -> None:
         having = [name for name, host in self._estate["hosts"].items() if host["os"] in TODAY]
         self._one_of(fault, here, having, "is not asked by WMI over WinRM")
+
+    def _copy(self, fault: dict[str, Any], here: Place, about: str) -> None:
+        having = [name for name, host in self._estate["hosts"].items() if host["os"] in TODAY]
+        self._one_of(fault, here, having, "gets no packages by SMB 3")
 
     def _cluster_service(self, fault: dict[str, Any], here: Place, about: str) -> None:
         nodes = [name for name, host in self._estate["hosts"].items() if host["cluster"]]

@@ -213,7 +213,10 @@ def _complete_host(host: dict[str, Any]) -> None:
     host.setdefault("database_minutes", product["database_minutes"])
     for key in ("addons", "monitors", "lacks", "event_errors", "start_errors", "health_sets"):
         host.setdefault(key, [])
-    for key in ("command_processor", "protocols", "slow_wmi"):
+    for key in ("inactive_components", "superseded"):
+        host.setdefault(key, [])
+    host.setdefault("script_policy", False)
+    for key in ("command_processor", "protocols", "slow_wmi", "used_percent"):
         host[key] = host.get(key) or {}
     complete_files(host)
     host.setdefault("node_state", "up" if host["cluster"] or host["dag"] else None)

@@ -201,6 +201,10 @@ def _check_today(rules: Rules, name: str) -> None:
             "poison_messages",
             "protocols",
             "health_sets",
+            "inactive_components",
+            "script_policy",
+            "superseded",
+            "used_percent",
         ):
             if host[key]:
                 rules.wrong((*here, key), f"found {shown(key)} with {title}; expected it with 2013 or later only")
@@ -210,7 +214,11 @@ def _check_today(rules: Rules, name: str) -> None:
         rules.wrong((*here, "build"), text)
     if host["poison_messages"] and host["role"] not in ("mailbox", "edge"):
         rules.wrong((*here, "poison_messages"), f"a server with the role {host['role']} has no queues; expected 0")
-    for key, lacks in (("protocols", "answers no clients over the web"), ("health_sets", "tells nobody of its health")):
+    for key, lacks in (
+        ("protocols", "answers no clients over the web"),
+        ("health_sets", "tells nobody of its health"),
+        ("inactive_components", "has no such components"),
+    ):
         if host[key] and host["role"] not in ("mailbox", "client_access"):
             text = f"a machine with the role {host['role']} {lacks}; expected nothing here"
             rules.wrong((*here, key), text)

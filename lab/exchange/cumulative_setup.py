@@ -67,6 +67,8 @@ _SHARED_PORT = (
     ' connector "Relay". Receive connectors assigned to different Transport roles on a single server must listen on'
     " unique local IP address & port bindings.",
 )
+#: Message of ServiceControl.ps1 if its list of running services is empty [V, diecknet.de, 2022-06-23].
+_NOTHING_TO_STOP = ('Exception calling "Reverse" with "1" argument(s): "Value cannot be null.',)
 _REMOVES = "Removing MSI package with code '4934d1ea-be46-48b1-8847-f1af20e892c1'."
 _ROLES = {EDGE: "edge_setup_roles", TOOLS: "tools_setup_roles"}
 # Windows' own message for the code stands in the middle [V, published logs; Microsoft's list of system errors].
@@ -135,6 +137,8 @@ class CumulativeSetup(Installation):
         self._append(_NOTES, "<Objs/>")
         self._world.emit("exchange_setup", host=host, offline=True)
         self._stand_still(was)
+        if self._has_nothing_to_stop(was):
+            return self._broken_off(_NOTHING_TO_STOP)
         for step, words in self._steps().items():
             if words:
                 self._line(words, 1)
@@ -161,6 +165,12 @@ class CumulativeSetup(Installation):
                 self._bring(removed=False)
                 replace_files(host)
         return self._completed(was)
+
+    def _has_nothing_to_stop(self, was: dict[str, tuple[str, bool]]) -> bool:
+        """Return whether none of the installed services of Exchange runs, nor IIS."""
+        own = [row["name"] for row in service_rows(self._host.product, self._host.role) if row["name"] in was]
+        runs = any(was[name][1] for name in (*own, "W3SVC") if name in was)
+        return bool(own) and not runs and not self._host.exchange_removed
 
     def _bring(self, *, removed: bool) -> None:
         """Record that Windows Installer has removed the old version, or installed the new one."""

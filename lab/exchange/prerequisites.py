@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 #: The product code of Exchange 2016 and later [V, public installation scripts].
 _CODE = "cd981244-e9b8-405a-9026-6aeb9dcef1f1"
+#: Where the policy "Turn on Script Execution" is stored [R].
+_POLICY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\PowerShell"
 _PACKAGE, _FOLDER = "installer_package", "folder"
 
 
@@ -31,6 +33,8 @@ def registry_view(host: Host) -> Tree:
     for word, (key, version) in data["keys"].items():
         if _there(host, word):
             tree[key] = {"Version": ("REG_SZ", str(version))}
+    if host.world.estate["hosts"][host.name]["script_policy"]:
+        tree[_POLICY] = {"EnableScripts": ("REG_DWORD", 1), "ExecutionPolicy": ("REG_SZ", "RemoteSigned")}
     for code, row in _products(host).items():
         tree[f"{data['installer']}\\{code}\\InstallProperties"] = {
             "DisplayName": ("REG_SZ", row["name"]),
@@ -64,6 +68,8 @@ def refused(host: Host) -> dict[str, str]:
     rules += [
         rule for name, rule in data["services"].items() if name in host.services and not host.service_running(name)
     ]
+    if host.world.estate["hosts"][host.name]["script_policy"]:
+        rules.append(("PowerShellExecutionPolicyCheckSet", "The PowerShell execution policy is set by Group Policy."))
     return dict(rules)
 
 

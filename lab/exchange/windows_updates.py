@@ -4,7 +4,7 @@
 """Updates of a modern Windows (.msu), which wusa.exe installs and the next start completes.
 
 Exit codes, and that wusa.exe refuses to work in a remote session: [V, KB 949545, KB 2773898]. That an update appears
-only after the required restart: [R].
+only after the required restart: [R]. A superseded update is "not applicable" [V, dsccommunity/xWindowsUpdate#29].
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from .dialogs import dialog
 from .servers import for_windows_of
 
 ACCESS_DENIED, RESTART = 5, 3010
-ALREADY_THERE, NOT_APPLICABLE = 0x240006, 0x80240017
+ALREADY_THERE, NOT_APPLICABLE, SERVICE_DISABLED = 0x240006, 0x80240017, 0x80070422
 
 
 def install(context: Context, package: dict[str, Any]) -> int:
@@ -26,7 +26,9 @@ def install(context: Context, package: dict[str, Any]) -> int:
     account = context.account
     if context.logon == "network" or (account is not None and not host.is_administrator(account.name)):
         return ACCESS_DENIED
-    if not for_windows_of(host, package):
+    if host.services["wuauserv"].start_type == "disabled":
+        return SERVICE_DISABLED
+    if not for_windows_of(host, package) or package["hotfix"] in world.estate["hosts"][host.name]["superseded"]:
         return NOT_APPLICABLE
     if package["hotfix"] in (*host.hotfixes, *host.more.hotfixes_after_restart):
         return ALREADY_THERE

@@ -123,6 +123,11 @@ class DagReferee:
             if dag.moves_home_every != watched.homecoming:
                 before, now = (_often(each) for each in (watched.homecoming, dag.moves_home_every))
                 yield name, f"databases go home by themselves {now}, it was {before}"
+            for member, host in watched.hosts.items():
+                # A crash may restart a member at any moment, and a run cannot know that.
+                stale = dag.moves_home_every == watched.homecoming != dag.interval_of(member)
+                if stale and host.up and not self._mishap:
+                    yield host.name, f"its Replication service moves databases home {_often(dag.interval_of(member))}"
             complete = all(has(host, package) for package in self._world.updates for host in hosts)
             complete = complete and not any(unfinished(host) or host in self._failed for host in hosts)
             # If the run received odd answers, it rightly leaves databases where they are healthy.

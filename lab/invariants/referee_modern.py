@@ -92,6 +92,8 @@ class TodayReferee:
         elif kind == "suspended_by_others" and facts["host"].name in self._servers:
             # From now on this restriction counts as an initial one: the run neither lifts it nor has caused it.
             self._servers[facts["host"].name].found |= {suspended(facts["database"])}
+        elif kind == "set_by_others":
+            self._servers[facts["host"].name].found |= {facts["restriction"]}
         elif kind == "installer_started" and facts["package"]["product"] != "windows":
             self._installing(facts["host"], facts["package"])
             self._prepared(facts["host"], facts["package"])

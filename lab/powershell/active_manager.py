@@ -110,6 +110,8 @@ class ActiveManager:
         for name in (REPLICATION, STORE):
             server.services[name] = host.up and host.service_running(name)
         if server.runs(REPLICATION) and not replicated:
+            if self._dag.read_at_start is not None:
+                self._dag.read_at_start[server.name] = self._dag.moves_home_every
             self._returns(server)
         self._review(server)
 
@@ -161,7 +163,7 @@ class ActiveManager:
 
     def _plan_home(self) -> None:
         """Schedule the next round of moves home at a whole number of periods, unless all databases are at home."""
-        every = self._dag.moves_home_every
+        every = self._dag.interval_of(self._dag.cluster.core_owner)
         waits = self._home is not None and self._home.pending
         if every and not waits and any(self._dag.away_from_home()):
             passed = (self._world.clock.time - self._began) // every
@@ -170,7 +172,7 @@ class ActiveManager:
     def _go_home(self) -> None:
         self._home = None
         self.pass_time()
-        if self._dag.moves_home_every:
+        if self._dag.interval_of(self._dag.cluster.core_owner):
             carry_out(self._world, self._going_home())
 
     def _going_home(self) -> Iterator[float]:

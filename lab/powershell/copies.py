@@ -25,6 +25,8 @@ REPLICATION, STORE = "MSExchangeRepl", "MSExchangeIS"
 WRITTEN, FETCHED, REPLAYED = 1.0, 40.0, 10.0
 #: Seconds for which the replication service inspects a copy after its start [V: about 15].
 LOOKED_OVER = 15.0
+#: Logs that passive copies lack during a burst, and seconds from one burst to the next [R].
+BURST, BURST_EVERY = 14, 60.0
 #: Number of the newest log at the start; an arbitrary value.
 FIRST_LOG = 2_527_253
 
@@ -105,6 +107,8 @@ class Database:
     """True if an administrator has dismounted the database. Exchange does not mount it by itself."""
     failed: set[str] = field(default_factory=set)
     """Servers on which the last attempt to mount the database failed."""
+    burst_seconds: float = 0.0
+    """Seconds of each minute in which logs are written faster than they are copied, as during mailbox moves."""
 
     def __post_init__(self) -> None:
         """Treat a database without copies as its own only copy."""
@@ -114,6 +118,11 @@ class Database:
     def copy_on(self, server: str) -> Copy | None:
         """Return the copy on a server, or None if there is none."""
         return next((copy for copy in self.copies if copy.server.lower() == server.lower()), None)
+
+    def copy_queue(self, copy: Copy, now: datetime) -> int:
+        """Return the logs that a copy still has to fetch at a moment."""
+        bursts = now.timestamp() % BURST_EVERY < self.burst_seconds
+        return 0 if copy.server == self.server else int(copy.copy_queue) + BURST * bursts
 
     @property
     def serves(self) -> bool:

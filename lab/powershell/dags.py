@@ -84,6 +84,12 @@ class Dag:
     witness: str | None = None
     moves_home_every: float | None = HOURLY
     """Seconds between two rounds in which databases move to their preferred copy, or None for never."""
+    read_at_start: dict[str, float | None] | None = None
+    """Member -> ``moves_home_every`` at the start of its Replication service, or None if a change counts at once.
+
+    Which of the two Exchange does is unsure [U]: collaborationpro.com restarts the service after a change, and
+    Microsoft's pages do not say.
+    """
     index_seconds: float = 0.0
     """Seconds from the start of a server with Exchange 2013 or 2016 until its content indexes are complete [R]."""
     cluster: Cluster = field(init=False)
@@ -98,6 +104,10 @@ class Dag:
     def __post_init__(self) -> None:
         """Use a stand-in until the caller sets a cluster."""
         self.cluster = Plain(self)
+
+    def interval_of(self, member: str) -> float | None:
+        """Return the seconds between two rounds of moves home while a member is the primary active manager."""
+        return self.moves_home_every if self.read_at_start is None else self.read_at_start.get(member)
 
     @property
     def databases(self) -> list[Database]:

@@ -214,7 +214,7 @@ def _copy_status(organization: Organization, database: Database, copy: Copy) -> 
         "IsPrimaryActiveManager": dag is not None and dag.cluster.core_owner.lower() == server.name.lower(),
         "SuspendComment": copy.comment,
         "ErrorMessage": "" if copy.lasting in (HEALTHY, "Suspended") else f"The copy is {copy.lasting}.",
-        "CopyQueueLength": 0 if active else int(copy.copy_queue),
+        "CopyQueueLength": database.copy_queue(copy, organization.now),
         "ReplayQueueLength": 0 if active else int(copy.replay_queue),
         "ContentIndexState": Word(f"{_REPLAY}.ContentIndexStatusType", index(copy, server), 0),
         "LatestAvailableLogTime": seen,

@@ -257,12 +257,16 @@ def _dag(world: World, organization: Organization, name: str, settings: dict[str
             )
             copy.lag = 3600.0 * described["lag_hours"].get(holder, 0)
             copy.replay_queue = copy.lag
+            copy.broken_index = "Failed" if holder in described["failed_indexes"] else ""
             copies.append(copy)
         active = world.hosts[described["active"]].computer_name
-        organization.databases.append(_set_state(Database(title, active, group=name, copies=copies), described))
+        database = Database(title, active, group=name, copies=copies, burst_seconds=described["burst_seconds"])
+        organization.databases.append(_set_state(database, described))
     every = settings["moves_home_every"]
     dag = Dag(name, organization, members, settings["witness"], None if every is None else 60.0 * every)
     dag.index_seconds = 60.0 * settings["index_minutes"]
+    if settings["moves_home_read_at_start"]:
+        dag.read_at_start = dict.fromkeys(members, dag.moves_home_every)
     organization.dags[name] = dag
     return ActiveManager(world, dag)
 

@@ -24,6 +24,9 @@ if TYPE_CHECKING:
 
 _FRONT, _TRANSPORT = "MSExchangeFrontEndTransport", "MSExchangeTransport"
 _DELIVER = 4.0
+#: Used part of the queue's drive from which mail from outside is refused [V, published diagnostics of Exchange 2016 and
+#: 2019; for 2013 the formula on Microsoft's page on back pressure].
+_PRESSURE, _PRESSURE_2013 = 0.90, 0.97
 _EVENT = "Microsoft.Exchange.Management.TransportLogSearchTasks.MessageTrackingEvent"
 #: Receive connectors that setup creates: the beginning of the name, the transport service, the port.
 _CONNECTORS = (
@@ -59,8 +62,15 @@ class TodayReceiver:
         return takes and self.host.up and all(map(self.host.service_running, services))
 
     def refuses(self) -> bool:
-        """Return whether a fault makes the server refuse the next message."""
-        return self.world.faults.take("mail", host=self.host.name, do="refuse") is not None
+        """Return whether the server refuses the next message: by back pressure, or because of a fault."""
+        return self._is_queue_drive_full() or bool(self.world.faults.take("mail", host=self.host.name, do="refuse"))
+
+    def _is_queue_drive_full(self) -> bool:
+        changed = self.world.estate["hosts"][self.host.name]["site_settings"] or {}
+        moved = changed.get(r"Bin\EdgeTransport.exe.config", {}).get("appSettings", {}).get("QueueDatabasePath")
+        volume = self.host.files.volumes.get(str(moved or self.host.exchange_root)[:2].upper())
+        limit = _PRESSURE_2013 if self.host.product == "2013" else _PRESSURE
+        return volume is not None and volume.free_bytes <= volume.capacity * (1 - limit)
 
     def take(self, text: bytes) -> str:
         """Accept a message, and deliver it to the first mounted database. Return its number on this server."""

@@ -10,6 +10,7 @@ import secrets
 import socket
 import struct
 from collections.abc import Callable
+from contextlib import ExitStack
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -281,6 +282,12 @@ class Smb3Connection(Connection):
         opened = self._file(request, number)
         opened.tree.check_writable()
         opened.write(offset, request.part(place, length))
+        if fault := self.world.faults.take("copy", host=self.host.name):
+            # The server closes the files of a connection only when it notices its loss [V, MS-SMB2 3.3.7.1].
+            held = ExitStack()
+            held.enter_context(opened.files.holding([opened.path]))
+            self.world.clock.after(60.0 * fault.settings["minutes"], held.close)
+            raise Reset
         return Status.SUCCESS, struct.pack("<HHIIHH", 17, 0, length, 0, 0, 0)
 
     def _respond_to_echo(self, request: _Request) -> tuple[int, bytes]:

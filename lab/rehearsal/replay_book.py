@@ -30,6 +30,10 @@ _PLACE = re.compile(
 
 _PACKAGE = re.compile(r"\\mailops\\([\w.-]+)\\([\w.-]+\.(?:exe|msp|msu))(?![\w.\\-])", re.IGNORECASE)
 """Path of a package on a server, which is requested only for updates whose package the site has."""
+_EARLIER_QUERIES = {
+    "SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume": "SELECT DeviceID, FreeSpace FROM Win32_Volume",
+}
+"""Queries of WMI -> the form in which earlier releases sent them, with fewer fields."""
 
 
 class Book:
@@ -101,7 +105,10 @@ class Book:
     def wmi(self, server: str, namespace: str, question: str, arguments: Mapping[str, str]) -> Entry | None:
         """Return the answer to a query, or to a call of a method with these arguments."""
         given = "".join(f" {name}={value}" for name, value in sorted(arguments.items()))
-        return self._answer(server, f"wmi {namespace.lower()}", _plain(question + given))
+        found = self._answer(server, f"wmi {namespace.lower()}", _plain(question + given))
+        if found is None and question in _EARLIER_QUERIES:
+            return self.wmi(server, namespace, _EARLIER_QUERIES[question], arguments)
+        return found
 
     def knows_rights_of_runs(self, server: str) -> bool:
         """Return whether the capture shows by WMI who may write to the runs' folder on a server."""

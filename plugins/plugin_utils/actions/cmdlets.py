@@ -18,6 +18,7 @@ from ..cmdlets.runner import Runner
 from ..cmdlets.shell import ExchangeShell
 from ..files import printable
 from ..hosts.accounts import principal
+from ..hosts.clock import Clock
 from ..hosts.errors import HostError, Refused
 from ..hosts.realms import is_realm
 from ..hosts.session import Session
@@ -45,15 +46,26 @@ def order_shell_servers(servers: Sequence[str], *own: str) -> list[str]:
 
 
 def exchange_shell(
-    options: Mapping[str, Any], *, read_only: bool, trace: Callable[[str], None], session: Session | None = None
+    options: Mapping[str, Any],
+    *,
+    read_only: bool,
+    trace: Callable[[str], None],
+    session: Session | None = None,
+    clock: Clock | None = None,
 ) -> ExchangeShell:
     """Return the cmdlets for the options in the fragment ``shell``. Nothing is sent yet.
 
-    ``session``: to the task's host, unless the task runs on the control node. Raises Refused for what cannot work.
+    ``session``: to the task's host, unless the task runs on the control node. ``clock``: for waits without a session.
+    Raises Refused for what cannot work.
     """
-    runner = _local_shell if options["cmdlets"] in (LOCAL, SNAP_IN) else _remote_shell
-    # The trace has texts of servers.
-    return ExchangeShell(runner(options, lambda text: trace(printable.lines(text)), session), read_only=read_only)
+
+    def say(text: str) -> None:
+        # The trace has texts of servers.
+        trace(printable.lines(text))
+
+    if options["cmdlets"] in (LOCAL, SNAP_IN):
+        return ExchangeShell(_local_shell(options, say, session), read_only=read_only)
+    return ExchangeShell(_remote_shell(options, say, session.clock if session else clock), read_only=read_only)
 
 
 def _local_shell(options: Mapping[str, Any], trace: Callable[[str], None], session: Session | None) -> Runner:
@@ -78,7 +90,7 @@ def _local_shell(options: Mapping[str, Any], trace: Callable[[str], None], sessi
     )
 
 
-def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], session: Session | None) -> Runner:
+def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], clock: Clock | None) -> Runner:
     logon = options["transport"]
     scheme = options["scheme"] or ("https" if logon == "basic" else "http")
     if logon == "basic" and scheme == "http":
@@ -119,9 +131,7 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], sess
         )
         for server in options["servers"]
     ]
-    return RemoteShell(
-        endpoints, clock=session.clock if session else None, limit=float(options["timeout"]), trace=trace
-    )
+    return RemoteShell(endpoints, clock=clock, limit=float(options["timeout"]), trace=trace)
 
 
 @contextmanager
@@ -136,7 +146,8 @@ def organization_shell(
         ):
             yield shell
         return
-    with exchange_shell(options, read_only=True, trace=trace) as shell:
+    clock = connection.make_clock() if hasattr(connection, "make_clock") else None
+    with exchange_shell(options, read_only=True, trace=trace, clock=clock) as shell:
         yield shell
 
 

@@ -113,7 +113,7 @@ class HostConnection(ConnectionBase):
             trace,
             host=name,
             read_only=read_only,
-            clock=self._clock(),
+            clock=self.make_clock(),
             poll_interval=float(self.get_option("poll_interval")),
             progress=progress,
         )
@@ -138,7 +138,8 @@ class HostConnection(ConnectionBase):
             self._own.before_change = partial(note_change, str(self.get_option("remote_addr")))
         return self._own
 
-    def _clock(self) -> Clock:
+    def make_clock(self) -> Clock:
+        """Return a clock for waits: the real one, or that of a simulated estate."""
         scale = float(self.get_option("time_scale"))
         if math.isnan(scale) or scale < 0:
             raise AnsibleError("the option time_scale must not be less than 0")

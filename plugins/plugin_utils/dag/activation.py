@@ -10,8 +10,10 @@ named, some of them do not apply, but no plan relies on that.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from . import remedies
-from .state import HEALTHY, MOUNTED, Copy, Dag
+from .state import HEALTHY, MOUNTED, Copy, Dag, Database
 
 COPY_QUEUE = 10
 REPLAY_QUEUE = 50
@@ -50,7 +52,7 @@ def obstacle(dag: Dag, database: str, member: str, *, named: bool = False) -> Ob
         return f"{member} is out of service: {server.away}", remedies.back_in_service(server)
     copy = found.copies[member]
     if found.active != member:
-        return _activation_block(dag, database, member, named=named) or _behind(copy, database, member)
+        return _activation_block(dag, database, member, named=named) or _behind(found, member)
     # Otherwise its state is unknown, or it is being moved to another server.
     return None if found.mounted else _ill(copy, database, member)
 
@@ -80,12 +82,19 @@ def _ill(copy: Copy, database: str, member: str) -> Obstacle:
     return f"its status is {copy.status}", remedies.repair_copy(database, member, copy.status)
 
 
-def _behind(copy: Copy, database: str, member: str) -> Obstacle | None:
-    if found := lacking(copy, database, member):
+def _behind(database: Database, member: str) -> Obstacle | None:
+    copy = database.copies[member]
+    if found := lacking(copy, database.name, member):
         return found
-    if copy.index in POOR_INDEX:
-        return f"its content index is {copy.index}", remedies.repair_content_index(database, member, copy.index)
+    if copy.index in POOR_INDEX and not has_no_index(each.index for each in database.copies.values()):
+        return f"its content index is {copy.index}", remedies.repair_content_index(database, member)
     return None
+
+
+def has_no_index(states: Iterable[str | None]) -> bool:
+    """Return whether no copy of a database has a healthy content index, so that no switchover makes search worse."""
+    found = set(states)
+    return found.isdisjoint({HEALTHY, "NotApplicable"}) and bool(found & POOR_INDEX)
 
 
 def lacking(copy: Copy, database: str, member: str) -> Obstacle | None:

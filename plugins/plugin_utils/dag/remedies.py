@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .names import copy_name, quote
-from .state import Dag, Database, Member
+from .state import HEALTHY, Dag, Database, Member
 
 SUSPENDED, FAILED_AND_SUSPENDED, FAILED, SILENT = "Suspended", "FailedAndSuspended", "Failed", "ServiceDown"
 _INDEX_ILL = frozenset({"Failed", "FailedAndSuspended", "Suspended"})
@@ -128,11 +128,16 @@ def wait_for_copy(database: str, member: str) -> str:
     return f"Wait until the copy is up to date (Get-MailboxDatabaseCopyStatus {copy_name(database, member)})."
 
 
-def repair_content_index(database: str, member: str, index: str) -> str:
-    """Return the advice for a copy whose content index is not healthy (Exchange 2013 and 2016)."""
-    if index in _INDEX_ILL:
-        return f"Reseed the content index of the copy ({reseed_index_command(database, member)})."
-    return wait_for_copy(database, member)
+def repair_content_index(database: Database, member: str) -> str:
+    """Return the advice for a copy whose content index is not healthy (Exchange 2013 and 2016).
+
+    A reseed copies the index of the active copy, unless it names another source.
+    """
+    if database.copies[member].index not in _INDEX_ILL:
+        return wait_for_copy(database.name, member)
+    healthy = [name for name in database.by_preference if database.copies[name].index == HEALTHY]
+    source = f" -SourceServer {quote(healthy[0])}" if healthy and database.active not in healthy else ""
+    return f"Reseed the content index of the copy ({reseed_index_command(database.name, member)}{source})."
 
 
 def reseed_index_command(database: str, member: str) -> str:

@@ -34,7 +34,7 @@ _PATH = re.compile(r'value\s*=\s*"([^"]*)"', re.IGNORECASE)
 
 
 def read_drives(session: Session) -> dict[str, dict[str, Any]]:
-    """Return the free bytes of the relevant volumes, each with its purposes."""
+    """Return the free bytes of the relevant volumes, each with its purposes, and its size if that is known."""
     return read(session, session.registry_read([WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY]), {})
 
 
@@ -58,6 +58,8 @@ def read(session: Session, registry: RegistryReading | None, problems: dict[str,
         # One volume may be mounted in several folders.
         name = names.setdefault(volume.volume, volume.place) if volume else drive
         found.setdefault(name, {"free": volume.free if volume else None, "for": []})["for"].append(purpose)
+        if volume and volume.size:
+            found[name]["size"] = volume.size
     for name in found.keys() - names.values():
         try:
             found[name]["free"] = session.free_space(name)

@@ -13,15 +13,22 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
+from ..dag.activation import has_no_index
 from ..dag.maintenance_checks import Objection, few_copies, member_removal_advice, missing_member_advice, no_majority
 from ..dag.names import short
-from ..dag.remedies import VOTES, mount_databases
-from ..dag.state import Dag
+from ..dag.remedies import VOTES, mount_databases, repair_copy
+from ..dag.state import HEALTHY, Dag
+from ..dag.switchover import PASSING
 from ..dag.unhealthy_copies import find_unhealthy_copies
 from ..updates.rules import Name
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names
 
 _GOES_ON = "an earlier run was there, and this one goes on with it"
+_REBUILD_INDEX = (
+    "Rebuild the index of the active copy, unless it is crawling already; a reseed would only copy it. Stop"
+    " MSExchangeFastSearch and HostControllerService, delete the index folder next to the database, and start them."
+)
+"""[R, Microsoft's "Reseed the search catalog", for a database with one copy]"""
 
 
 @dataclass(frozen=True)
@@ -113,18 +120,38 @@ def dag_copies(view: View) -> Iterator[Finding]:
     Databases without users are only named. No other member may leave while copies are unhealthy that were healthy
     before the update of their member.
     """
+
+    def check(group: _Group, member: str) -> list[Objection]:
+        return few_copies(group.dag, member, view.limits.copies_left)
+
     for group in _open_groups(view):
         if idle := group.dag.recovery_databases:
             yield Finding(group.dag.name, INFORMATION, f"left alone, as nobody uses them: {idle}", "", group.members)
         if down := group.dag.dismounted_databases:
             words = f"dismounted, so that their users have no mail: {join_names(down)}"
             yield Finding(group.dag.name, WARNING, words, mount_databases(down), group.members)
-        yield from _unhealthy_since_update(view, group)
-
-    def check(group: _Group, member: str) -> list[Objection]:
-        return few_copies(group.dag, member, view.limits.copies_left)
-
+        since_update = list(_unhealthy_since_update(view, group))
+        yield from since_update
+        if not since_update and not any(check(group, member) for member in group.due):
+            yield from _tolerated_problems(group)
     yield from _each(view, check, "each database can be served without any one member")
+
+
+def _tolerated_problems(group: _Group) -> Iterator[Finding]:
+    """Yield warnings about copies and content indexes that are unhealthy, but do not prevent the update."""
+    databases = group.dag.databases_in_use
+    unusable = {
+        f"{name} on {member} is {copy.status}": repair_copy(name, member, copy.status)
+        for name, database in databases.items()
+        for member, copy in database.copies.items()
+        if member != database.active and copy.status not in (HEALTHY, *PASSING) and not group.dag.members[member].away
+    }
+    if unusable:
+        words = f"fewer copies can take over during the update: {'; '.join(unusable)}"
+        yield Finding(group.dag.name, WARNING, words, " ".join(dict.fromkeys(unusable.values())), group.members)
+    if bare := [name for name, each in databases.items() if has_no_index(copy.index for copy in each.copies.values())]:
+        words = f"no copy of {join_names(bare)} has a healthy content index: switchovers skip the index check"
+        yield Finding(group.dag.name, WARNING, words, _REBUILD_INDEX, group.members)
 
 
 def _unhealthy_since_update(view: View, group: _Group) -> Iterator[Finding]:

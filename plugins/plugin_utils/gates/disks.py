@@ -16,6 +16,15 @@ from .unread_facts import LOOK, unread
 MEGABYTE = 1024 * 1024
 _HOLDS = {"system": "Windows", "exchange": "Exchange", "packages": "the packages", "queue": "the mail queue"}
 """The purposes of a drive, in the words of the report."""
+_PRESSURE, _PRESSURE_2013 = 89, 96
+"""Per cent of a drive from which transport refuses mail from outside (back pressure).
+
+The drives are those of the queue and of content conversion, which is Exchange's own [V, Microsoft's "Understanding back
+pressure"; for 2013 its formula]. Published diagnostics show one per cent more, and a site can change the limits.
+"""
+_KEPT = 500
+"""Megabytes that an update is assumed to leave on a drive, besides its package."""
+_MAKE_ROOM = "Make room on the drive (old packages, logs of backed-up transactions, temporary files)."
 
 
 def disk_space(view: View) -> Iterator[Finding]:
@@ -28,8 +37,7 @@ def disk_space(view: View) -> Iterator[Finding]:
         short, seen, untold = [], [], []
         for drive, entry in sorted(drives.items()):
             free = entry.get("free")
-            wanted = _required_megabytes(view, host, entry["for"]) * MEGABYTE
-            wanted += _package_bytes(view, host) if "system" in entry["for"] else 0
+            wanted = _required_bytes(view, host, entry["for"], view.limits.disk_space)
             if free is None:
                 untold.append(drive)
             elif free < wanted:
@@ -40,19 +48,43 @@ def disk_space(view: View) -> Iterator[Finding]:
             else:
                 seen.append(f"{drive} {free // MEGABYTE} MB")
         if short:
-            remedy = "Make room on the drive (old packages, logs of backed-up transactions, temporary files)."
-            yield Finding(host, FAILED, "; ".join(short), remedy)
+            yield Finding(host, FAILED, "; ".join(short), _MAKE_ROOM)
+        elif pressed := list(_back_pressure(view, host, drives)):
+            yield from pressed
         elif untold:
             yield Finding(host, WARNING, f"the free space of {join_names(untold)} could not be read", LOOK)
         else:
             yield Finding(host, PASSED, ", ".join(seen))
 
 
-def _required_megabytes(view: View, host: str, purposes: Collection[str]) -> int:
-    """Return the megabytes that have to be free on a drive: the operator's minimum, or more if a setup needs more."""
+def _back_pressure(view: View, host: str, drives: Mapping[str, Mapping[str, Any]]) -> Iterator[Finding]:
+    """Yield drives so full that transport refuses mail. Only a drive that the update may fill so far fails."""
+    if not any("queue" in entry["for"] for entry in drives.values()) or view.has_only_tools(host):
+        return
+    limit = _PRESSURE_2013 if view.product(host) == "2013" else _PRESSURE
+    for drive, entry in sorted(drives.items()):
+        size, free = entry.get("size"), entry.get("free")
+        if not size or free is None or {"queue", "exchange"}.isdisjoint(entry["for"]):
+            continue
+        used = 100 - 100 * free / size
+        lacks = size * (100 - limit) // 100 + _required_bytes(view, host, entry["for"], _KEPT) - free
+        if lacks > 0:
+            yield Finding(
+                host,
+                FAILED if used < limit + 1 else WARNING,
+                f"{drive} is {used:.1f} % full, and the update needs more. By default transport refuses mail from"
+                f" outside from {limit} % on (back pressure, 452 4.3.1): {-(-lacks // MEGABYTE)} MB are missing",
+                f"{_MAKE_ROOM} Get-ExchangeDiagnosticInfo -Process EdgeTransport -Component ResourceThrottling shows"
+                " the server's limits; if you have raised them, override this check.",
+            )
+
+
+def _required_bytes(view: View, host: str, purposes: Collection[str], least: int) -> int:
+    """Return the bytes needed on a drive: ``least`` megabytes, or more if a setup needs more, and the packages."""
     space: Mapping[str, int] = read_data("setup.yml")["space"]
     whole = view.is_modern(host) and any(kind_of(update).whole for update in view.chain(host))
-    return max(view.limits.disk_space, sum(space.get(purpose, 0) for purpose in purposes) if whole else 0)
+    megabytes = max(least, sum(space.get(purpose, 0) for purpose in purposes) if whole else 0)
+    return megabytes * MEGABYTE + (_package_bytes(view, host) if "system" in purposes else 0)
 
 
 def _package_bytes(view: View, host: str) -> int:

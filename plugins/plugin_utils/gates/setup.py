@@ -32,11 +32,13 @@ _DATABASE_BACK = (
     "Then start again."
 )
 _DATABASES = "See in the Exchange Management Shell: Get-Mailbox -Arbitration | Format-List Name, Database"
+_WITHOUT_POLICY = 'Take the server out of the policy "Turn on Script Execution" for the night, and run gpupdate there.'
 Update = Mapping[str, Any]
 
 
 def prerequisites(view: View) -> Iterator[Finding]:
     """Check that Windows has the .NET Framework, runtimes, features and services that setup needs."""
+    yield from _script_policy(view)
     for host, updates in _due(view):
         seen = view.facts(host).get("setup")
         if seen is None:
@@ -65,6 +67,20 @@ def prerequisites(view: View) -> Iterator[Finding]:
                 f"See that their makers support {updates[-1]['title']}. If transport does not start afterwards:"
                 f" Disable-TransportAgent {quote(agents[0])}.",
             )
+
+
+def _script_policy(view: View) -> Iterator[Finding]:
+    """Yield a warning for servers that get only a security update, and whose scripts Group Policy restricts.
+
+    Update rollups of Exchange 2010 and 2013 fail then, because they stop WMI, which PowerShell needs under that policy
+    [V, KB 2810617]. Today's security updates stop WMI, too; whether they still fail is unknown.
+    """
+    upgraded = dict(_due(view))
+    for host in view.open:
+        patched = host not in upgraded and any(kind_of(each).one_of_many for each in view.chain(host))
+        if patched and (view.facts(host).get("setup") or {}).get("script_policy"):
+            what = "Group Policy sets which PowerShell scripts may run, which can make a security update fail halfway"
+            yield Finding(host, WARNING, f"{what} (KB 2810617)", _WITHOUT_POLICY)
 
 
 def installer_packages(view: View) -> Iterator[Finding]:
@@ -247,7 +263,7 @@ def _rights(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if seen.get("script_policy"):
         yield (
             "Group Policy sets which PowerShell scripts may run, and setup fails or refuses to start with that",
-            'Take the server out of the policy "Turn on Script Execution" for the night, and run gpupdate there.',
+            _WITHOUT_POLICY,
         )
 
 

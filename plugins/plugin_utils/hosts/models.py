@@ -47,6 +47,7 @@ class Mounted:
     volume: str
     free: int | None
     """Free bytes, or None if unknown."""
+    size: int | None = None
 
 
 @dataclass(frozen=True)

@@ -31,6 +31,7 @@ class Setting:
     options: Mapping[str, Setting] = field(default_factory=dict)
     required: bool = False
     no_log: bool = False
+    version_added: str = ""
 
     @property
     def secret(self) -> bool:

@@ -96,6 +96,10 @@ class Link:
         session.beside = beside
         return session
 
+    def make_clock(self) -> LabClock:
+        """Return the clock of the estate."""
+        return LabClock(self._actions.lab.world)
+
     def get_option(self, name: str) -> Any:
         """Return the address of the host, or the connection's account or password."""
         variables = {"password": "ansible_password", "remote_addr": "ansible_host", "remote_user": "ansible_user"}

@@ -86,6 +86,7 @@ def test_exchange_itself_can_be_on_a_mounted_volume() -> None:
     with session_to(estate(free_mb={place: 700})) as (_lab, session):
         found = read_drives(session)
         assert "Bin" in session.run(f'dir /b "{place}"', changes=False).stdout
+    assert found[place].pop("size") > found[place]["free"]
     assert found[place] == {"free": pytest.approx(700 * MEGABYTE, rel=0.01), "for": ["exchange", "queue"]}
     assert "system" in found["C:"]["for"]
 
@@ -93,7 +94,7 @@ def test_exchange_itself_can_be_on_a_mounted_volume() -> None:
 def test_room_that_is_not_told_is_not_taken_from_the_drive_above() -> None:
     odd = [{"host": "ex1", "on": "answer Win32_Volume FreeSpace", "do": "other"}]
     with session_to(estate(rf"{FIRST}\Queue"), odd) as (_lab, session):
-        assert read_drives(session)[FIRST] == {"free": None, "for": ["queue"]}
+        assert read_drives(session)[FIRST] == {"free": None, "for": ["queue"], "size": 2**40}
 
 
 def test_the_model_has_the_same_volumes() -> None:

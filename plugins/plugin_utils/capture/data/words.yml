@@ -77,6 +77,7 @@ words:
     English EnumQueryServicesStatus Environment Error ERROR_CONTROL ESE ESE97 ESE98 ESENT Event EventCode events
     EventType Exchange ExchangeCertificate ExchangeServer Exchsrvr EXE exist exit exmgmt explorer exres ExSetup
     Extension Extensions FailoverPeriod FailoverThreshold false fciv file Files Filter find First fo Folder for
+    Capacity
     Framework FreeSpace FROM Frontend FrontendTransportRole fSMORoleOwner FYDIBOHF23SPDLT GB get go Group Groups has
     hash hashfile Health HKEY_LOCAL_MACHINE HKEY_USERS HKLM HKU Host Hostname HotFix HotFixID HTTP https
     HubTransportRole ID Idle if IGNORES_SHUTDOWN IMAP4 IMAP4Svc in inetinfo INFO Information InformationStore

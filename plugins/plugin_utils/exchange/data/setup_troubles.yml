@@ -239,9 +239,9 @@ services_disabled:
 
 service_notes:
   text: [[Exception calling, Reverse]]
-  explanation: Setup's own notes of which services it had stopped are damaged.
-  remedy: Move the folder C:\ExchangeSetupLogs away, see that Exchange's services are not disabled, and run setup again.
-  source: "V: logs; the remedy: L"
+  explanation: No service of Exchange was running, and setup fails on the empty list of services to stop.
+  remedy: Enable and start one of them, for example MSExchangeADTopology, and run setup again.
+  source: "V: logs; cause and remedy: diecknet.de, 2022-06-23"
 
 installer_packages_missing:
   text:

@@ -14,7 +14,7 @@ from typing import Any
 
 from ...updates import levels
 from ...updates.security import parts
-from .outcome import Outcome
+from .outcome import Outcome, exit_code_text
 from .setup_log import PATH, SetupRun, read_setup_log
 from .setup_troubles import explain, other_way
 
@@ -23,7 +23,7 @@ _WAY_ON = {
     "prerequisites": "Setup has changed nothing. Remove the cause, then start the run again.",
     "broken_off": f"Exchange does not work until its setup has completed. {_AGAIN}",
 }
-_MENDED = "The next run restores the start types of the services before it starts setup."
+_MENDED = "The next run restores the start types of the services, and starts one of them, before it starts setup."
 _BY_THE_RUN = {"services_disabled", "service_notes"}
 """Problems that the next run solves before it starts setup again (``service_snapshot``)."""
 
@@ -41,7 +41,8 @@ def judge_setup(
         return Outcome(False, False, [_problem(f"the setup was cut off {cut}", _AGAIN)])
     problems = _of_log(update, run, exit_code, serves=after.get("role") != "tools")
     if not problems and exit_code:
-        problems = [_problem(f"setup ended with exit code {exit_code}, and its log says nothing of a failure", _AGAIN)]
+        what = f"setup ended with exit code {exit_code_text(exit_code)}, and its log says nothing of a failure"
+        problems = [_problem(what, _AGAIN)]
     if not problems and not there:
         what = f"setup reports success, and the server shows build {after.get('build')} instead of"
         remedy = f"Read {PATH}, and see whether package.path names the Setup.exe of the new medium."
@@ -60,7 +61,8 @@ def _of_log(
 ) -> list[dict[str, str]]:
     """Return the problems in the log. ``serves``: whether it is a server, whose users wait for it."""
     if run is None:
-        what = f"setup has written nothing to {PATH}" + (f" and ended with exit code {exit_code}" if exit_code else "")
+        ended = f" and ended with exit code {exit_code_text(exit_code)}" if exit_code else ""
+        what = f"setup has written nothing to {PATH}{ended}"
         remedy = "See whether the setup account may read the medium (package.path), and start again."
         return [_problem(what, remedy)]
     if run.version and parts(run.version)[:3] != parts(update["result"]["build"])[:3]:

@@ -10,15 +10,21 @@ The kind of update determines what it needs (``updates/kinds.py``).
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from ...hosts.console.files import read_line
+from ...hosts.errors import CommandFailed, Refused, WaitTimeout
+from ...hosts.models import Service
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import TOOLS
 from ..maintenance import configuration_backup, service_snapshot
 from ..state_files.server_record import SERVICES, questions, write_entries
 from . import directory_preparation
 from .installer import Installer
+
+_FIRST_SERVICE = "MSExchangeDiagnostics"
+"""A service that setup stops on servers of every role [V, diecknet.de, 2022-06-23], and that serves no users."""
 
 
 def back_up_configuration(session: Session, installer: Installer, exchange: Mapping[str, Any]) -> None:
@@ -38,9 +44,21 @@ def note_services(session: Session, installer: Installer) -> None:
     if kept.is_over:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
     else:
-        kept.enable()
+        services = kept.enable()
+        if installer.kind.judged_by == "setup":
+            _start_one_service(session, services)
     if installer.kind.judged_by == "setup":
         service_snapshot.forget_setups(session)
+
+
+def _start_one_service(session: Session, services: Mapping[str, Service]) -> None:
+    """Start a service of Exchange, as setup fails if it has none to stop (``service_notes`` in setup_troubles.yml).
+
+    That cannot succeed if the failed setup has removed its program, which is no reason not to run setup again.
+    """
+    if _FIRST_SERVICE in services and services[_FIRST_SERVICE].state == "stopped":
+        with suppress(CommandFailed, Refused, WaitTimeout):
+            session.start_service(_FIRST_SERVICE, service_snapshot.TIMEOUT)
 
 
 def prefetch(

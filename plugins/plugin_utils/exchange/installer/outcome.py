@@ -97,14 +97,14 @@ def judge(
         if meaning is None:
             problems.append(
                 _problem(
-                    f"the installer ended with exit code {exit_code}, whose meaning is not known",
+                    f"the installer ended with exit code {exit_code_text(exit_code)}, whose meaning is not known",
                     "Find out what it means and add it to exit_codes in a catalogue file, or read the log.",
                 )
             )
         elif not meaning["success"]:
             problems.append(
                 _problem(
-                    f"the installer ended with exit code {exit_code}: {meaning['meaning']}",
+                    f"the installer ended with exit code {exit_code_text(exit_code)}: {meaning['meaning']}",
                     meaning.get("remedy", "Remove the cause and start again.")
                     + f" The installer's log is {path or 'not known'}.",
                 )
@@ -124,7 +124,8 @@ def judge(
                 "Read the installer's log, remove the cause and start again.",
             )
         )
-    elif meaning is not None and not meaning["success"]:
+    elif meaning is not None and not meaning["success"] and (not is_msu(update) or has_update(update, after)):
+        # A pending restart does not prove a Windows update that has failed: another installer may have asked for it.
         problems.append(
             _problem(
                 f"the host shows {_expected_level(update)} although the exit code means failure",
@@ -132,6 +133,11 @@ def judge(
             )
         )
     return Outcome(success=not problems, restart_required=restart and reached, problems=problems)
+
+
+def exit_code_text(code: int | None) -> str:
+    """Return an exit code as Microsoft's pages write it: an HRESULT in hexadecimal, any other in decimal."""
+    return str(code) if code is None or abs(code) <= 0xFFFF else f"0x{code & 0xFFFFFFFF:08X}"
 
 
 def restart_follows(update: Mapping[str, Any], asked: bool) -> bool:

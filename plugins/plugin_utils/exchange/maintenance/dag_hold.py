@@ -5,6 +5,11 @@
 
 Since Exchange 2016 a group moves each database back to its preferred copy every hour [V]. That would undo the moves of
 a run one by one. A note on each member keeps the original interval, so that any later run can restore it.
+
+Whether a new interval counts at once is unsure [U]. Microsoft's pages do not say; one administrator restarts the
+Replication service after the change (collaborationpro.com, "Exchange 2016 DAG activation preference change"). If the
+service reads the interval only at its start, the pause has no effect, which a run tolerates, as it reads where each
+database is. But members that restart during the pause would keep it for good. ``reload`` prevents that.
 """
 
 from __future__ import annotations
@@ -16,13 +21,17 @@ from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.shell import ExchangeShell
 from ...dag.state import Dag
-from ...hosts.errors import Refused, Unreadable
+from ...hosts.errors import CommandFailed, Refused, Unreadable
 from ...hosts.session import Session
+from ..catalogue.modern_exchange import REPLICATION
 from ..state_files.server_record import GROUP, entry_path, read_entry, write_entries
 from . import dags
 
 # An infinite time, as .NET writes it [V] and reads it [I]. Spans of over 49 days crash the replication service [V].
 _NEVER = "-00:00:00.0010000"
+_REPLICATED = 20.0
+"""Seconds for a change to reach the other domain controllers of a site, which are notified after 15 [R]."""
+_TRIES = 3
 
 
 @dataclass
@@ -80,6 +89,33 @@ class RebalancingHold:
         if not keep:
             write_entries(self.session, {GROUP: None})
         return due or not keep
+
+    def reload(self, timeout: float) -> None:
+        """Restart the Replication service of the member with the saved interval, and pause the DAG again afterwards.
+
+        The member has to be in maintenance mode. A service that does not run is left alone. Raises CommandFailed.
+        """
+        every = (read_entry(self.session, GROUP) or {}).get("moves_home_every")
+        service = self.session.services([REPLICATION]).get(REPLICATION) if every else None
+        if not every or service is None or service.state == "stopped":
+            return
+        self.session.progress(f"restarting {REPLICATION}, so that it knows how often {self.dag} rebalances databases")
+        now, lifted = self.every(), False
+        try:
+            for _attempt in range(_TRIES):
+                if now is None:
+                    lifted = True
+                    self._set(float(every))
+                    self.session.clock.sleep(_REPLICATED)
+                self.session.stop_service(REPLICATION, timeout)
+                self.session.start_service(REPLICATION, timeout)
+                # A member that is updated at the same time may have paused the DAG again in between.
+                if (now := self.every()) is not None:
+                    return
+        finally:
+            if lifted:
+                self._set(None)
+        raise CommandFailed(f"the rebalancing of {self.dag} was paused again during each start of the service")
 
     def _set(self, every: float | None) -> None:
         self.shell.change(

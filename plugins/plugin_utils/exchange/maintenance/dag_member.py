@@ -12,13 +12,14 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
 from ...cluster.failover import DOWN, PAUSED, UP, FailoverCluster
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.shell import ExchangeShell
+from ...dag.activation import POOR_INDEX, lacking
 from ...dag.maintenance_checks import Objection, member_removal_advice, members_away, objections
 from ...dag.names import quote
 from ...dag.remedies import VOTES, end_quarantine_command
@@ -28,7 +29,9 @@ from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitTimeout
 from ...hosts.restart import BACK
 from ...hosts.session import Session
+from ..catalogue.modern_exchange import REPLICATION
 from . import dags
+from .dag_hold import RebalancingHold
 from .database_moves import (
     COMMENT,
     Moves,
@@ -124,10 +127,12 @@ class Membership:
         rows = dags.copies(self.shell, server=self.name)
         here = {name: each for name, each in dag.databases.items() if self.name in each.copies}
         lagged = {name for name, each in here.items() if each.copies[self.name].lag}
+        # Not from ``rows``: a queue that is long for a moment must not excuse its copy after the update.
+        own = {name: each.copies[self.name] for name, each in here.items()}
         ill = {
-            row["DatabaseName"]
-            for row in rows
-            if copy_not_ready_reason(row, lagged=row["DatabaseName"] in lagged, indexed=False)
+            name
+            for name, copy in own.items()
+            if lacking(replace(copy, replay_queue=0) if copy.lag else copy, name, self.name)
         }
         return {
             "group": self.group,
@@ -248,9 +253,12 @@ class Membership:
 
     def _give_databases(self) -> bool:
         """Move databases that are still active here to members that Exchange chooses. Return whether there were any."""
-        here = self._active_here()
+        rows = dags.copies(self.shell, server=self.name)
+        here = self._active_here(rows)
         if not here:
             return False
+        # If the content index of the active copy is poor, a switchover cannot make search worse.
+        poor = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
         for left in reversed(range(_TRIES)):
             self.session.progress(
                 f"{', '.join(here)} {'is' if len(here) == 1 else 'are'} still active, and will be moved"
@@ -263,6 +271,7 @@ class Membership:
                         "Move-ActiveMailboxDatabase",
                         Identity=name,
                         MoveComment=COMMENT,
+                        **({"SkipClientExperienceChecks": True} if name in poor else {}),
                     )
                 except CmdletFailed as error:
                     why = reason_of(error)
@@ -290,6 +299,15 @@ class Membership:
         return [name for name in active if name in replicated]
 
     # ---- back in service ---------------------------------------------------------------------------------------
+
+    def reload_rebalancing(self) -> list[str]:
+        """Let the Replication service read the DAG's own rebalancing interval. Return a warning if that fails."""
+        try:
+            RebalancingHold(self.session, self.shell, self.group).reload(self.timeout)
+        except (CmdletFailed, CommandFailed, Unreadable, WaitTimeout) as error:
+            what = f"{self.name} may not rebalance databases until its service {REPLICATION} is restarted after the run"
+            return [f"{what}: {error.message}"]
+        return []
 
     def rejoin(self, noted: Mapping[str, Any], seconds: float) -> bool:
         """Resume the node, unless it was paused before. Return whether it takes part in its cluster.

@@ -8,14 +8,16 @@ The whole state takes five cmdlets and one more for each member, however many da
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
+from ...dag.activation import COPY_QUEUE, REPLAY_QUEUE
 from ...dag.names import short
+from ...dag.state import HEALTHY
 from ...hosts.errors import Refused, Unreadable
 
 REQUESTER = "Maintenance"
@@ -25,6 +27,9 @@ _MOUNTED = {"Mounted": True, "Dismounted": False}
 _SILENT = "ServiceDown"
 # Values of WitnessShareInUse [R]. Any other value means that no witness has a vote.
 _WITNESS = {"Primary": True, "Alternate": True, "InvalidConfiguration": False}
+_QUEUES = {"copy_queue": COPY_QUEUE, "replay_queue": REPLAY_QUEUE}
+_READINGS, _PAUSE = 9, 15.0
+"""How often the queue of a copy has to be long in a row before it counts, and the seconds between two readings."""
 
 Plain = dict[str, Any]
 
@@ -33,7 +38,34 @@ def read_groups(shell: ExchangeShell, names: Sequence[str] = (), dead: Sequence[
     """Return the groups of the organisation by name, or only those in ``names``, if there are any.
 
     ``dead``: members that will not return, according to the operator. Raises Refused for an unknown name.
+
+    Queues change every second, and a mailbox move fills them for moments. So a healthy copy is reported as behind only
+    if it is so in every reading for two minutes. Otherwise it is reported with its latest short queues.
     """
+    caught_up: dict[tuple[str, str], Plain] = {}
+    for left in reversed(range(_READINGS)):
+        found, behind = _read_once(shell, names, dead), False
+        for key, copy in _replicating_copies(found):
+            if all(copy[queue] < limit for queue, limit in _QUEUES.items()):
+                caught_up[key] = {queue: copy[queue] for queue in _QUEUES}
+            copy.update(caught_up.get(key, {}))
+            behind = behind or key not in caught_up
+        if not (behind and left):
+            break
+        shell.clock.sleep(_PAUSE)
+    return found
+
+
+def _replicating_copies(groups: Mapping[str, Plain]) -> Iterator[tuple[tuple[str, str], Plain]]:
+    """Yield the copies that should be up to date, by database and member: healthy, not lagged, and in service."""
+    for group in groups.values():
+        for name, database in group["databases"].items():
+            for member, copy in database["copies"].items():
+                if copy["status"] == HEALTHY and not copy["lag"] and not group["members"][member]["held"]:
+                    yield (name, member), copy
+
+
+def _read_once(shell: ExchangeShell, names: Sequence[str], dead: Sequence[str]) -> dict[str, Plain]:
     groups = {str(each["Name"]): each for each in shell.read("Get-DatabaseAvailabilityGroup", Status=True)}
     known = {name.casefold() for name in groups}
     if missing := [name for name in names if name.casefold() not in known]:

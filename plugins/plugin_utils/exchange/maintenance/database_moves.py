@@ -15,7 +15,7 @@ from typing import Any
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
-from ...dag.activation import COPY_QUEUE, POOR_INDEX, REPLAY_QUEUE
+from ...dag.activation import COPY_QUEUE, POOR_INDEX, REPLAY_QUEUE, has_no_index
 from ...dag.names import copy_name, quote, short
 from ...dag.remedies import FAILED, FAILED_AND_SUSPENDED, SUSPENDED, reseed_index_command
 from ...dag.state import HEALTHY, MOUNTED
@@ -68,11 +68,14 @@ class Moves:
         """Activate and mount a database on ``to``. Return whether it had to move.
 
         ``indexed``: whether the content index there has to be complete. Otherwise Exchange is told to skip that check.
-        Raises Refused if there is no copy, and CommandFailed if Exchange does not make the move.
+        It never has to be if no copy has a complete one. Raises Refused if there is no copy, and CommandFailed if
+        Exchange does not make the move.
         """
         to = short(to)
         if self.where(database) == to and self._find_active(self._rows, database)[1]:
             return False
+        rows = (row for row in self._rows if str(row["DatabaseName"]).casefold() == database.casefold())
+        indexed = indexed and not has_no_index(row.value("ContentIndexState") for row in rows)
         self._wait_until_ready(database, to, indexed)
         self._try(database, to, indexed)
         self.session.wait(

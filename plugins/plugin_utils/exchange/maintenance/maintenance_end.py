@@ -25,6 +25,7 @@ from .components import (
     ACTIVE,
     CALLS,
     COPIES,
+    INACTIVE,
     OF_SETUP,
     SETUP,
     TRANSPORT,
@@ -197,6 +198,8 @@ class MaintenanceEnd:
         def give_back(component: str) -> None:
             self.server.components.ask(states, component, REQUESTER, before.get(component, {}).get(REQUESTER, ACTIVE))
 
+        if member and states.get(WIDE, {}).get(REQUESTER) == INACTIVE:
+            wrong.warnings += member.reload_rebalancing()
         give_back(WIDE)
         joined = True
         if member:

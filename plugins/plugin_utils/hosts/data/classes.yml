@@ -38,6 +38,8 @@ Win32_Volume:
   DeviceID: text
   # Null for a volume that cannot be read, because it is encrypted or not formatted.
   FreeSpace: number?
+  # Missing in captures of earlier releases.
+  Capacity: number~
 Win32_MountPoint:
   # References: each is read as the key of its target.
   Directory: text

@@ -77,10 +77,13 @@ def free_space(wmi: Wmi, drive: str) -> int | None:
 
 def mount_points(wmi: Wmi) -> list[Mounted]:
     """Return the mount points of volumes. Recovery partitions and others without a letter or folder have none."""
-    found = wmi.read("SELECT DeviceID, FreeSpace FROM Win32_Volume")
-    free = {row["DeviceID"]: row.value("FreeSpace") for row in found}
+    found = wmi.read("SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume")
+    space = {row["DeviceID"]: (row.value("FreeSpace"), row.value("Capacity")) for row in found}
     points = wmi.read("SELECT * FROM Win32_MountPoint")
-    return readable(points, lambda row: Mounted(row["Directory"].rstrip("\\"), row["Volume"], free.get(row["Volume"])))
+    return readable(
+        points,
+        lambda row: Mounted(row["Directory"].rstrip("\\"), row["Volume"], *space.get(row["Volume"], (None, None))),
+    )
 
 
 def counters(wmi: Wmi, class_: str, instance: str) -> dict[str, int] | None:

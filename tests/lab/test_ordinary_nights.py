@@ -1,0 +1,120 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whole runs on estates with the problems that administrators report from ordinary maintenance windows."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
+from ansible_collections.mailops.exchange.lab.powershell.mail import TodayReceiver
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+
+SECURITY = "exchange-2026-10-su"
+
+
+def estate(hosts: dict[str, Any], update: Any = SECURITY, **dag: Any) -> dict[str, Any]:
+    """Return an estate with these servers. With ``dag`` they are the members of a DAG with these settings."""
+    dags = {"MAIL": {"members": list(hosts), **dag}} if dag else {}
+    return complete({"update": update, "speed": 0, "weather": "calm", "hosts": hosts, "dags": dags})
+
+
+def members(count: int, product: str = "2019") -> dict[str, Any]:
+    return {f"mx{number}": {"product": product} for number in range(1, count + 1)}
+
+
+def dag_of(lab: Bench) -> Dag:
+    return next(iter(lab.lab.organizations.values())).dags["MAIL"]
+
+
+def check(run: Ended, name: str, result: str) -> str:
+    """Return what a preflight check says in its rows with this result."""
+    rows = [row for row in run.record["gates"] if (row["id"], row["result"]) == (name, result)]
+    return " ".join(f"{row['observed']} {row['remedy']}" for row in rows)
+
+
+def assert_done(lab: Bench, run: Ended) -> None:
+    assert run.outcome == "done", run.record["problems"]
+    lab.settle()
+    assert lab.world.referee.report()["violations"] == []
+
+
+@pytest.mark.parametrize(("percent", "result"), [(80, "passed"), (88.9, "failed"), (93, "warning")])
+def test_the_queue_drive_stays_below_the_back_pressure_limit(tmp_path: Path, percent: float, result: str) -> None:
+    moved = {r"Bin\EdgeTransport.exe.config": {"appSettings": {"QueueDatabasePath": r"Q:\Queue"}}}
+    server = {"product": "2016", "site_settings": moved, "free_mb": {"Q": 6000}, "used_percent": {"Q": percent}}
+    with bench(estate({"mx1": server}), tmp_path) as lab:
+        said = check(lab.run("preflight"), "disk_space", result)
+        (organization,) = lab.lab.organizations.values()
+        receiver = TodayReceiver(lab.world, organization, lab.world.hosts["mx1"], organization.servers["mx1"])
+        assert receiver.refuses() == (result == "warning")
+    assert "Q:" in said and ("back pressure" in said) == (result != "passed")
+
+
+def test_bursts_of_logs_do_not_stop_the_run(tmp_path: Path) -> None:
+    databases = {"Staff": {"burst_seconds": 40}, "Sales": {"copies": ["mx2", "mx1"], "burst_seconds": 25}}
+    with bench(estate(members(2), databases=databases), tmp_path) as lab:
+        assert_done(lab, lab.run())
+
+
+def test_a_copy_that_stays_behind_fails_the_preflight_check(tmp_path: Path) -> None:
+    with bench(estate(members(2), databases={"Staff": {"burst_seconds": 60}}), tmp_path) as lab:
+        assert "14 logs are still to be copied" in check(lab.run("preflight"), "dag_copies", "failed")
+
+
+def test_a_dag_without_any_healthy_content_index_is_updated(tmp_path: Path) -> None:
+    databases = {"Staff": {"failed_indexes": ["mx1", "mx2", "mx3"]}, "Sales": {"copies": ["mx3", "mx1"]}}
+    with bench(estate(members(3, "2016"), databases=databases), tmp_path) as lab:
+        run = lab.run()
+        assert_done(lab, run)
+        assert lab.world.referee.report()["final"]["MAIL"]["databases"] == {"Staff": "mx1", "Sales": "mx3"}
+    assert "no copy of Staff has a healthy content index" in check(run, "dag_copies", "warning")
+    skipped = [call["call"] for call in run.calls if "SkipClientExperienceChecks" in call["call"]]
+    assert skipped and all("Staff" in call for call in skipped)
+
+
+def test_a_suspended_copy_is_a_warning(tmp_path: Path) -> None:
+    with bench(estate(members(4), databases={"Staff": {"states": {"mx4": "Suspended"}}}), tmp_path) as lab:
+        said = check(lab.run("preflight"), "dag_copies", "warning")
+    assert "Staff on MX4 is Suspended" in said and "Resume-MailboxDatabaseCopy" in said
+
+
+@pytest.mark.parametrize("read_at_start", [False, True])
+def test_rebalancing_is_in_force_again_after_the_run(tmp_path: Path, read_at_start: bool) -> None:
+    """It is unsure whether Exchange reads PreferenceMoveFrequency at once, or when the Replication service starts."""
+    databases = {"Staff": {"copies": ["mx1", "mx3", "mx2"]}, "Sales": {"copies": ["mx2", "mx1", "mx3"]}}
+    found = estate(members(3), databases=databases, moves_home_every=2, moves_home_read_at_start=read_at_start)
+    with bench(found, tmp_path) as lab:
+        run = lab.run()
+        assert_done(lab, run)
+        assert [dag_of(lab).interval_of(member) for member in dag_of(lab).members] == [120.0] * 3
+        assert lab.world.referee.report()["final"]["MAIL"]["databases"] == {"Staff": "mx1", "Sales": "mx2"}
+    assert any("becomes active (home)" in call["call"] for call in run.calls) == read_at_start
+
+
+def test_members_that_are_updated_together_all_keep_the_rebalancing_interval(tmp_path: Path) -> None:
+    found = estate(members(7), databases={"Staff": {}}, moves_home_read_at_start=True)
+    found["operator"] = {**found["operator"], "members_at_once": 2}
+    with bench(found, tmp_path, side_by_side=True) as lab:
+        run = lab.run()
+        assert_done(lab, run)
+        assert max(map(len, run.plan["waves"])) == 2
+        assert {dag_of(lab).interval_of(member) for member in dag_of(lab).members} == {3600.0}
+
+
+def test_a_script_policy_is_a_warning_before_a_security_update(tmp_path: Path) -> None:
+    with bench(estate({"mx1": {"product": "2016", "script_policy": True}}), tmp_path) as lab:
+        run = lab.run("preflight")
+    assert "Turn on Script Execution" in check(run, "prerequisites", "warning")
+
+
+def test_a_setup_that_is_rerun_finds_a_service_to_stop(tmp_path: Path) -> None:
+    found = estate({"mx1": {"product": "2019", "build": "15.2.1544.25"}}, "exchange2019-cu15")
+    with bench(found, tmp_path, faults=[{"host": "mx1", "on": "install", "do": "services_disabled"}]) as lab:
+        assert lab.run().outcome != "done"
+        assert_done(lab, lab.run())
