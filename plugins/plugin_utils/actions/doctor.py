@@ -27,6 +27,7 @@ from ..hosts.winrm.diagnosis import kerberos
 from ..hosts.winrm.winrm_errors import WITHOUT_NTLM
 from ..record.runbook import count
 from ..updates.downloads import to_download
+from ..updates.kinds import kind_of
 from ..updates.security import parts
 from ..updates.unreadable_directory import without_exchange
 from .cmdlets import LOCAL, exchange_shell
@@ -233,7 +234,7 @@ def package_share(session: Session, share: str | None, user: str | None, passwor
 
 def packages(updates: Sequence[Mapping[str, Any]]) -> Finding | None:
     """Check that there is a package for each update of the host, or return None if no update is known."""
-    paths = {str(each.get("id")): str(each["package"]["path"] or "") for each in updates}
+    paths = {str(each.get("id")): str(each["package"]["path"] or "") for each in updates if kind_of(each).packaged}
     if not paths:
         return None
     title = "Catalogue"

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ..updates.task_updates import names
 from .service_gaps import Gap
 from .times import duration, seconds_between
 
@@ -73,6 +74,12 @@ def servers(
     return found
 
 
+def new_articles(host: Mapping[str, Any]) -> list[str]:
+    """Return the KB articles that are new on a host of the record: those that it lists, or its tasks have reported."""
+    before, after = host["before"].get("hotfixes") or [], (host.get("predicted") or host["after"]).get("hotfixes") or []
+    return list(dict.fromkeys([*(fix for fix in after if fix not in before), *names(host.get("articles") or ())]))
+
+
 def one_copy(found: Mapping[str, Mapping[str, Any]]) -> list[str]:
     """Return the databases with several copies of which no other one could take over."""
     return [name for name, each in found.items() if len(each["copies"] or []) > 1 and len(each["healthy"] or []) < 2]
@@ -91,7 +98,7 @@ def server_rows(record: Mapping[str, Any], versions: Mapping[str, str]) -> list[
                 "serves": "yes" if each["in_service"] else "NO",
                 "protocols": "not tested" if web is None else f"not {', '.join(bad)}" if bad else "all",
                 "away": duration(each["away"]) if each["away"] else "never",
-                "lacks": ", ".join(each["lacks"]),
+                "lacks": ", ".join([*each["lacks"], *(f"{newer} (newer)" for newer in each.get("newer", [])[-1:])]),
             }
         )
     return rows

@@ -18,7 +18,7 @@ from .databases import groups_of, merge_databases, place
 from .environment import create_environment
 from .failure_status import PUT_BACK, standing_lines
 from .final_locations import list_final_locations
-from .final_state import database_rows, server_rows
+from .final_state import database_rows, new_articles, server_rows
 from .follow_up import together
 from .mail import mail_lines
 from .out_of_service import lines as out_of_service
@@ -146,6 +146,8 @@ def _change(step: Mapping[str, Any]) -> str:
         old, new = before.get(key), after[key]
         if key == "version" and isinstance(old, Mapping) and isinstance(new, Mapping):
             parts.append(_change({"before": old, "after": new}))
+        elif key == "articles":
+            parts += new
         elif key == "hotfixes" and isinstance(old, list) and isinstance(new, list):
             parts.append("hotfix " + ", ".join(fix for fix in new if fix not in old))
         elif key == "backup_due" and new and not old:
@@ -240,7 +242,7 @@ def _host_row(name: str, entry: Mapping[str, Any]) -> dict[str, Any]:
         "after": _level(after),
         "predicted": "predicted" in entry,
         "differs": any(before.get(key) != after.get(key) for key in ("service_pack", "build")),
-        "fixes": [fix for fix in after.get("hotfixes") or [] if fix not in (before.get("hotfixes") or [])],
+        "fixes": new_articles(entry),
     }
 
 

@@ -28,7 +28,7 @@ _NAMES = {
     "organizations": "organisation",
 }
 #: Keys without names below them, although their keys look like that.
-_PLAIN = ("backups", "packages", "package", "settings", "gates", "services")
+_PLAIN = ("backups", "packages", "package", "settings", "gates", "services", "tools")
 _USUAL_SITE = "Default-First-Site-Name"
 #: Settings with names of servers, and texts of people.
 _SERVERS = (f"{PREFIX}dead_members", f"{PREFIX}front_ends_done")
@@ -59,6 +59,8 @@ def anonymise_estate(estate: Written) -> Written:
     inventory = {settings.get("inventory_name", name): name for name, settings in estate["hosts"].items()}
     found = {key: _without(key, value, names) for key, value in estate.items()}
     found |= {"domain": DOMAIN, "settings": _settings(estate["settings"], inventory, names)}
+    if "tools" in estate:
+        found["tools"] = {key: _without("members", hosts, names) for key, hosts in estate["tools"].items()}
     if "mail_test" in found:
         found["mail_test"] = f"mailtest@{DOMAIN}"
     for settings in found["hosts"].values():

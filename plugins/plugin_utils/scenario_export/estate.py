@@ -13,10 +13,11 @@ from ..gates.authentication import USE
 from ..hosts.errors import Refused
 from ..settings.spec import PREFIX
 from ..settings.values import is_blank
+from ..updates.kinds import kind_of
 from ..updates.server_state import server_state
 from . import groups, machines
 from .observed_servers import LONGEST, Names, ObservedServers, Written, hours
-from .packages import packages, wrong
+from .packages import offers, packages, tools, wrong
 from .servers import YEAR, server
 from .settings import ALLOWED, describe_replaced_settings, model_settings
 
@@ -36,7 +37,7 @@ def estate(seen: ObservedServers) -> Written:
         raise Refused(f"no server can be in the model: {why}", remedy=_DOCTOR)
     names = Names(seen)
     common, own = model_settings(seen)
-    hosts = {names.hosts[name]: server(seen, names, name) for name in seen.usable_hosts}
+    hosts = {names.hosts[name]: server(seen, names, name) | offers(found) for name, found in seen.usable_hosts.items()}
     for name, state in groups.down(seen, names).items():
         hosts[name]["node_state"] = state
     for name, settings in own.items():
@@ -51,6 +52,8 @@ def estate(seen: ObservedServers) -> Written:
         written["package"] = trouble
     if given := packages(seen):
         written["packages"] = given
+    if own_tools := tools(seen, names.hosts):
+        written["tools"] = own_tools
     # The lab must not assume more statements than the operator has made.
     written["settings"] = {f"{PREFIX}statements": [], **common}
     allowed = {name: value for name in ALLOWED if (value := _first_setting(seen, name)) is not None}
@@ -236,6 +239,8 @@ def _not_modelled(seen: ObservedServers) -> Iterator[str]:
     yield from (f"{name} is not in the model: {why}" for name in seen.hosts if (why := seen.missing(name)))
     for group, computers in groups.left_out(seen, Names(seen)).items():
         yield f"{group} is in the model without {', '.join(computers)}, of which this run reads nothing."
+    for key in (each["id"] for each in seen.updates if kind_of(each).by_tasks):
+        yield f"{key}: a tool of the lab takes the place of what installs it on the servers."
     if begun := [name for name, each in seen.usable_hosts.items() if server_state(each).unit_begun]:
         yield f"An earlier run has left work to finish on {', '.join(begun)}: the model begins without its notes."
     unknown = sorted({number for number in _numbers(seen) if number and number not in LANGUAGES})

@@ -10,13 +10,32 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..updates.kinds import kind_of
-from .observed_servers import Found, ObservedServers, Written
+from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, row_of
+from .observed_servers import Found, ObservedServers, Written, is_modern
 
 
 def packages(seen: ObservedServers) -> dict[str, Written]:
     """Return the package of each update with its real file."""
     files = _files(seen)
-    return {str(each["id"]): _package(each, files) for each in seen.updates}
+    return {str(each["id"]): _package(each, files) for each in seen.updates if kind_of(each).packaged}
+
+
+def tools(seen: ObservedServers, names: Mapping[str, str]) -> dict[str, list[str]]:
+    """Return the site's own task files, each with the hosts that need it. names: those of the estate."""
+    own = [each for each in seen.updates if kind_of(each).by_tasks and each["id"] != WINDOWS_UPDATES]
+    modern = {name: found for name, found in seen.usable_hosts.items() if is_modern(found["exchange"])}
+    return {str(each["id"]): [names[name] for name in modern if is_needed(each, modern[name])] for each in own}
+
+
+def offers(found: Found) -> Written:
+    """Return what Windows Update offers a server, if the run has searched.
+
+    The run on the model has the same settings, so each update is in a category that they accept.
+    """
+    row = row_of(found, WINDOWS_UPDATES)
+    articles = articles_of(row) if row and is_needed({"id": WINDOWS_UPDATES, **row}, found) else []
+    numbered = [{**each, "kb": each["kb"] or f"KB{9900000 + index}"} for index, each in enumerate(articles)]
+    return {"windows_updates": [{**each, "category": "*"} for each in numbered]} if row else {}
 
 
 def wrong(seen: ObservedServers) -> Written:

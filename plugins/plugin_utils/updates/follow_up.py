@@ -30,8 +30,11 @@ def follow_up_tasks(exchange: Mapping[str, Any], keys: Sequence[str], catalogue:
 
 
 def _between(catalogue: Entries, before: object, after: object) -> Iterator[Mapping[str, Any]]:
-    for entry in catalogue.values():
-        if kind_of(entry).one_of_many and security.has_update(entry, after) and not security.has_update(entry, before):
+    """Yield the security updates that come with a new build. The server may have had a release for its former CU."""
+    known = [entry for entry in catalogue.values() if kind_of(entry).one_of_many]
+    had = {entry["release"] or entry["id"] for entry in known if security.has_update(entry, before)}
+    for entry in known:
+        if security.has_update(entry, after) and (entry["release"] or entry["id"]) not in had:
             yield entry
 
 

@@ -8,8 +8,8 @@ The data of a server has a row for each in ``update_tasks``:
 
 * ``state``: how far a run has come with it there: none, prepared, begun or finished. ``articles``: those of its plan;
 * ``check``: the task file that finds out whether the server needs it, or None;
-* ``answer``: the result of that file, if it was run: ``needed``, ``articles``, ``problem``. For a restart, that
-  of Windows.
+* ``answer``: the result of that file, if it was run: ``needed``, ``articles``, ``problem``, ``remedy``. For
+  a restart, that of Windows.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ def read_articles(reported: Any) -> list[Article]:
     """Return the articles that a task file has reported: numbers, titles, or updates as win_updates returns them."""
     rows = reported if isinstance(reported, list) else [reported] if reported else []
     found = {(each["kb"], each["title"]): each for each in map(_article, rows[:_MOST])}
-    return [found[key] for key in sorted(found)]
+    return [found[key] for key in sorted(found) if any(key)]
 
 
 def _article(reported: Any) -> Article:
@@ -96,7 +96,7 @@ def failed_check(entry: Mapping[str, Any], row: Mapping[str, Any]) -> tuple[str,
         return None
     what = f"Whether the server needs {entry['id']} is not known"
     if answer.get("problem"):
-        return f"{what}: {str(answer['problem']).rstrip('.')}.", "Remove the cause, and rerun."
+        return f"{what}: {str(answer['problem']).rstrip('.')}.", answer.get("remedy") or "Remove the cause, and rerun."
     return (
         f"{what}: {row.get('check')} has not set update_tasks_needed to true or false.",
         "Set it there with ansible.builtin.set_fact, for every server.",

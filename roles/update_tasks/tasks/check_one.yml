@@ -17,6 +17,13 @@
         apply:
           check_mode: false
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
+          ignore_unreachable: "{{ inventory_hostname | mailops.exchange.unreachable_task is not none }}"
+          when: not inventory_hostname | mailops.exchange.unreachable_task
+
+    - name: Fail if a task was unreachable, because Ansible would skip the rescue
+      ansible.builtin.fail:
+        msg: "{{ inventory_hostname | mailops.exchange.unreachable_task }}"
+      when: inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy
 
   rescue:
     - name: Record why the check has failed, for the preflight checks and the plan

@@ -32,6 +32,13 @@
         file: "{{ update_tasks_result.next.file }}"
         apply:
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
+          ignore_unreachable: "{{ inventory_hostname | mailops.exchange.unreachable_task is not none }}"
+          when: not inventory_hostname | mailops.exchange.unreachable_task
+
+    - name: Fail if a task was unreachable, because Ansible would skip the rescue
+      ansible.builtin.fail:
+        msg: "{{ inventory_hostname | mailops.exchange.unreachable_task }}"
+      when: inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy
 
   rescue:
     - name: Record why they have failed

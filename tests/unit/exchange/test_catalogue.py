@@ -54,7 +54,7 @@ def test_every_update_says_how_sure_it_is() -> None:
         for note in update["notes"]:
             assert set(note) == {"about", "sureness", "source"}
             assert note["sureness"] in ("V", "I", "R", "U")
-        assert update["exit_codes"][0]["success"] is True
+        assert update["kind"] in ("tasks", "restart") or update["exit_codes"][0]["success"] is True
         assert all(
             set(entry) - {"remedy", "again"} == {"meaning", "success", "restart"}
             for entry in update["exit_codes"].values()

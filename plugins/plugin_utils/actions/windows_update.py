@@ -1,0 +1,33 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the update windows-updates needs: the collection ansible.windows, and a connection that its modules can use."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ansible.plugins.loader import action_loader
+
+from ..exchange.catalogue.load import load
+from ..updates.task_updates import WINDOWS_UPDATES
+
+MODULE = "ansible.windows.win_updates"
+
+
+def obstacle(update: Mapping[str, Any], connection: Any) -> tuple[str, str] | None:
+    """Return why an update cannot call win_updates on a host, and what to do, or None if it can or does not call it.
+
+    ``connection``: the collection's connection to the host.
+    """
+    if not update.get("client") or update["client"] != load()[WINDOWS_UPDATES]["client"]:
+        return None
+    if not action_loader.find_plugin_with_context(MODULE).resolved:
+        return f"the module {MODULE} is not installed", "Install it: ansible-galaxy collection install ansible.windows"
+    if getattr(connection, "beside", None) is None:
+        return (
+            f"{MODULE} cannot run over the connection {connection.transport}",
+            "Set ansible_connection to psrp, winrm or ssh for the server. This collection works with these, too.",
+        )
+    return None
