@@ -46,8 +46,8 @@ def test_without_the_approved_plan_itself_only_its_digest_counts(
     monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
     world = two_nodes()
     assert planned(world, approved_digest=planned(world)["digest"])["failed"] is False
-    assert "not among the plans" in planned(world, approved_digest="3f9c" * 16)["msg"]
-    assert "'3f9c' is no digest" in planned(world, approved_digest="3f9c")["msg"]
+    assert "not in the record folder" in planned(world, approved_digest="3f9c" * 16)["msg"]
+    assert "'3f9c' is not a digest" in planned(world, approved_digest="3f9c")["msg"]
 
 
 def test_a_job_of_awx_knows_the_approved_plan_from_the_one_before(
@@ -64,7 +64,7 @@ def test_a_job_of_awx_knows_the_approved_plan_from_the_one_before(
     # Only the content of a packed plan counts.
     for other in (pack({**first["plan"], "waves": []}), packed[:-8], "x", pack(planned(world)["plan"])):
         result = planned(world, approved_digest=first["digest"], approved_packed=["x", other])
-        assert "not among the plans" in result["msg"]
+        assert "not in the record folder" in result["msg"]
 
 
 def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -81,7 +81,7 @@ def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, mo
     file_of(tmp_path, now["digest"]).write_text(json.dumps(report))
     assert planned(world, approved_digest=approved, rehearsed=True)["failed"] is False
     monkeypatch.setattr(ACTION, "load_extra_vars", lambda loader: {"awx_job_id": 7})
-    assert "not among the plans" in planned(world, approved_digest=approved)["msg"]
+    assert "not in the record folder" in planned(world, approved_digest=approved)["msg"]
     (tmp_path / "plan.json").write_text(json.dumps(plan))
     assert "was on N1 when the plan was approved" in planned(world, approved_digest=approved)["msg"]
     refused = planned(world, rehearsed=True)
@@ -98,7 +98,7 @@ def test_a_limit_does_not_take_servers_out_of_an_approved_plan(tmp_path: Path, m
     first = planned(whole)
     approved = {"approved_digest": first["digest"], "approved_packed": [pack(first["plan"])]}
     result = planned(part, left_out=["mbx1"], **approved)
-    assert result["failed"] and "leaves out servers that are in the approved plan: mbx1" in result["msg"]
+    assert result["failed"] and "excludes servers that are in the approved plan: mbx1" in result["msg"]
     assert planned(part, left_out=["mbx1"])["failed"] is False
 
     # If AWX relaunches a job on failed hosts, no operator has chosen the limit.

@@ -38,10 +38,14 @@ def test_check_mode_predicts_all_steps_unless_something_comes_between_them() -> 
     assert "steps" not in planned(check=True, predict=True, estate=estate)
 
 
-def test_check_mode_lists_the_steps_of_a_plan_that_is_not_shown_again(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_check_mode_lists_the_steps_of_a_known_plan_only_with_v(monkeypatch: pytest.MonkeyPatch) -> None:
     said: list[str] = []
     monkeypatch.setattr(ACTION, "shown_before", lambda *unused: "Unchanged since.")
     monkeypatch.setattr(ACTION.ActionModule, "_show", lambda self, *pieces: said.extend(pieces))
+    planned(check=True, whole=False, predict=True)
+    assert said[0] == "Unchanged since." and said[1].endswith("would perform the steps of this plan.")
+    said.clear()
+    monkeypatch.setattr(ACTION.ActionModule, "_shows_everything", True)
     steps = planned(check=True, whole=False)["plan"]["steps"]
     lines = said[1].split("\n")
     assert said[0] == "Unchanged since." and "no server is changed" in lines[0]
@@ -97,10 +101,8 @@ def test_an_inventory_in_ini_form_says_it_in_words(said: Any, refused: bool) -> 
 def test_the_plan_says_who_sees_whether_mail_flows() -> None:
     """This is not part of the approval, so the digest stays the same."""
     plain, by_hand, sent = planned(), planned(mail_test=""), planned(mail_test="mailtest@contoso.example")
-    assert "mailtest@contoso.example goes through its server" in sent["plan"]["notices"][-1]
-    assert (
-        by_hand["plan"]["due"][-1].startswith("Whether mail flows: send") and "Whether mail flows" in by_hand["runbook"]
-    )
+    assert "mailtest@contoso.example is sent through it" in sent["plan"]["notices"][-1]
+    assert by_hand["plan"]["due"][-1].startswith("Test mail flow: send") and "Test mail flow" in by_hand["runbook"]
     assert plain["plan"]["due"] == sent["plan"]["due"] == []
     assert plain["digest"] == by_hand["digest"] == sent["digest"]
 

@@ -180,7 +180,7 @@ def test_fields_of_another_type_are_passed_over(tmp_path: Path, field: str, wron
 )
 def test_a_specified_record_that_is_none_is_refused(tmp_path: Path, text: str) -> None:
     (tmp_path / "record.json").write_text(text)
-    with pytest.raises(Refused, match=r"record\.json (cannot be read as a|is no) change record"):
+    with pytest.raises(Refused, match=r"record\.json (cannot be read as a|is not a) change record"):
         PLAN._records([str(tmp_path)])
 
 

@@ -39,7 +39,7 @@ class Doer:
 
 class Deaf:
     def task(self, *unused: Any) -> None:
-        """Ignore the task, as there is no change record."""
+        """Ignore the task, as there is not a change record."""
 
 
 def conduct(
