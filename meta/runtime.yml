@@ -51,6 +51,7 @@ action_groups:
     - settings
     - setup_log_info
     - setup_trial
+    - stale_state
     - update_install
     - update_package
     - update_tasks

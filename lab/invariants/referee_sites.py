@@ -9,7 +9,7 @@ internet, the hub sites, the sources of a Send connector, and the organisation. 
 that one may leave.
 
 A server counts as out of service from the moment in which it takes no more mail, until it takes mail again. One that an
-administrator has put into maintenance before the run does not count, nor does one that has crashed.
+administrator has put into maintenance before the run does not count. One that is switched off serves nobody.
 """
 
 from __future__ import annotations
@@ -81,7 +81,8 @@ class SiteReferee:
             elif at_once != "most" and len({*alone.values()}) >= at_once:
                 self._judge(host, 12, f"it is taken out of service beside {', '.join(alone)}, in another site")
         for service, servers in self._shared.items() if at_once != 1 else ():
-            if name in servers and len(servers) > 1 and servers <= {name, *others}:
+            living = {each for each in servers if each in others or self._world.hosts[each].up}
+            if name in living and len(living) > 1 and living <= {name, *others}:
                 self._judge(host, 12, f"it is taken out of service, and no other server of {service} is left")
 
     def _stands_alone(self, name: str) -> bool:

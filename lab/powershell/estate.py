@@ -21,6 +21,7 @@ from .answer_faults import OddAnswers
 from .calls import Calls, CmdletCall, Results
 from .certificates import Certificate
 from .cmdlets import needed_by
+from .common import STATES
 from .copies import Copy, Database
 from .dags import Dag
 from .front_end import FrontEnd
@@ -152,7 +153,11 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
         components={name: dict(states) for name, states in settings["components"].items()},
         language=host.language,
         on_wide_request=partial(_log_end_of_front_end, host),
+        on_local_request=partial(_write_request, host),
     )
+    for component, states in server.components.items():
+        for requester, state in states.items():
+            _write_request(host, component, requester, state)
     server.move_now, server.max_active = settings["move_now"], settings["max_active"]
     server.own_port = "own_port" not in host.lacks
     organization.add(server)
@@ -164,6 +169,13 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
         host.registry.set(f"{_HTTP}\\{_BACK_END}", "SslCertHash", "REG_BINARY", _DELETED)
     host.world.observers.append(partial(_bind_back_end, host, server))
     return server
+
+
+def _write_request(host: Host, component: str, requester: str, state: str) -> None:
+    """Write version, state and .NET ticks to the registry [I: as setup's logs show them for the directory]."""
+    ticks = int((host.now + 62135596800) * 10**7)
+    key = rf"HKLM\SOFTWARE\Microsoft\ExchangeServer\v15\ServerComponentStates\{component}"
+    host.registry.set(key, requester, "REG_SZ", f"1:{STATES[state]}:{ticks}")
 
 
 def _log_end_of_front_end(host: Host) -> None:

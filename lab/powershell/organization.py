@@ -101,6 +101,8 @@ class Server:
     language: str = "en"
     on_wide_request: Callable[[], None] = lambda: None
     """Called when the whole server is taken offline or online."""
+    on_local_request: Callable[[str, str, str], None] = lambda component, requester, state: None
+    """Called for each request that is written to the server's own registry."""
 
     def state(self, component: str) -> str:
         """Return the effective state of a component: the strictest one that was requested.
@@ -138,6 +140,7 @@ class Server:
             self.in_directory = {name: dict(states) for name, states in self.components.items()}
         if here:
             self.components.setdefault(component, {})[requester] = state
+            self.on_local_request(component, requester, state)
         if directory and self.in_directory is not None:
             self.in_directory.setdefault(component, {})[requester] = state
 

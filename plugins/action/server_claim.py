@@ -14,9 +14,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
     is_own_maintenance,
     other_run,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_base import (
-    read_maintenance_note,
-)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import obsolete_state
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import run_claim
 
 _GIVES_WAY = "gives way to another run"
@@ -32,7 +30,7 @@ class ActionModule(HostAction):
         return {"other": None if own else other_run(seen, run, options["take_over"])}
 
     def _read_claim(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
-        found = {**self.observe(session, options), "maintenance": read_maintenance_note(session)}
+        found = {**self.observe(session, options), "maintenance": obsolete_state.judge(session).maintenance}
         return {**found, "msg": f"{found['other']['words']}." if found["other"] else "No other run is at work there."}
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:

@@ -39,6 +39,14 @@ options:
       - By default C(mailops_exchange_restart_timeout).
     type: int
     default: 7200
+  web_port:
+    description:
+      - Port on which the server accepts clients by TLS. If it answers while WinRM does not, the task reports that
+        Windows is up. With V(0), and up to Windows Server 2003, it is not tested.
+      - By default C(mailops_exchange_web_port).
+    type: int
+    default: 443
+    version_added: 1.1.0
 extends_documentation_fragment:
   - mailops.exchange.attributes
   - mailops.exchange.attributes.CHANGES

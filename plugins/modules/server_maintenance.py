@@ -182,6 +182,14 @@ after:
   type: dict
   sample:
     serving: false
+by_hand:
+  description: Commands that end the maintenance without this collection, in their order.
+  returned: with O(state=entered), except for Edge Transport
+  type: list
+  elements: str
+  version_added: 1.1.0
+  sample:
+    - Set-ServerComponentState EX1 -Component ServerWideOffline -Requester Maintenance -State Active
 messages_left:
   description: Messages that still wait on the server, for a Mailbox server only those for others of the organisation;
     null if unknown.

@@ -65,6 +65,10 @@ _ENDING = 30.0
 """Seconds that the script has to end by itself."""
 
 
+class ScriptNotWritten(HostError):
+    """The shell cannot start, because its files cannot be written. Mostly the drive is full."""
+
+
 class LocalShell(Runner):
     """Runs cmdlets on the host of ``session``, as ``account``.
 
@@ -132,10 +136,16 @@ class LocalShell(Runner):
                 f"Exchange's setup is running on {self.server}, and an open PowerShell could make it fail",
                 remedy="wait until it has ended",
             )
-        _remove_dead_shells(session)
+        remove_dead_shells(session)
         task = _task(session, name)
-        session.make_dir(task.folder)
-        session.write_text(task.path(SCRIPT.name), SCRIPT.read_text("ascii").splitlines())
+        try:
+            session.make_dir(task.folder)
+            session.write_text(task.path(SCRIPT.name), SCRIPT.read_text("ascii").splitlines())
+        except CommandFailed as error:
+            raise ScriptNotWritten(
+                f"the script for the Exchange Management Shell cannot be written on {self.server}: {error.message}",
+                remedy=f"free some space on the drive of {session.place}, then rerun",
+            ) from None
         # With -File, application control refuses a script that it allows otherwise [V: PowerShell's issue 20508].
         command = f"& {task.path(SCRIPT.name)} -Folder {task.folder}{' -SnapIn' if self._snap_in else ''}"
         arguments = f'-NoProfile -NonInteractive -Command "{command}"'
@@ -229,17 +239,25 @@ def end_local_shells(session: Session) -> None:
             _end(session, _task(session, name))
 
 
-def _remove_dead_shells(session: WindowsSession) -> None:
-    """Remove what a shell has left that was interrupted by a restart or a crash of the host."""
-    for name in _names(session):
-        task = _task(session, name)
-        if not task.is_running():
-            _remove(session, task)
+def dead_shells(session: WindowsSession) -> list[WindowsTask]:
+    """Return the shells that were interrupted by a restart or a crash of the host, so that their files are left."""
+    return [task for name in _names(session) if not (task := _task(session, name)).is_running()]
+
+
+def remove_dead_shells(session: WindowsSession) -> None:
+    """Remove the tasks and the files of ``dead_shells``."""
+    for task in dead_shells(session):
+        _remove(session, task)
+
+
+def listing(session: Session) -> str:
+    """Return the command line that lists the folders of shells."""
+    return f"dir /b /a:d {quote(session.own(FOLDER))} 2>nul"
 
 
 def _names(session: WindowsSession) -> list[str]:
     """Return the names of the folders that shells have on a host."""
-    found = session.run(f"dir /b /a:d {quote(session.own(FOLDER))} 2>nul", changes=False)
+    found = session.run(listing(session), changes=False)
     return re.findall(r"^[0-9a-f]{8}$", found.stdout, re.MULTILINE)
 
 

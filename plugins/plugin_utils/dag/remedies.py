@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from .manual_commands import end_maintenance_commands
 from .names import copy_name, quote
 from .state import HEALTHY, Dag, Database, Member
 
@@ -26,18 +27,16 @@ VOTES = (
 def back_in_service(member: Member) -> str:
     """Return the advice for a member that is out of service, depending on the reason."""
     name = quote(member.name)
-    if member.node == "paused":
+    requests = [(component, "Maintenance") for component in sorted(member.held)]
+    lines = end_maintenance_commands(member.name, requests=requests, member=True)
+    if member.node == "paused" and not member.held:
         return f"Ask who works on {member.name}; if nobody does, resume it on any member (Resume-ClusterNode {name})."
-    if member.node != "up" and member.quarantined_until:
+    if member.node not in ("up", "paused") and member.quarantined_until:
         return f"Find out why it has left its cluster so often, and end that ({end_quarantine_command(member.name)})."
-    if member.node != "up":
+    if member.node not in ("up", "paused"):
         return f"Start {member.name} and its Cluster service (Invoke-Command {name} {{ Start-Service ClusSvc }})."
     if not member.up:
         return _replicating(member.name)
-    lines = (
-        f"Set-ServerComponentState {name} -Component {component} -Requester Maintenance -State Active"
-        for component in sorted(member.held)
-    )
     return f"Ask who works on {member.name}; maintenance that was forgotten ends with ({'; '.join(lines)})."
 
 

@@ -16,15 +16,15 @@ from typing import Any, TypeVar
 from ..actions.results import sentence
 from ..cluster.failover import FailoverCluster
 from ..exchange.catalogue.modern_exchange import EDGE, TOOLS
-from ..exchange.maintenance import nlb
+from ..exchange.installer import ended_jobs
+from ..exchange.maintenance import nlb, obsolete_state
 from ..exchange.maintenance.incomplete_recovery import observe
-from ..exchange.maintenance.maintenance_base import read_maintenance_note
 from ..exchange.servers import certificates, setup_prerequisites
 from ..exchange.servers.exchange_info import read_exchange
 from ..exchange.servers.other_roles import other_work
 from ..exchange.state_files import backups_due, pending_hooks, run_claim
 from ..exchange.state_files.note_files import question
-from ..exchange.state_files.server_record import GROUP, MISSING, OTHER_SERVICES, questions, read_entry
+from ..exchange.state_files.server_record import GROUP, MISSING, OTHER_SERVICES, questions
 from ..hosts.console import machine
 from ..hosts.errors import HostError, Refused, Unreachable, Unreadable
 from ..hosts.session import Session
@@ -36,6 +36,7 @@ from ..updates.server_state import server_state
 from . import drives
 from .facts import questions as questions_of_facts
 from .facts import read_facts, read_restart_reasons
+from .leftovers import without_leftovers
 from .shared_reads import read_backup_due, read_interfering, read_updates
 
 NOT_SAID = "It is a node of a cluster of Exchange 2000 or 2003, and the inventory does not say so."
@@ -101,6 +102,8 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
 
     ``pending_hooks``: see ``state_files/pending_hooks.py``.
 
+    ``in_service``, ``leftovers``: see ``without_leftovers``.
+
     ``unwell``: ``services`` and ``databases`` that have not recovered after an update, or None.
 
     ``interfering``, ``backup_due``, ``exchange55`` and ``optimizer_by_hand`` have the form of their actions.
@@ -108,12 +111,21 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
     """
     exchange = reach(lambda: read_exchange(session))
     found = {"exchange": exchange, **read_updates(session, exchange, wanted.updates, None)}
-    found["maintenance"] = read_maintenance_note(session) if security.parts(exchange["build"]) else None
+    modern = security.parts(exchange["build"])
+    saved = obsolete_state.judge(session) if modern else obsolete_state.Judged({})
+    found["maintenance"] = saved.maintenance
+    found["dag_note"] = saved.entries.get(GROUP) if exchange["member"] else None
     found[task_updates.KEY] = _without_package(session, wanted, found["installations"])
-    found["dag_note"] = read_entry(session, GROUP) if exchange["member"] else None
     found |= _membership(session, exchange["computer_name"]) if exchange["member"] else dict.fromkeys(_MEMBERSHIP)
     found |= _cluster(session, wanted, reach, exchange)
-    return {**found, **reach(lambda: _around(session, wanted, exchange))}
+    found |= reach(lambda: _around(session, wanted, exchange))
+    jobs = found.pop("ended_jobs")
+    if not modern:
+        return {**found, "in_service": False, "leftovers": None}
+    found = without_leftovers(found, list(wanted.updates.values()), list(saved.obsolete), jobs)
+    if found["leftovers"]:
+        found["leftovers"]["told"] = obsolete_state.describe(session, saved.obsolete)
+    return found
 
 
 def _without_package(session: Session, wanted: Wanted, installations: Mapping[str, Any]) -> dict[str, Any]:
@@ -180,6 +192,7 @@ def _around(session: Session, wanted: Wanted, exchange: Mapping[str, Any]) -> di
         [
             *(question(session, name) for name in (backups_due.NOTE, run_claim.NOTE, pending_hooks.NOTE)),
             *questions(session, OTHER_SERVICES, *([MISSING] if security.parts(exchange["build"]) else [])),
+            *(ended_jobs.questions(session) if security.parts(exchange["build"]) else []),
             *(machine.questions() if judged else []),
             *setup["lines"],
             *([drives.QUEUE] if judged and security.parts(exchange["build"]) else []),
@@ -205,6 +218,7 @@ def _around(session: Session, wanted: Wanted, exchange: Mapping[str, Any]) -> di
         "exchange55": None,
         "optimizer_by_hand": None,
         "unwell": observe(session, member=exchange["member"]) if security.parts(exchange["build"]) else None,
+        "ended_jobs": ended_jobs.read(session) if security.parts(exchange["build"]) else None,
         "gate_facts": None,
     }
     if older:

@@ -81,7 +81,7 @@ def backup_system_state(view: View) -> Iterator[Finding]:
     gate.
     """
     for host in filterfalse(view.only_restarts, view.open):
-        yield _system_state(view, host, view.facts(host), begun=view.under_way(host) or view.has_only_tools(host))
+        yield _system_state(view, host, view.facts(host), begun=_is_late(view, host) or view.has_only_tools(host))
 
 
 def backup_controllers(view: View) -> Iterator[Finding]:
@@ -90,7 +90,7 @@ def backup_controllers(view: View) -> Iterator[Finding]:
     An unreadable controller counts as not backed up. Security updates of Exchange 2013 and later and updates of Windows
     change nothing in the directory, and need no such backup.
     """
-    begun = bool(view.open) and all(view.under_way(host) for host in view.open)
+    begun = bool(view.open) and all(_is_late(view, host) for host in view.open)
     due = [(host, update) for host in view.open for update in view.chain(host)]
     harmless = all(view.is_modern(host) and not kind_of(update).changes_directory for host, update in due)
     if not view.open or (due and harmless):
@@ -172,7 +172,7 @@ def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str])
 
 def _modern_databases(view: View, host: str) -> Iterator[Finding]:
     """Judge the last full backup that Exchange reports for each database, whichever program has made it through VSS."""
-    failure, databases = _failure(view.under_way(host)), (view.organization or {}).get("databases")
+    failure, databases = _failure(_is_late(view, host)), (view.organization or {}).get("databases")
     if databases is None:
         if view.organization is None:
             # The cause has a gate of its own.
@@ -257,6 +257,14 @@ def _system_state(view: View, name: str, facts: Mapping[str, Any], *, begun: boo
         text = f"the newest backup of the system state is {hours(age)} old, {hours(view.limits.backup_age)} are allowed"
         return Finding(name, _failure(begun), text, _STATE)
     return Finding(name, PASSED, f"system state backed up {hours(age)} ago")
+
+
+def _is_late(view: View, host: str) -> bool:
+    """Return whether it is too late for a backup of a server. Since Exchange 2013, only once its installer has started.
+
+    Before that, a failed check returns the server to service without the update (``judge``).
+    """
+    return view.state(host).installer_started if view.is_modern(host) else view.under_way(host)
 
 
 def _failure(begun: bool) -> str:

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
+from ..dag.manual_commands import end_maintenance_commands
 from ..dag.names import quote
 from ..updates import security
 from ..updates.kinds import kind_of
@@ -128,11 +129,9 @@ def in_service(view: View) -> Iterator[Finding]:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
         elif held:
             said = ", ".join(f"{component} is {state}" for component, state in held.items())
-            back = "; ".join(
-                f"Set-ServerComponentState {quote(name)} -Component {quote(component)} -Requester {MAINTENANCE}"
-                " -State Active"
-                for component in held
-            )
+            member = bool(view.readable_hosts[host]["exchange"].get("member"))
+            requests = [(component, MAINTENANCE) for component in held]
+            back = "; ".join(end_maintenance_commands(name, requests=requests, member=member))
             remedy = f"Ask who works on it. To end forgotten maintenance: {back}."
             yield Finding(host, FAILED, f"the server is in maintenance, by no run of this collection: {said}", remedy)
         elif left := [component for component, who in rest.items() if SETUP in who]:

@@ -39,22 +39,31 @@ class Standing:
         self._answers[host] = dict(found)
         self._at = max(self._at, at)
 
+    def forget(self, host: str) -> None:
+        """Forget the status of a server that was changed after it was read."""
+        self._answers.pop(host, None)
+
     def to_dict(
         self,
         hosts: Iterable[str],
         virtual_servers: Iterable[str],
         sets: Mapping[str, Iterable[str]],
         nodes: Collection[str] = (),
+        by_hand: Mapping[str, list[str]] | None = None,
     ) -> dict[str, Any] | None:
         """Return the status of all of these, or None if no server was read.
 
         hosts: all servers of the run. virtual_servers: "CLUSTER/GROUP". sets: load-balanced set -> members. nodes:
         nodes of clusters and members of availability groups. Their mail depends on virtual servers, or on databases
-        that can be active elsewhere.
+        that can be active elsewhere. by_hand: commands for the servers that a run has left in maintenance mode, in case
+        they cannot be read.
         """
         if not self._answers:
             return None
         servers = {name: self._server(name) for name in sorted({*hosts, *self._answers})}
+        for name, commands in (by_hand or {}).items():
+            if name in servers and servers[name]["problem"] and not servers[name]["by_hand"]:
+                servers[name]["by_hand"] = commands
         found: dict[str, dict[str, Any]] = {name: {"owner": None, "state": UNKNOWN} for name in virtual_servers}
         for answer in self._answers.values():
             cluster = answer.get("cluster") or {}
@@ -153,6 +162,7 @@ def standing_lines(standing: Mapping[str, Any] | None) -> list[str]:
         if each.get("by_hand"):
             # An installer that hangs or was interrupted keeps the services from running.
             first = ", once its services run" if each["exchange"] == "stopped" else ""
+            first = first if each["exchange"] else ", once it is up and no installer runs there"
             lines.append(f"To have {name} serve again by hand{first}: {'; '.join(each['by_hand'])}")
     return lines
 

@@ -44,17 +44,19 @@ def read_sites(
 
 
 def read_routes(model: Model, estate: Mapping[str, Any]) -> list[frozenset[str]]:
-    """Return sets of Mailbox servers that do the same for other sites, unless a server outside of the run does it, too.
+    """Return sets of Mailbox servers of which one has to stay in service while several sites are updated at once.
 
-    These are all servers of the organisation (one has to run the cmdlets, and to take over messages), those of sites
-    that are reached from the internet, those of hub sites, and the sources of each Send connector.
+    These are all servers of the organisation (one has to run the cmdlets, and to take over messages), those of each
+    site, of sites that are reached from the internet, of hub sites, and the sources of each Send connector. Outside of
+    the run only DAG members that are known to be in service count, because the directory also lists dead servers.
     """
-    routes, directory = estate.get("routes") or {}, (estate.get("directory") or {}).get("servers") or {}
+    routes = estate.get("routes") or {}
     hosts = {host.computer: host for host in model.hosts.values() if is_mailbox_server(host)}
-    sites = _serving_elsewhere(model.hosts, model.dags, directory) | {name: host.site for name, host in hosts.items()}
+    sites = _serving_elsewhere(model.hosts, model.dags, {}) | {name: host.site for name, host in hosts.items()}
     outer = {host.site for host in hosts.values() if host.outer}
     found = [
         {*sites},
+        *({name for name, site in sites.items() if site == own} for own in sorted({*filter(None, sites.values())})),
         *({name for name, site in sites.items() if site in some} for some in (outer, routes.get("hub_sites") or ())),
         *({*sites} & {*sources} for sources in (routes.get("send_connectors") or {}).values()),
     ]

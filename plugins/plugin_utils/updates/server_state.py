@@ -49,14 +49,17 @@ class ServerState:
     stopped_services: bool = False
     """True if a run has stopped services and not started them again."""
     begun: bool = False
-    """True if a run has left anything to finish or to restore on the server, or in its cluster of Exchange 2003."""
+    """True if a run has left anything to finish or to restore on the server, or in its cluster of Exchange 2003.
+
+    False for a server that is in service again (``facts/leftovers.py``), as its next update is a new one.
+    """
     unit_begun: bool = False
     """The same, or a run has begun with its availability group. Maybe it has changed nothing on this member."""
 
     @property
     def unfinished(self) -> bool:
         """True if a run has to finish what an earlier one has begun on the server itself."""
-        return self.maintained or self.installing
+        return self.begun and (self.maintained or self.installing)
 
 
 def server_state(found: Mapping[str, Any]) -> ServerState:
@@ -65,7 +68,9 @@ def server_state(found: Mapping[str, Any]) -> ServerState:
     noted = [found.get(name) or {} for name in NOTED]
     stopped_services = any(part.get("note") or part.get("optimizer") for part in noted)
     phases = {(row or {}).get("phase") for row in rows if not (row or {}).get("reported")}
-    begun = bool(maintenance or phases & UNDER_WAY or stopped_services or found.get("note"))
+    serves = bool(found.get("in_service"))
+    phases = set() if serves else phases
+    begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or found.get("note"))
     return ServerState(
         maintained=bool(maintenance),
         offline=bool(maintenance.get("offline")),

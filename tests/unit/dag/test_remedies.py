@@ -36,7 +36,7 @@ def remedy(found: dict[str, Any], about: str = "") -> str:
         ({"up": False}, "(Invoke-Command EX2 { Start-Service MSExchangeRepl })"),
         (
             {"held": {"HubTransport": "Draining"}},
-            "(Set-ServerComponentState EX2 -Component HubTransport -Requester Maintenance -State Active)",
+            "Set-ServerComponentState EX2 -Component HubTransport -Requester Maintenance -State Active; Restart",
         ),
         ({"max_active": 0}, "(Set-MailboxServer EX2 -MaximumActiveDatabases 1)"),
         ({"max_active": 9, "max_preferred": 0}, "(Set-MailboxServer EX2 -MaximumPreferredActiveDatabases 1)"),

@@ -8,8 +8,8 @@ from __future__ import annotations
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.components import (
-    manual_end_commands,
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import (
+    end_maintenance_commands,
     set_state_command,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import problems_of
@@ -23,7 +23,8 @@ def test_texts_of_servers_are_in_quotes() -> None:
         f"Set-ServerComponentState {SAFE} -Component {SAFE} -Requester {SAFE} -State {SAFE}"
     )
     note = {"member": {"paused": False, "policy": ODD}, "components": {}}
-    assert not any(ODD in each.replace(SAFE, "") for each in manual_end_commands(ODD, note))
+    lines = end_maintenance_commands(ODD, note, services={ODD: {"start_type": "auto"}})
+    assert not any(ODD in each.replace(SAFE, "") for each in lines)
 
 
 def test_problems_of_a_server_hold_no_second_command() -> None:

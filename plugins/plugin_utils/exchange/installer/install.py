@@ -345,13 +345,16 @@ def _command_lines(installer: Installer, package: str | None) -> list[str]:
 def _still_running(session: Session, installer: Installer) -> str:
     try:
         alive = installer_processes.running_programs(session, installer)
-    except HostError as error:
+        seen = f"{', '.join(alive)} still runs" if alive else "none of its processes is seen"
+    except GONE as error:
         return (
             f"Whether the installer still runs cannot be seen: {error.message.rstrip('.')}. Bring {session.host} back,"
             " and start again: the run goes on from what it finds."
             + (f" The installer's log is {installer.log_to_read}." if installer.log_to_read else "")
         )
-    seen = f"{', '.join(alive)} still runs" if alive else "none of its processes is seen"
+    except HostError:
+        # The installer itself stops WMI, which lists the processes.
+        seen = "its job still runs, so do not restart the server"
     return (
         f"The installer was not ended ({seen}); it may be waiting for an answer to a hidden dialog. Look at its log"
         f" ({installer.log_to_read or 'unknown'}) and at the host; start again to go on waiting."

@@ -14,6 +14,7 @@ from typing import Any
 from ...hosts.jobs import has_boot_time_changed
 from ...hosts.session import Session
 from ...updates.task_updates import BEGUN, FINISHED, PREPARED, read_articles
+from ..maintenance import obsolete_state
 from ..state_files.server_record import MAINTENANCE, TASKS, read_record, write_entries
 
 LASTS = 7 * 86400.0
@@ -25,7 +26,7 @@ def observe(session: Session, key: str) -> dict[str, Any]:
 
     Besides: ``state`` (none, prepared, begun, finished) and ``articles``.
     """
-    entries = read_record(session)
+    entries = obsolete_state.judge(session).entries
     saved, maintained = (entries.get(TASKS) or {}).get(key) or {}, MAINTENANCE in entries
     counts = saved and abs(session.host_time() - (saved.get("at") or 0)) < LASTS
     state = saved["state"] if counts and saved.get("state") in (PREPARED, BEGUN, FINISHED) else "none"

@@ -40,7 +40,7 @@ class SetupAtWork(Refused):
             f"the installer of {title}, which an earlier run has started, {state}",
             remedy="if that run was interrupted, start mailops.exchange.apply: it waits for the installer and goes on",
         )
-        self.computer = computer
+        self.title, self.computer = title, computer
 
 
 def wait_for_wmi_recovery(session: Session) -> bool:
@@ -78,7 +78,10 @@ def _wait(session: Session, job: Job, name: str) -> None:
     try:
         job.wait(TIMEOUT if cumulative else QUICK_TIMEOUT, what, SetupProgress(session).look if cumulative else None)
     except WaitTimeout as error:
-        error.remedy = "The installer was not ended. Look at the host; start again to go on waiting."
+        error.remedy = (
+            "The installer was not ended; it may be waiting for an answer to a hidden dialog. Do not restart the server"
+            " while it works. Rerun to go on waiting, or end the installer there first: then the rerun starts it anew."
+        )
         error.details["goes_on"] = True
         raise
 

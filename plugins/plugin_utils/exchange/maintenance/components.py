@@ -9,7 +9,7 @@ under the name of its requester.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -101,45 +101,13 @@ def maintenance_components(states: States) -> dict[str, str]:
     return {name: asked[REQUESTER] for name, asked in states.items() if asked.get(REQUESTER, ACTIVE) != ACTIVE}
 
 
-def set_state_command(server: str, component: str, requester: str, state: str) -> str:
-    """Return the command with which an administrator requests a state."""
-    # Requesters, and the contents of a note, are text from that server. Quoted, they cannot add a second command.
-    return (
-        f"Set-ServerComponentState {quote(server)} -Component {quote(component)} -Requester {quote(requester)}"
-        f" -State {quote(state)}"
-    )
+def requests_against_service(shell: ExchangeShell, name: str) -> list[tuple[str, str]]:
+    """Return component and requester of each request that ends a server's maintenance mode when it is withdrawn.
 
-
-def end_maintenance_command(server: str, components: Iterable[str]) -> str:
-    """Return the commands with which an administrator ends a maintenance of these components."""
-    return "; ".join(set_state_command(server, component, REQUESTER, ACTIVE) for component in components)
-
-
-def out_of_service(shell: ExchangeShell, name: str) -> list[str]:
-    """Return the commands that cancel every request to keep a server out of service, or [] if there is none."""
-    return [
-        set_state_command(name, component, who, ACTIVE)
-        for component, asked in Components(shell, name).read().items()
-        for who, state in asked.items()
-        if component in EVERYWHERE and state != ACTIVE
-    ]
-
-
-def manual_end_commands(server: str, note: Mapping[str, Any]) -> list[str]:
-    """Return the commands, in their order, with which an administrator ends the maintenance that a run has begun.
-
-    ``note``: the maintenance note of the server.
+    The list is empty for a server that is in service.
     """
-    components: Mapping[str, Mapping[str, str]] = note.get("components") or {WIDE: {}, TRANSPORT: {}}
-    member = note.get("member")
-    if note.get("apart") and not note.get("offline"):
-        return ["Start-Service ClusSvc", f"Resume-ClusterNode {quote(server)}"]
-    names = (WIDE, *([COPIES] if member else []), CALLS)
-    back = {name: components[name].get(REQUESTER, ACTIVE) for name in names if name in components}
-    lines = [set_state_command(server, name, REQUESTER, state) for name, state in back.items()]
-    if member:
-        lines += [] if member["paused"] else [f"Resume-ClusterNode {quote(server)}"]
-        policy = quote(str(member["policy"]))
-        lines.append(f"Set-MailboxServer {quote(server)} -DatabaseCopyAutoActivationPolicy {policy}")
-    transport = components.get(TRANSPORT, {}).get(REQUESTER, ACTIVE)
-    return [*lines, set_state_command(server, TRANSPORT, REQUESTER, transport), "Restart-Service MSExchangeTransport"]
+    states = Components(shell, name).read()
+    found = [(component, who) for component, asked in states.items() for who in asked if asked[who] != ACTIVE]
+    if not any(component in EVERYWHERE for component, unused in found):
+        return []
+    return [(component, who) for component, who in found if component in EVERYWHERE or who == REQUESTER]

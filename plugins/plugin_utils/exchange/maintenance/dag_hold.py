@@ -52,8 +52,8 @@ class RebalancingHold:
     def hold(self, databases: Mapping[str, str] | None, every: float | None) -> bool:
         """Write the note, and stop the group from moving databases back. Return whether anything was changed.
 
-        An existing note is not changed. ``databases``, ``every``: what an earlier run has noted on another member; by
-        default the current values.
+        The places in an existing note stay. ``databases``, ``every``: what an earlier run has noted on another member;
+        by default the current values.
         """
         found, now = read_entry(self.session, GROUP), self.every()
         if found and str(found["dag"]).casefold() != self.dag.casefold():
@@ -66,8 +66,11 @@ class RebalancingHold:
                 ((name, plain),) = dags.read_groups(self.shell, [self.dag]).items()
                 # Databases that serve no users are not moved.
                 databases = {each: str(found.active) for each, found in Dag.read(name, plain).databases_in_use.items()}
-            note = {"dag": self.dag, "databases": dict(databases), "moves_home_every": now if every is None else every}
-            write_entries(self.session, {GROUP: note})
+            note = {"dag": self.dag, "databases": dict(databases), "moves_home_every": now or every}
+            write_entries(self.session, {GROUP: {**note, "since": self.session.host_time()}})
+        elif now not in (None, found.get("moves_home_every")):
+            # An administrator has set another interval since the last run.
+            write_entries(self.session, {GROUP: {**found, "moves_home_every": now}})
         if now is not None:
             self._set(None)
         return found is None or now is not None
@@ -77,7 +80,7 @@ class RebalancingHold:
         found = read_entry(self.session, GROUP)
         if found is None:
             return False
-        every = found["moves_home_every"]
+        every = found.get("moves_home_every")
         try:
             due = every is not None and self.every() is None
         except (CmdletFailed, Unreadable) as error:

@@ -158,13 +158,15 @@ class Membership:
             return True
 
     def may_leave(self, copies_left: int | None, dead: Sequence[str]) -> bool:
-        """Return whether the others can do without this member. Wait for members that are away, as during a restart."""
+        """Return whether the others can do without this member. Wait for members that are down, as during a restart."""
 
         def able() -> bool | None:
             dag = self._look(dead)[2]
             if not self._against(dag, copies_left):
                 return True
-            return None if members_away(dag, self.name, *self.at_once) else False
+            # A member in maintenance mode does not return by itself.
+            away = [each for each in dag.members.values() if each.name not in (self.name, *self.at_once)]
+            return None if any(not (each.up or each.is_lost) for each in away) else False
 
         try:
             return self.session.wait(able, what=f"the other members of {self.group}", timeout=BACK, interval=15)
@@ -314,7 +316,7 @@ class Membership:
 
         ``seconds``: time for the Cluster service to start.
         """
-        if noted["paused"]:
+        if noted.get("paused"):
             return True
 
         def back() -> bool:
@@ -333,6 +335,10 @@ class Membership:
         except HostError:
             return False
         return True
+
+    def is_paused(self) -> bool:
+        """Return whether the node of the member is paused. Raises Unreadable."""
+        return any(name.upper() == self.name and state == PAUSED for name, state in self._cluster.nodes().items())
 
     def why_outside(self) -> tuple[str, str]:
         """Return what is known of why the node has not joined its cluster, and what to do."""
@@ -390,8 +396,8 @@ class Membership:
     def bring_back(self, noted: Mapping[str, Any]) -> None:
         """Activate the databases that were active here before, even if their index was incomplete then."""
         moves = Moves(self.session, self.shell, self.timeout)
-        for database in noted["active"]:
-            moves.move(database, self.name, indexed=database in noted.get("indexed", noted["active"]))
+        for database in noted.get("active") or ():
+            moves.move(database, self.name, indexed=noted.get("indexed") is None or database in noted["indexed"])
 
     def _troubles(self, noted: Mapping[str, Any]) -> tuple[dict[str, str], dict[str, str]]:
         """Return problems that may end by themselves, and permanent ones, each with its repair command if known."""
@@ -403,7 +409,7 @@ class Membership:
         }
         lost: dict[str, str] = {}
         if not found:
-            excused, lagged, indexed = noted["not_ready"], noted.get("lagged") or (), noted.get("indexed") or ()
+            excused, lagged, indexed = (noted.get(key) or () for key in ("not_ready", "lagged", "indexed"))
             rows = [row for row in dags.copies(self.shell, server=self.name) if row["DatabaseName"] not in excused]
             self.suspended = [f"{why}." for row in rows if (why := suspended_copy_message(row))]
             for row in rows:

@@ -87,8 +87,8 @@ class EdgeMaintenance:
             note["since"] = self.session.host_time()
             write_entries(self.session, {MAINTENANCE: note, SERVICES: services_before})
         changed = state == RUNNING and services.pause(self.session, SERVICE, self.timeout)
-        left = self._empty() if changed or not note["offline"] else 0
-        if not note["offline"]:
+        left = self._empty() if changed or not note.get("offline") else 0
+        if not note.get("offline"):
             write_entries(self.session, {MAINTENANCE: {**note, "offline": True}})
             changed = True
         return {"changed": changed, "served": served, "messages_left": left}
@@ -111,7 +111,7 @@ class EdgeMaintenance:
         kept, started = default_start_types.start(self.session, wrong)
         if note is None and before.lacks and not retry:
             return {"changed": started, "served": state == RUNNING, "lifted": []}
-        if note is not None and note["transport"]:
+        if note is not None and note.get("transport", True):
             wrong.attempt(self._resume)
         down: list[str] = []
         wrong.attempt(lambda: down.extend(kept.wait(self.timeout if wait else 0)))

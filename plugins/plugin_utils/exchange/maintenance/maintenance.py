@@ -15,6 +15,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...cmdlets.result_fields import NotKnown
+from ...dag.manual_commands import end_maintenance_commands
 from ...dag.names import quote
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import Refused
@@ -29,9 +30,9 @@ from .components import (
     TRANSPORT,
     WIDE,
     States,
-    end_maintenance_command,
     maintenance_components,
 )
+from .dag_member import BLOCKED
 from .dags import REQUESTER
 from .maintenance_base import MaintenanceBase
 
@@ -71,7 +72,7 @@ class Maintenance(MaintenanceBase):
         note = read_entry(self.session, MAINTENANCE)
         if note and note.get("drained") and states[WIDE].get(REQUESTER) == INACTIVE:
             changed = self.components.ask(states, TRANSPORT, REQUESTER, DRAINING)
-            changed = (bool(note["member"]) and self._step_back(states)) or changed
+            changed = (bool(note.get("member")) and self._step_back(states)) or changed
             if not note.get("offline"):
                 # An earlier run was killed right before it wrote this. Until then, the plan puts the server into
                 # maintenance again.
@@ -86,9 +87,10 @@ class Maintenance(MaintenanceBase):
         if fresh and found is None:
             self._check_alone()
         if note is None or fresh:
-            if found and note and note.get("apart"):
-                # The node is still paused by the previous maintenance.
-                found["paused"] = note["member"]["paused"]
+            if found and (earlier := (note or {}).get("member")):
+                # The previous maintenance may have left the node paused and its databases blocked.
+                found["paused"] = found["paused"] and bool(earlier.get("paused"))
+                found["policy"] = earlier["policy"] if found["policy"] == BLOCKED else found["policy"]
             mounted, saving = (
                 standalone_databases.databases_before_maintenance(self.shell, self.name)
                 if self.mailbox_server
@@ -115,7 +117,7 @@ class Maintenance(MaintenanceBase):
         if fresh and self.member and (leaving := self.member.leaving()):
             self._stay(note, leaving)
             return self.begin(hand_to, copies_left, dead, at_once)
-        restarts = not note.get("drained") and note["transport"]
+        restarts = not note.get("drained") and note.get("transport", True)
         if restarts:
             self.transport.begin_restart()
         # Transport takes a while to start. Meanwhile a member can give away its duties.
@@ -126,7 +128,7 @@ class Maintenance(MaintenanceBase):
             note["drained"] = True
             write_entries(self.session, {MAINTENANCE: note})
         others = list(hand_to) or (self.member.others if self.member else [])
-        left = self.transport.empty(others) if note["transport"] else 0
+        left = self.transport.empty(others) if note.get("transport", True) else 0
         self.components.ask(states, WIDE, REQUESTER, INACTIVE)
         write_entries(self.session, {MAINTENANCE: {**note, "offline": True}})
         return self._out(note, True, served, left)
@@ -134,7 +136,8 @@ class Maintenance(MaintenanceBase):
     def _out(self, note: Mapping[str, Any], changed: bool, served: bool, left: int | None) -> dict[str, Any]:
         """Return the result for a server in maintenance, with the warning that an interrupted run could not give."""
         due = {"due": [_cut_off(self.name, note["saving"])]} if note.get("saving") else {}
-        return {"changed": changed, "served": served, "messages_left": left, **due}
+        by_hand = end_maintenance_commands(self.name, note)
+        return {"changed": changed, "served": served, "messages_left": left, "by_hand": by_hand, **due}
 
     def _stay(self, note: Mapping[str, Any], leaving: Sequence[str]) -> None:
         """Return to service, because another run is putting another member into maintenance.
@@ -160,7 +163,7 @@ class Maintenance(MaintenanceBase):
             raise Refused(
                 f"{self.name} is in maintenance already, and no run of this collection has begun it: {said}",
                 remedy="ask who works on the server; if it was only forgotten, type: "
-                f"{end_maintenance_command(self.name, kept)}",
+                f"{self.commands_without_file(kept)}",
             )
 
     def _check_alone(self) -> None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -13,6 +14,7 @@ from typing import Any
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
+from ...dag.manual_commands import end_maintenance_commands
 from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
@@ -20,26 +22,11 @@ from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, MAILBOX, REPLICATI
 from ..state_files.server_record import MAINTENANCE, questions, read_entry
 from .components import Components
 from .dag_member import Membership
+from .dags import REQUESTER
 from .draining import SERVICE as TRANSPORT_SERVICE
 from .draining import Transport
+from .obsolete_state import REQUEST_KEYS
 from .service_snapshot import WMI
-
-
-def read_maintenance_note(session: Session) -> dict[str, Any] | None:
-    """Return how far a run has put the server into maintenance, or None if it has not.
-
-    ``offline``: the server is out of service. ``leaving``: it accepts no more mail, but is not out of service yet. Both
-    are false for a server that has returned to service. ``policy``: the activation policy that a member of an
-    availability group gets back. ``since``: when the maintenance began, in epoch seconds of the server's clock, or None
-    if an earlier release wrote the note.
-    """
-    note = read_entry(session, MAINTENANCE)
-    if note is None:
-        return None
-    policy = (note.get("member") or {}).get("policy")
-    offline = bool(note.get("offline"))
-    leaving = not offline and not note.get("apart")
-    return {"offline": offline, "leaving": leaving, "policy": policy, "since": note.get("since")}
 
 
 def identify_server(session: Session, name: str | None = None) -> tuple[str, str]:
@@ -51,8 +38,8 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     A name there must be that of the inventory, or it could aim the cmdlets at another server. Edge Transport uses none.
     """
     session.ask_ahead(
-        questions(session, MAINTENANCE, MAINTENANCE, MAINTENANCE),
-        values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY],
+        questions(session, MAINTENANCE, MAINTENANCE, MAINTENANCE, MAINTENANCE),
+        values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS],
         services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, WMI],
     )
     note: dict[str, Any] = {}
@@ -62,7 +49,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     believed = saved.upper() == session.host.partition(".")[0].upper() or note.get("role") == EDGE
     called = name or (saved if believed else "") or computer_name(session)
     # Only the note of an Edge Transport server has a role. MAILBOX stands for all others, with databases or not.
-    role = note.get("role", MAILBOX) if note else role_of(session)
+    role = (note.get("role") or MAILBOX) if note else role_of(session)
     return called.partition(".")[0].upper(), role
 
 
@@ -104,3 +91,8 @@ class MaintenanceBase:
             return None
         policy = found["DatabaseCopyAutoActivationPolicy"]
         return Membership(self.session, self.shell, self.name, group, policy, self.timeout)
+
+    def commands_without_file(self, components: Iterable[str]) -> str:
+        """Return the commands that end a maintenance of these components of which there is no state file."""
+        requests = [(component, REQUESTER) for component in components]
+        return "; ".join(end_maintenance_commands(self.name, requests=requests, member=self.member is not None))

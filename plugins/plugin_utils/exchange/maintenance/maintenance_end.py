@@ -16,6 +16,7 @@ from functools import partial
 from typing import Any
 
 from ...cmdlets.cmdlet_errors import CmdletFailed, NoAnswer
+from ...dag.manual_commands import end_maintenance_commands, member_commands, service_commands
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable
 from ..catalogue.modern_exchange import REPLICATION
@@ -25,15 +26,14 @@ from .components import (
     ACTIVE,
     CALLS,
     COPIES,
+    EVERYWHERE,
     INACTIVE,
     OF_SETUP,
     SETUP,
     TRANSPORT,
     WIDE,
     States,
-    end_maintenance_command,
     maintenance_components,
-    manual_end_commands,
 )
 from .dag_member import BLOCKED, Membership
 from .dags import REQUESTER
@@ -87,15 +87,19 @@ class MaintenanceEnd:
             return {"changed": started, "served": True, "lifted": []}
         states = self._states_or_noted(note)
         out = maintenance_components(states)
+        if note is None and started:
+            self._enable_cluster_service(wrong)
         if note is None and out:
             raise Refused(
                 f"{self.server.name} is in maintenance, and no run of this collection has begun it: {', '.join(out)}",
-                remedy=end_maintenance_command(self.server.name, out),
+                remedy=self.server.commands_without_file(out),
             )
         lifted = [name for name in OF_SETUP if states.get(name, {}).get(SETUP, ACTIVE) != ACTIVE]
         for component in lifted:
             self.server.components.ask(states, component, SETUP, ACTIVE)
         away = (note or {}).get("member") or self._still_member(before.member)
+        if not away:
+            self._check_unsaved_member(wrong)
         member = self._noted_member(away)
         joined = note is None or self._give_back(note, states, member, wrong)
         # An offline component stops its services. Those of POP3 and IMAP4 do not start again by themselves [V].
@@ -151,7 +155,7 @@ class MaintenanceEnd:
             # A single server cannot be queried through another one.
             error.remedy += (
                 ". To end the maintenance by hand, type: "
-                f"{'; '.join(manual_end_commands(self.server.name, note or {}))}. Without IIS, see the setting"
+                f"{'; '.join(end_maintenance_commands(self.server.name, note))}. Without IIS, see the setting"
                 " mailops_exchange_snap_in"
             )
             raise
@@ -159,7 +163,37 @@ class MaintenanceEnd:
             if note is None:
                 raise
             self.server.session.progress(f"using the values noted before: {error.message}")
-            return {name: {**asked, REQUESTER: _UNSEEN} for name, asked in note["components"].items()}
+            saved = note.get("components") or dict.fromkeys(EVERYWHERE)
+            return {name: {**(asked or {}), REQUESTER: _UNSEEN} for name, asked in saved.items()}
+
+    def _enable_cluster_service(self, wrong: DeferredErrors) -> None:
+        """Start the Cluster service of a member on which a failed update has disabled it along with the others.
+
+        The table of default start types cannot have it, because it is disabled on all servers outside of a DAG.
+        """
+        session = self.server.session
+        with suppress(CmdletFailed, Unreadable):
+            service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
+            if service and service.start_type == "disabled" and self.server.member:
+                session.set_start_type(CLUSTER_SERVICE, "auto")
+                wrong.attempt(lambda: session.start_service(CLUSTER_SERVICE, self.server.timeout))
+
+    def _check_unsaved_member(self, wrong: DeferredErrors) -> None:
+        """Report a member without a state file that is not in its cluster. Nothing tells whether that is on purpose."""
+        with suppress(CmdletFailed, Unreadable):
+            # Other servers have no Cluster service, or a disabled one.
+            service = self.server.session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
+            member = self.server.member if service else None
+            if not (service and member):
+                return
+            if service.state != "running":
+                why, services = "its Cluster service does not run", {CLUSTER_SERVICE: {"start_type": "auto"}}
+            elif member.is_paused():
+                why, services = "its cluster node is paused", {}
+            else:
+                return
+            lines = [*service_commands(services), *member_commands(self.server.name, {"paused": False})]
+            wrong.add(f"{why}, so no database can be active there", f"unless that is on purpose: {'; '.join(lines)}")
 
     def _still_member(self, found: Mapping[str, Any] | None) -> Mapping[str, Any] | None:
         """Return what an update has noted of the member, or None if the server is no longer in a group."""
@@ -193,16 +227,17 @@ class MaintenanceEnd:
         self, note: Mapping[str, Any], states: States, member: Membership | None, wrong: DeferredErrors
     ) -> bool:
         """Restore everything that the maintenance has changed. Return whether a member is in its cluster."""
-        before: Mapping[str, Mapping[str, str]] = note["components"]
+        before: Mapping[str, Mapping[str, str]] = note.get("components") or {}
 
         def give_back(component: str) -> None:
-            self.server.components.ask(states, component, REQUESTER, before.get(component, {}).get(REQUESTER, ACTIVE))
+            state = (before.get(component) or {}).get(REQUESTER) or ACTIVE
+            self.server.components.ask(states, component, REQUESTER, state)
 
         if member and states.get(WIDE, {}).get(REQUESTER) == INACTIVE:
             wrong.warnings += member.reload_rebalancing()
         give_back(WIDE)
         joined = True
-        if member:
+        if member and note.get("member"):
             # If the cluster does not respond yet, wait for it after everything else is restored.
             joined = member.rejoin(note["member"], _SOON)
             if not joined:
@@ -212,7 +247,7 @@ class MaintenanceEnd:
         give_back(CALLS)
         # Last, because this component shows that the maintenance has not ended yet.
         give_back(TRANSPORT)
-        if note["transport"]:
+        if note.get("transport", True):
             wrong.attempt(self.server.transport.restart)
         return joined
 

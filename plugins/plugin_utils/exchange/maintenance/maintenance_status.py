@@ -12,11 +12,13 @@ from __future__ import annotations
 from typing import Any
 
 from ...cmdlets.shell import ExchangeShell
+from ...dag.manual_commands import end_maintenance_commands
 from ...hosts.errors import HostError
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import EDGE
-from ..state_files.server_record import MAINTENANCE, read_entry
-from . import components, edge
+from ..state_files.server_record import MAINTENANCE, OTHER_SERVICES
+from . import components, edge, obsolete_state
+from .maintenance_base import MaintenanceBase
 from .standalone_databases import mount_states
 
 IN, OUT, UNKNOWN = "in", "out", "unknown"
@@ -29,19 +31,24 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, 
     ``problem``: why Exchange could not be queried. ``shell``: None if the server has no cmdlets, as an Edge Transport
     server.
     """
-    note = read_entry(session, MAINTENANCE)
+    judged = obsolete_state.judge(session)
+    note = judged.entries.get(MAINTENANCE)
     if note["role"] == EDGE if note and "role" in note else edge.is_edge(session):
         paused = edge.EdgeMaintenance(session, name, 0, 0).is_paused()
         lines = [f"sc continue {edge.SERVICE}"] if paused else []
         return {"service": OUT if paused else IN, "by_hand": lines, "databases": {}, "problem": ""}
-    lines = components.manual_end_commands(name, note) if note else []
-    out = note is not None and not note.get("apart")
+    stopped = {service: was or {} for service, was in judged.entries.get(OTHER_SERVICES, {}).items()}
+    lines = end_maintenance_commands(name, note, services=stopped) if note else []
+    out = note is not None and not (note.get("apart") or judged.ended)
     found: dict[str, Any] = {"service": OUT if out else UNKNOWN, "by_hand": lines, "databases": {}, "problem": ""}
     if shell is None:
         return found
     try:
-        asked = components.out_of_service(shell, name)
-        found |= {"service": OUT if asked else IN, "by_hand": lines or asked, "databases": mount_states(shell, name)}
+        asked = components.requests_against_service(shell, name)
+        if asked and not lines:
+            member = MaintenanceBase(session, shell, name, 0).member is not None
+            lines = end_maintenance_commands(name, requests=asked, member=member)
+        found |= {"service": OUT if asked else IN, "by_hand": lines, "databases": mount_states(shell, name)}
     except HostError as error:
         found["problem"] = f"Exchange could not be queried: {error.message}"
     return found

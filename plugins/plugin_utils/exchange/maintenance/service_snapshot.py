@@ -47,7 +47,7 @@ _SETTLED = 180.0
 _AGAIN = 60.0
 """Seconds after which a service that has stopped again is started once more."""
 Note = dict[str, dict[str, Any]]
-_SINCE = "given_back"
+GIVEN_BACK = "given_back"
 """Mark on a service that did not start when its server returned to service, next to its original start type."""
 _OF_SETUP = (r"C:\ExchangeSetupLogs\ServiceState*.xml", r"C:\ExchangeSetupLogs\ServiceStartupMode*.xml")
 """Setup's own notes on the services [V, its published logs]."""
@@ -106,7 +106,7 @@ class ServiceSnapshot:
     @property
     def is_over(self) -> bool:
         """True if the note contains only services that did not start when the server returned to service."""
-        return all(_SINCE in was for was in (self.note or {}).values())
+        return all(GIVEN_BACK in was for was in (self.note or {}).values())
 
     def only(self, names: Container[str]) -> Note | None:
         """Return the note with these services alone. They did not start, and a later run retries them.
@@ -116,7 +116,7 @@ class ServiceSnapshot:
         kept = {name: was for name, was in (self.note or {}).items() if name in names}
         services = self.session.services([*kept]) if kept else {}
         off = [name for name, was in kept.items() if name in services and _was_disabled_since(services[name], was)]
-        return {name: was if name in off else {**was, _SINCE: True} for name, was in kept.items()} or None
+        return {name: was if name in off else {**was, GIVEN_BACK: True} for name, was in kept.items()} or None
 
     def enable(self) -> dict[str, Service]:
         """Restore the start types of services that were disabled since. Return all services in their current state."""
@@ -125,7 +125,7 @@ class ServiceSnapshot:
         enable_wmi(self.session, self.note)
         services = self.session.all_services()
         off = [name for name, was in self.note.items() if name in services and _was_disabled_since(services[name], was)]
-        retired = [name for name in off if _SINCE in self.note[name]]
+        retired = [name for name in off if GIVEN_BACK in self.note[name]]
         if retired and not _left_by_failed_installer(services):
             self._leave(retired)
             off = [name for name in off if name not in retired]

@@ -14,11 +14,12 @@ from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
+from ...dag.manual_commands import set_state_command
 from ...dag.names import quote, short
 from ...hosts.errors import Refused
 from ..catalogue.modern_exchange import level
 from ..catalogue.security_updates import is_left_behind, newest_for
-from ..maintenance.components import ACTIVE, set_state_command
+from ..maintenance.components import ACTIVE
 from . import certificates
 from .cmdlet_rights import lacking
 from .server_health import health

@@ -52,12 +52,14 @@ _FORMS: dict[str, Any] = {
         **dict.fromkeys(("mounted", "saving"), _NAMES),
     },
     TASKS: {"*": {"state": _TEXT, "at": _NUMBER, "articles": [{}], "restart_after": _TEXT}},
-    GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER},
+    GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER, "since": _NUMBER},
     MISSING: {"services": _NAMES, "databases": _NAMES, "before": {}, "member": _MEMBER},
     SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
     OTHER_SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
 }
 """Entry -> its form: a tuple of types, a list with the form of its items, or the forms of fields (``*``: of all)."""
+_REQUIRED = {GROUP: ("dag",), "member": ("group", "policy")}
+"""Entry, or field of an entry -> its fields for which there is no safe default."""
 
 
 def questions(session: Session, *entries: str) -> list[str]:
@@ -82,10 +84,10 @@ def entry_path(session: Session, name: str) -> str:
     return path_of(session, FIRST_FORMAT[name] if session.is_legacy else NOTE)
 
 
-def invalid_entry(session: Session, name: str, by_hand: str) -> Unreadable:
+def invalid_entry(session: Session, name: str, by_hand: str, why: str = "") -> Unreadable:
     """Return the error for an entry that no run has written. ``by_hand``: what to do without it."""
     what = f"{entry_path(session, name)} of {session.host} does not hold what a run of this collection writes there"
-    return Unreadable(f"{what} ({name})", remedy=f"{by_hand}, and delete this there")
+    return Unreadable(f"{what} ({name}{why})", remedy=f"{by_hand}, and delete this there")
 
 
 def write_entries(session: Session, entries: Mapping[str, Mapping[str, Any] | None]) -> None:
@@ -114,17 +116,27 @@ def _read(session: Session) -> tuple[Entries, list[str]]:
     older = dict(zip(FIRST_FORMAT.values(), texts, strict=True))
     files = [file for file, found in older.items() if found is not None or has_earlier(session, file)]
     if text is None:
-        return _read_first_format(session, older), files
+        return _checked(session, _read_first_format(session, older)), files
     record = parse_json(session, NOTE, text) or {}
     if record.pop("format", None) != FORMAT or not all(isinstance(entry, dict) for entry in record.values()):
         raise Unreadable(
             f"{path_of(session, NOTE)} of {session.host} is not in the format of this release",
             remedy="If a newer release has written it, use that one. If not, delete it if nothing in it is needed",
         )
+    return _checked(session, record), files
+
+
+def _checked(session: Session, record: Entries) -> Entries:
+    """Return the entries. Raises Unreadable for one that has a wrong form, or lacks a required field."""
+    by_hand = "restore by hand what this entry describes"
     for name, entry in record.items():
         if not _has_form(entry, _FORMS.get(name, {})):
-            raise invalid_entry(session, name, "restore by hand what this entry describes")
-    return record, files
+            raise invalid_entry(session, name, by_hand)
+        parts = {name: entry, "member": entry.get("member") if name in (MAINTENANCE, MISSING) else None}
+        for part, fields in parts.items():
+            if lacking := [key for key in _REQUIRED.get(part, ()) if fields is not None and not fields.get(key)]:
+                raise invalid_entry(session, name, by_hand, f": the field {lacking[0]} is missing")
+    return record
 
 
 def _has_form(value: Any, form: Any) -> bool:

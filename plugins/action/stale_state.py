@@ -1,0 +1,40 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: delete what interrupted runs have left on a server, and what no run needs any more."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_identity import other_run
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import ended_jobs
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import (
+    configuration_backup,
+    obsolete_state,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import pending_hooks, run_claim
+
+
+class ActionModule(HostAction):
+    """Deletes obsolete entries of the state file, ended jobs, and scheduled tasks that do not run."""
+
+    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+        """Read the server again, and delete what is still left. A server that another run has locked stays as it is."""
+        other = other_run(run_claim.read(session), self.own_run(session), options["take_over"])
+        if other and not other["over"]:
+            return {"msg": f"Nothing was deleted: {other['words']}.", "due": []}
+        left = ended_jobs.read(session)
+        jobs = [key for key in left.updates if key in options["jobs"]]
+        if due := obsolete_state.clear(session):
+            # The end of that maintenance would have reported them.
+            due += configuration_backup.find_settings_lost_in_setup(session)
+        # Without its job, no plan has the update any more, and so no run would call the hook.
+        if hooks := [each for each in pending_hooks.read(session) if each.partition(" ")[2] in jobs]:
+            pending_hooks.update(session, (), hooks)
+            due += [f"{session.host}: an interrupted run has not finished the hook {each}." for each in hooks]
+        if jobs or left.tasks:
+            ended_jobs.clear(session, jobs)
+        told = "What interrupted runs had left is deleted." if session.mutated else "Nothing is left to delete."
+        return {"changed": session.mutated, "due": due, "msg": told}

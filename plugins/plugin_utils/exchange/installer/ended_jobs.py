@@ -1,0 +1,80 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Jobs and local shells that have ended while no run was watching, on a server with Exchange 2013 or later.
+
+Windows stores the password of an account as long as its scheduled task exists, and only a run deletes that task.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+
+from ...cmdlets import local_shell
+from ...hosts.console.commands import quote
+from ...hosts.session import Session
+from ...hosts.winrm.wmi.session import WindowsSession
+from ...hosts.winrm.wmi.tasks import WindowsTask
+from . import directory_preparation, medium
+from .installer import Installer
+from .setup_job import SetupJob
+
+_KEY = re.compile(r"[\w.-]+", re.ASCII)
+
+
+@dataclass(frozen=True)
+class EndedJobs:
+    """What is left on a server."""
+
+    updates: tuple[str, ...] = ()
+    """Keys of the updates whose job has files, and does not run."""
+    tasks: tuple[str, ...] = ()
+    """Names of the scheduled tasks of all jobs and shells that do not run."""
+
+
+def questions(session: Session) -> list[str]:
+    """Return the command lines that ``read`` needs first, to prefetch them."""
+    return [_listing(session), local_shell.listing(session)]
+
+
+def read(session: Session) -> EndedJobs:
+    """Return what is left. Nothing is changed."""
+    if not isinstance(session, WindowsSession):
+        return EndedJobs()
+    jobs = {key: job for key, job in _jobs(session) if job.job.observe().phase != "running"}
+    tasks = [WindowsTask(session, each.job.folder, each.job.task_name) for each in jobs.values()]
+    return EndedJobs(
+        tuple(key for key in jobs if key != directory_preparation.FOLDER),
+        tuple(task.name for task in (*tasks, *local_shell.dead_shells(session)) if not task.is_gone()),
+    )
+
+
+def clear(session: Session, updates: Iterable[str]) -> None:
+    """Delete the scheduled tasks of all jobs and shells that do not run, and the jobs of these updates entirely."""
+    if not isinstance(session, WindowsSession):
+        return
+    local_shell.remove_dead_shells(session)
+    for key, each in _jobs(session):
+        state = each.job.observe()
+        if state.phase == "running":
+            continue
+        if key in updates:
+            each.forget()
+            medium.forget(session, each.job.folder)
+        else:
+            each.job.forget_account(state)
+
+
+def _listing(session: Session) -> str:
+    return f"dir /b /s {quote(session.own('run.cmd'))} 2>nul"
+
+
+def _jobs(session: Session) -> Iterator[tuple[str, SetupJob]]:
+    """Yield the jobs by the names of their folders. Only administrators can create these."""
+    for path in session.run(_listing(session), changes=False).stdout.splitlines():
+        folder, _separator, key = path.strip().rpartition("\\")[0].rpartition("\\")
+        if folder.casefold() == session.place.casefold() and _KEY.fullmatch(key):
+            installer = Installer({"id": key}, session.place)
+            yield key, SetupJob(session, installer.folder, installer.task, key)

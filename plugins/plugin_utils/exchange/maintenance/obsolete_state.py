@@ -1,0 +1,196 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decides which entries of the state file still count. What the server says now counts more than the file.
+
+An entry tells what to restore only while the server is as the run left it. An administrator may have taken the server
+out of maintenance mode by hand, and changed it on purpose since. The registry shows that without any cmdlet.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from ...cluster.failover import UP, FailoverCluster
+from ...dag.manual_commands import member_commands, service_commands
+from ...hosts.errors import Refused, Unreadable
+from ...hosts.session import Session
+from ..catalogue.builds import load_data
+from ..catalogue.modern_exchange import EDGE, ROLES_KEY
+from ..state_files.server_record import (
+    GROUP,
+    MAINTENANCE,
+    MISSING,
+    OTHER_SERVICES,
+    SERVICES,
+    Entries,
+    read_record,
+    write_entries,
+)
+from .components import NOTED, SETUP, TRANSPORT, WIDE
+from .dags import REQUESTER
+from .draining import SERVICE as TRANSPORT_SERVICE
+from .service_snapshot import GIVEN_BACK
+
+REQUEST_KEYS = [rf"{ROLES_KEY}\ServerComponentStates\{component}" for component in NOTED]
+"""Keys with a value for each requester [V, Microsoft's post "Server Component States in Exchange 2013"]."""
+_REQUEST = re.compile(r"\d+:(\d+):(\d{1,19})")
+"""Version, state and time in .NET ticks [I]. Exchange's setup logs have these in the attribute msExchComponentStates,
+with 1 for active [V], and public monitoring scripts read the time from the third part of the value."""
+_TICKS, _EPOCH = 10_000_000, 62_135_596_800
+SAME_NIGHT = 86400.0
+"""Seconds for which a maintenance that has ended is still completed. A run may have been killed in its last steps."""
+FORGOTTEN = 21 * 86400.0
+"""Seconds after which an entry expires that the server can neither confirm nor contradict: longer than a run that is
+spread over weekly maintenance windows, and shorter than the time until the next month's update."""
+WITH_MAINTENANCE = (MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING)
+"""Entries that describe the server before a maintenance, and become obsolete with it."""
+
+
+@dataclass(frozen=True)
+class Judged:
+    """The state file of a server, divided into the entries that count and the obsolete ones."""
+
+    entries: Entries
+    obsolete: Entries = field(default_factory=dict)
+    ended: bool = False
+    """True if the entry ``maintenance`` counts, although the server has left maintenance mode a short while ago."""
+
+    @property
+    def maintenance(self) -> dict[str, Any] | None:
+        """How far a run has put the server into maintenance mode, or None if it has not.
+
+        ``offline``: the server is in maintenance mode. ``leaving``: it accepts no more mail, but is not offline yet.
+        Both are false for a server that is in service again. ``policy``: the activation policy that a DAG member gets
+        back. ``since``: when the maintenance began, in epoch seconds of the server's clock, or None if that is unknown.
+        """
+        note = self.entries.get(MAINTENANCE)
+        if note is None:
+            return None
+        offline = bool(note.get("offline")) and not self.ended
+        leaving = not (offline or self.ended or note.get("apart"))
+        policy = (note.get("member") or {}).get("policy")
+        return {"offline": offline, "leaving": leaving, "policy": policy, "since": note.get("since")}
+
+
+def judge(session: Session) -> Judged:
+    """Read the state file, and compare it with the server. Raises Unreadable if the file is not valid."""
+    entries = {} if session.is_legacy else read_record(session)
+    note, gone = entries.get(MAINTENANCE), set[str]()
+    quiet = None if note is None else _seconds_since_end(session, note)
+    if quiet is not None and quiet > SAME_NIGHT:
+        gone.update(WITH_MAINTENANCE)
+    elif note is None and OTHER_SERVICES in entries and not _still_stopped(session, entries[OTHER_SERVICES]):
+        gone.add(OTHER_SERVICES)
+    if GROUP in entries and (note is None or quiet is not None):
+        since = entries[GROUP].get("since") or (note or {}).get("since")
+        gone.update([GROUP] if since and session.host_time() - since > FORGOTTEN else [])
+    return Judged(
+        {name: entry for name, entry in entries.items() if name not in gone},
+        {name: entry for name, entry in entries.items() if name in gone},
+        ended=quiet is not None and MAINTENANCE not in gone,
+    )
+
+
+def _seconds_since_end(session: Session, note: Mapping[str, Any]) -> float | None:
+    """Return for how long the run's maintenance has been over, or None if it lasts, or if the server does not tell."""
+    with suppress(Refused, Unreadable):
+        end = _end_on_edge(session, note) if note.get("role") == EDGE else _end_of_requests(session, note)
+        if end is None:
+            return None
+        # A server does not work with the services that a running or failed installer has disabled.
+        services = session.services(load_data("services_today.yml")["never_disabled"]).values()
+        if any(each.start_type == "disabled" for each in services):
+            return None
+        if note.get("apart") and not _has_joined(session, str(note.get("name"))):
+            return None
+        return session.host_time() - end
+    return None
+
+
+def _end_of_requests(session: Session, note: Mapping[str, Any]) -> float | None:
+    """Return when the run's requests were withdrawn, or None if one of them is still there, or may be."""
+    keys, since = dict(zip(NOTED, session.registry_keys(REQUEST_KEYS), strict=True)), note.get("since")
+    texts = {name: text for name, key in keys.items() if (text := key.value(REQUESTER))}
+    requests = [*map(_parse, texts.values())]
+    # Only a run that was killed right after writing the file has made no request.
+    unseen = TRANSPORT not in texts and (note.get("drained") or note.get("offline") or not since)
+    if unseen or (keys[WIDE].value(SETUP) and not _parse(keys[WIDE].value(SETUP))[0]):
+        return None
+    if lasting := [at for active, at in requests if not active]:
+        # Requests that were all made long after the run belong to somebody else's maintenance.
+        return float(since) if since and min(lasting) - since > SAME_NIGHT else None
+    return float(max([since or 0, *(at for unused, at in requests)]))
+
+
+def _parse(text: str) -> tuple[bool, float]:
+    """Return whether a request is for the state Active, and its time in epoch seconds. Raises Unreadable."""
+    found = _REQUEST.fullmatch(text)
+    if found is None:
+        raise Unreadable(f"{text!r} is no request for the state of a component")
+    return found[1] == "1", int(found[2]) / _TICKS - _EPOCH
+
+
+def _end_on_edge(session: Session, note: Mapping[str, Any]) -> float | None:
+    """Return the beginning of the maintenance if transport runs again, because Windows does not tell since when.
+
+    An installer and a restart end the pause, too. So in the first hours only a server without either is in service.
+    """
+    service, since = session.services([TRANSPORT_SERVICE]).get(TRANSPORT_SERVICE), note.get("since")
+    if service is None or service.state != "running" or not since:
+        return None
+    recent = session.host_time() - since <= SAME_NIGHT
+    return None if recent and session.find_files(session.place, "started.txt") else float(since)
+
+
+def _has_joined(session: Session, name: str) -> bool:
+    return any(node.upper() == name.upper() and state == UP for node, state in FailoverCluster(session).nodes().items())
+
+
+def _still_stopped(session: Session, saved: Mapping[str, Any]) -> bool:
+    """Return whether one of the services that a run has stopped is still disabled, or has not been started."""
+    return any(
+        each.start_type == "disabled" or each.state != "running" for each in session.services(sorted(saved)).values()
+    )
+
+
+def describe(session: Session, obsolete: Entries) -> list[str]:
+    """Return sentences on the obsolete entries, with the commands for what is not restored from them."""
+    told = []
+    if (note := obsolete.get(MAINTENANCE)) is not None:
+        saved = {name: was or {} for key in (SERVICES, OTHER_SERVICES) for name, was in obsolete.get(key, {}).items()}
+        now = session.all_services() if saved else {}
+        off = {name: was for name, was in saved.items() if name in now and now[name].start_type == "disabled"}
+        lines = [*service_commands(off), *member_commands(str(note.get("name")), note.get("member") or {})]
+        rest = f" Unless it was changed on purpose, these commands restore the rest: {'; '.join(lines)}" * bool(lines)
+        told.append(
+            f"{session.host} was taken out of maintenance mode by hand after an interrupted run. Its state file is"
+            f" obsolete, and nothing is restored from it.{rest}"
+        )
+    if GROUP in obsolete:
+        told.append(
+            f"{session.host}: a run on {obsolete[GROUP]['dag']} was not completed for weeks. The databases stay where"
+            " they are now, and the DAG gets its own PreferenceMoveFrequency back."
+        )
+    return told
+
+
+def clear(session: Session) -> list[str]:
+    """Delete the obsolete entries, and return ``describe`` of them. ``RebalancingHold.release`` deletes ``group``.
+
+    If the server has only just left maintenance mode, no installer has disabled its services, so that from now on a
+    disabled one stays disabled.
+    """
+    judged = judge(session)
+    obsolete = {name: entry for name, entry in judged.obsolete.items() if name != GROUP}
+    told = describe(session, obsolete)
+    changes: dict[str, Any] = dict.fromkeys(obsolete)
+    if judged.ended and SERVICES in judged.entries:
+        changes[SERVICES] = {name: {**(was or {}), GIVEN_BACK: True} for name, was in judged.entries[SERVICES].items()}
+    if changes:
+        write_entries(session, changes)
+    return told

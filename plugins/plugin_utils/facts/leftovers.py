@@ -1,0 +1,70 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What earlier runs have left on a server with Exchange 2013 or later, and which part of it no longer counts."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from ..exchange.catalogue.modern_exchange import TOOLS
+from ..exchange.installer.ended_jobs import EndedJobs
+from ..exchange.state_files.server_record import MISSING, OTHER_SERVICES
+from ..updates.chain import find_needs
+from ..updates.problems import Problems
+from ..updates.server_state import server_state
+from ..updates.updates import Updates
+
+_NO_JOB = {"phase": "none", "exit_code": None}
+
+
+def without_leftovers(
+    found: Mapping[str, Any], updates: Sequence[Mapping[str, Any]], obsolete: Sequence[str], jobs: EndedJobs
+) -> dict[str, Any]:
+    """Return the data of a server without what no longer counts, and with ``in_service`` and ``leftovers``.
+
+    ``obsolete``: entries of its state file. ``in_service``: an earlier run has left something, but the server works
+    without it. So its next update or restart is a new one, and has to pass all preflight checks. ``leftovers``: the
+    ``entries``, ``jobs`` and scheduled ``tasks`` that ``stale_state`` deletes, or None.
+    """
+    found = dict(found)
+    if OTHER_SERVICES in obsolete:
+        found["interfering"] = {**found["interfering"], "note": None}
+    if MISSING in obsolete:
+        found["unwell"] = None
+    rows = found["installations"]
+    due = _due_while_in_service(found, updates)
+    # An installer that has failed unobserved starts anew. One that was cut off may need an administrator first.
+    again = [
+        key
+        for key in due or ()
+        if key in jobs.updates
+        and rows[key]["phase"] in ("armed", "finished")
+        and not (rows[key]["reported"] or rows[key]["unproven"] or rows[key]["restart_pending"])
+    ]
+    found["installations"] = {key: {**row, **_NO_JOB} if key in again else row for key, row in rows.items()}
+    left = {
+        "entries": list(obsolete),
+        "jobs": [key for key in jobs.updates if key in again or key not in rows],
+        "tasks": list(jobs.tasks),
+    }
+    return {**found, "in_service": due is not None, "leftovers": left if any(left.values()) else None}
+
+
+def _due_while_in_service(found: Mapping[str, Any], updates: Sequence[Mapping[str, Any]]) -> list[str] | None:
+    """Return the updates that the server still needs, or None if a run has to finish what an earlier one has begun.
+
+    A server that needs neither an update nor a restart is always finished, because that interrupts no user.
+    """
+    state, exchange, rows = server_state(found), found["exchange"], found["installations"]
+    running = any(row["phase"] == "running" for row in rows.values())
+    if not state.begun or state.out or running or exchange.get("unfinished_setup") or exchange["role"] == TOOLS:
+        return None
+    # An update that stays in the plan only for its hook keeps its job.
+    needs = find_needs("", {**found, "pending_hooks": []}, Updates(updates, Problems()), Problems())
+    hook = any(f"after_installation {key}" in found["pending_hooks"] for key in rows)
+    due = [key for key in (needs.chain if needs else ()) if key in rows]
+    if (needs and needs.chain) or hook or any(row["restart_pending"] for row in rows.values()):
+        return due
+    return None if state.maintained or state.stopped_services else []
