@@ -60,6 +60,9 @@ class Chances:
         packages = self._updated(about or fault["host"], place)
         if not packages or about:
             return
+        if all(package["kind"] == "restart" for package in packages):
+            self._rules.wrong(place, f"{fault['host']} is only restarted; expected a host that gets an update")
+            return
         today = [package for package in packages if "build" in package]
         seen = [each for each in packages if each["kind"] == "cumulative_update" or each not in today]
         seen = [package for package in seen if package["product"] != "windows"]
@@ -89,9 +92,9 @@ class Chances:
         """Return the packages that a host gets, and report a mistake if there are none."""
         estate = self._estate
         packages = due(estate, name)
-        if not packages and estate["updates"]:
+        if not packages and (named := [*estate["updates"], *estate["without_package"]]):
             others = [other for other in estate["hosts"] if due(estate, other)]
-            text = f"{name} gets none of the updates ({', '.join(estate['updates'])}){result}"
+            text = f"{name} gets none of the updates ({', '.join(named)}){result}"
             self._rules.wrong(place, f"{text}; expected {one_of(others)}")
         return packages
 

@@ -5,7 +5,7 @@
 
 `load_estate` returns a plain dictionary in which everything has a value: the keys of the published format, and
 
-* `update` as it was written, `updates` always a list;
+* `update` as it was written, `updates` always a list, of those with a package; `without_package`: the others;
 * `weather`: a number, "calm", or None if each rehearsal draws its own;
 * each machine (hosts, controllers): os, os_service_pack, channel, services, processes, free_mb, clock_skew,
   admin_rights;
@@ -41,6 +41,7 @@ from .fault_rules import check_faults
 from .initial_files import complete_files
 from .limits import Estate, limits, update_keys
 from .rules import check_rules
+from .without_package import complete_offers
 from .yaml_lines import Document, EstateError, check_schema, read_yaml
 
 __all__ = ["EstateError", "complete", "limits", "load_estate", "load_faults", "update_keys"]
@@ -133,6 +134,7 @@ def complete(written: Estate) -> Estate:
         estate["update"] = known[max(products, key=float)] if products else []
     named = [estate["update"]] if isinstance(estate["update"], str) else list(estate["update"])
     estate["updates"] = [key for name in named for key in releases_of(estate).get(name, [name])]
+    complete_offers(estate)
     for host in estate["hosts"].values():
         host["hotfixes"] += _granted(host, estate)
     default = {estate["domain"].partition(".")[0]: list(estate["hosts"])}

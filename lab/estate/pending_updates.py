@@ -12,6 +12,7 @@ from typing import Any
 
 from .custom_packages import packages_of
 from .limits import Estate
+from .without_package import due_without_package
 
 Package = dict[str, Any]
 
@@ -36,7 +37,7 @@ def due(estate: Estate, name: str) -> list[Package]:
         if wanted:
             found.append(package)
             now |= {key: package[key] for key in ("build", "service_pack") if key in package}
-    return found
+    return [*found, *due_without_package(estate, name)]
 
 
 def _newer(package: Package, build: str) -> bool:

@@ -16,6 +16,7 @@ from .dags import check_dags
 from .initial_files import check_files
 from .limits import Estate, limits
 from .validation_errors import Rules
+from .without_package import keys_of
 from .yaml_lines import Document, Place, one_of, shown
 
 _PREFIX = "mailops_exchange_"
@@ -61,7 +62,10 @@ def _check_top(rules: Rules) -> None:
     written = estate["update"]
     for index, key in enumerate([written] if isinstance(written, str) else written):
         place: Place = ("update",) if isinstance(written, str) else ("update", index)
-        rules.known(place, key, (*packages_of(estate), *releases_of(estate)), "the key of an update")
+        rules.known(place, key, (*packages_of(estate), *releases_of(estate), *keys_of(estate)), "the key of an update")
+    for key, hosts in estate["tools"].items():
+        for index, name in enumerate(hosts):
+            rules.known(("tools", key, index), name, estate["hosts"], "a host")
     _check_settings(rules)
     _check_routes(rules)
     for index, key in enumerate(estate["prerequisites"]):

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from ..windows.host import Host
     from .edge import EdgeTransport
+    from .update_client import UpdateClient
 
 
 @dataclass
@@ -40,12 +41,16 @@ class Additions:
     site_settings: dict[str, dict[str, dict[str, str]]] = field(default_factory=dict)
     #: Mail of an Edge Transport server.
     edge: EdgeTransport | None = None
+    #: Windows Update, on a host with Exchange 2013 or later.
+    update_client: UpdateClient | None = None
 
     def restarted(self, host: Host) -> None:
         """Apply the changes that waited for the start of Windows."""
         host.hotfixes += self.hotfixes_after_restart
         self.hotfixes_after_restart = []
         self.restart_mark = "servicing"
+        if self.update_client is not None:
+            self.update_client.restarted()
         if self.after_restart is not None:
             windows, self.suite_service_pack = self.after_restart
             host.os_service_pack = max(host.os_service_pack, windows)

@@ -290,7 +290,9 @@ class Referee:
         if cause != "command":
             return
         what = "restart" if restart else "shutdown"
-        if not self._hosts[host.name].restart_asked:
+        named = "pending-restart" in self._world.estate.get("without_package", ())
+        waits = named and host.pending_restart and host.more.restart_mark != "left_over"
+        if not (self._hosts[host.name].restart_asked or waits):
             self._judge(host, 8, f"a {what} is ordered that no installer asked for")
         self._take_out(host, f"a {what} is ordered")
 

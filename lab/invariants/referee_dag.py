@@ -129,6 +129,8 @@ class DagReferee:
                 if stale and host.up and not self._mishap:
                     yield host.name, f"its Replication service moves databases home {_often(dag.interval_of(member))}"
             complete = all(has(host, package) for package in self._world.updates for host in hosts)
+            # No server shows that it is through with an update without a package, but the group is held until all are.
+            complete = complete and not self._world.estate.get("without_package")
             complete = complete and not any(unfinished(host) or host in self._failed for host in hosts)
             # If the run received odd answers, it rightly leaves databases where they are healthy.
             complete = complete and not self._puzzled
@@ -180,7 +182,7 @@ class DagReferee:
     def _on_installer_started(self, facts: dict[str, Any]) -> None:
         host, package = facts["host"], facts["package"]
         watched = self._group(host)
-        if watched is None or package["product"] == "windows":
+        if watched is None or not needs_maintenance(package):
             return
         dag, name = watched.dag, host.computer_name
         active = [each.name for each in dag.active_on(name) if each.serves and len(each.copies) > 1]
@@ -319,6 +321,11 @@ class DagReferee:
 
     def _group(self, host: Host) -> _Watched | None:
         return next((each for each in self._groups.values() if host.computer_name in each.hosts), None)
+
+
+def needs_maintenance(package: dict[str, Any]) -> bool:
+    """Return whether an update may start only in maintenance mode. A package of Windows may also start before."""
+    return bool(package["product"] != "windows" or package["kind"] == "tasks")
 
 
 def has(host: Host, package: dict[str, Any]) -> bool:

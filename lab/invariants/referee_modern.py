@@ -21,7 +21,7 @@ from ..exchange.preparation import behind
 from ..powershell.organization import CALLS
 from ..windows.balancing import NONE
 from ..windows.failover import DOWN, cluster_of
-from .referee_dag import DagReferee, has, unfinished
+from .referee_dag import DagReferee, has, needs_maintenance, unfinished
 from .referee_sites import SiteReferee
 from .restrictions import ACTIVE, PAUSED, lifted, restrictions, suspended
 
@@ -94,7 +94,7 @@ class TodayReferee:
             self._servers[facts["host"].name].found |= {suspended(facts["database"])}
         elif kind == "set_by_others":
             self._servers[facts["host"].name].found |= {facts["restriction"]}
-        elif kind == "installer_started" and facts["package"]["product"] != "windows":
+        elif kind == "installer_started" and needs_maintenance(facts["package"]):
             self._installing(facts["host"], facts["package"])
             self._prepared(facts["host"], facts["package"])
         self.dags.observe(kind, facts)
@@ -141,7 +141,8 @@ class TodayReferee:
         if CALLS in server.known and server.state(CALLS) == ACTIVE:
             self._judge(host, 11, f"{package} starts while the server takes telephone calls")
         if host.role == "client_access":
-            self._after_mailbox_servers(host, server, update)
+            if update["product"] != "windows":
+                self._after_mailbox_servers(host, server, update)
         elif server.state(_TRANSPORT) == ACTIVE:
             self._judge(host, 11, f"{package} starts while the transport is not drained")
         elif server.takes_mail:

@@ -62,7 +62,7 @@ def load(estate: Path, faults: Path | None) -> tuple[dict[str, Any], list[dict[s
 
 def _check_rolled(request: Request, estate: dict[str, Any]) -> None:
     """Refuse an estate without updates. Raises EstateError."""
-    if not estate["updates"]:
+    if not (estate["updates"] or estate.get("without_package")):
         what = "update: none is specified, and the lab has none for these versions of Exchange"
         raise EstateError(f"{request.estate}: {what}; expected the key of one (`make lab` needs none)")
 

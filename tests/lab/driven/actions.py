@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import importlib
 from collections.abc import Callable, Mapping
+from contextlib import closing
 from functools import cache
 from pathlib import Path
 from types import SimpleNamespace
@@ -155,6 +156,8 @@ class Actions:
         self, action: str, seen: Mapping[str, Any], delegated: str | None, arguments: dict[str, Any], check: bool
     ) -> dict[str, Any]:
         """See ``conductor.Doer``."""
+        if action == "raw":
+            return {"changed": False, "skipped": True} if check else self._raw(seen, arguments["line"])
         task = SimpleNamespace(
             args=arguments,
             async_val=0,
@@ -174,6 +177,16 @@ class Actions:
         finally:
             if self.killed:
                 raise Killed
+
+    def _raw(self, seen: Mapping[str, Any], line: str) -> dict[str, Any]:
+        """Run a command line as ansible.builtin.raw does, with the task's own timeout."""
+        host = seen["inventory_hostname"]
+        timeout = {"mailops_exchange_command_timeout": seen.get("mailops_exchange_command_timeout", 7200)}
+        link = _plugin({**self._inventory[host], **timeout, "inventory_hostname": host}, self.run_facts)
+        with self._messages.used(), closing(link):
+            code, output, _errors = link.exec_command(line)
+        failure = {"failed": True, "msg": "non-zero return code"} if code else {}
+        return {"changed": True, "rc": code, "stdout": output.decode(), **failure}
 
     def _link(self, host: str) -> Any:
         if host not in self._links:

@@ -317,11 +317,12 @@ class Conductor:
             delegated = None if delegated is OMIT else delegated
             if word == "assert":
                 return _assert(arguments, scope)
-            if word not in ("set_fact", "fail", "debug", "wait_for", "set_stats") and not word.startswith(
+            if word not in ("set_fact", "fail", "debug", "wait_for", "set_stats", "raw") and not word.startswith(
                 "mailops.exchange."
             ):
                 raise Unknown(f"the module {word}")
             known = (node.get("module_defaults", {}), *scope.place.usual)
+            arguments = {"line": arguments} if word == "raw" else arguments
             usual = [evaluate(each[word], scope) for each in known if word in each]
             given = {
                 **{name: each[name] for each in reversed(usual) for name in each},
@@ -348,6 +349,8 @@ class Conductor:
             result = {"unreachable": True, "changed": False, "msg": str(error)}
         except AnsibleError as error:
             result = {"failed": True, "changed": False, "msg": str(error), **getattr(error, "_result", {})}
+        if "changed_when" in node:
+            result["changed"] = holds(node["changed_when"], scope)
         if delegated:
             result["_ansible_delegated_vars"] = {"ansible_delegated_host": delegated}
         return result

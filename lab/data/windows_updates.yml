@@ -1,0 +1,18 @@
+---
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# What Windows Update offers a server in the lab's month. The numbers are invented, and the titles follow Microsoft's (R).
+# restart: it takes effect with a restart. listed: Windows lists it among its hotfixes afterwards.
+month:
+  - {kb: KB9900101, title: Cumulative Update for Microsoft server operating system for x64-based Systems (KB9900101)}
+  - {kb: KB9900102, title: Cumulative Update for .NET Framework 3.5 and 4.8 for x64 (KB9900102)}
+  - {kb: KB890830, title: Windows Malicious Software Removal Tool x64 (KB890830), category: Update Rollups, restart: false, listed: false}
+  - {kb: KB2267602, title: Security Intelligence Update for Microsoft Defender Antivirus - KB2267602, category: Definition Updates,
+     restart: false, listed: false}
+  - {kb: KB9900103, title: Security Update For Exchange Server (KB9900103)}
+usual: {category: Security Updates, restart: true, listed: true, after: null, replaces: null, rolls_back: false}
+# Durations in minutes (U). An installation takes as long as any other on its host.
+search_minutes: 3
+download_minutes: 12
