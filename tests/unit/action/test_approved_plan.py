@@ -111,7 +111,7 @@ def test_a_limit_does_not_take_servers_out_of_an_approved_plan(tmp_path: Path, m
         part.do(step)
     result = planned(part, left_out=["mbx1"])
     assert result["failed"] is False
-    assert result["due"][-1].startswith("mbx1: left out by a limit")
+    assert result["due"][-1].startswith("mbx1: excluded by the limit")
 
 
 def test_the_rest_of_a_plan_names_the_servers_that_an_earlier_run_has_finished() -> None:
