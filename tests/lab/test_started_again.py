@@ -66,7 +66,7 @@ def test_what_is_said_of_a_server_that_has_the_update_and_is_not_well(tmp_path: 
         run = lab.run()
         assert run.outcome == "stopped" and "not as well as before" in told(run), told(run)
         first = standing_lines(run.record["standing"])[0]
-        assert first.endswith("There is mail. CLIENTS DO NOT REACH ALL OF IT: ex1."), first
+        assert first.endswith("Mail is available. CLIENT ACCESS IS IMPAIRED: ex1."), first
         assert any("Not done yet: ex2. Updated, and not well: ex1." in line for line in run.said), run.said
         # The next run updates the other server, but still reports this one, and so does "verify".
         for playbook in ("apply", "verify"):

@@ -14,15 +14,15 @@ from .times import clock
 PUT_BACK = "put_back"
 """Phase of the steps with which a failed turn restores what it has taken away. No plan has them."""
 UNKNOWN = "unknown"
-LOST = "It had dropped out of the run."
+LOST = "The run had lost contact with it."
 MANY = 8
 """If more servers than this have the same status, they are counted."""
 _EXCHANGE = {
-    "running": "Exchange runs",
+    "running": "Exchange is running",
     "starting": "Exchange is starting",
-    "partly": "a part of Exchange runs",
+    "partly": "Exchange is partly running",
     "stopped": "EXCHANGE IS STOPPED",
-    "tools": "has the management tools alone",
+    "tools": "has only the management tools",
     None: "Exchange is not installed",
 }
 
@@ -133,7 +133,7 @@ def standing_lines(standing: Mapping[str, Any] | None) -> list[str]:
     servers, dismounted = standing["servers"], standing.get("dismounted") or []
     told = [f"NO MAIL: {_join_names(standing['away'])}."] if standing["away"] else []
     told += [f"NOT MOUNTED: {_join_names(dismounted)}."] if dismounted else []
-    told += [f"NOT KNOWN: {_join_names(standing['unknown'])}."] if standing["unknown"] else []
+    told += [f"UNKNOWN: {_join_names(standing['unknown'])}."] if standing["unknown"] else []
     elsewhere = " elsewhere" if told else ""
     # These databases are mounted, but the next failure would dismount them.
     alone = standing.get("one_copy") or []
@@ -145,12 +145,12 @@ def standing_lines(standing: Mapping[str, Any] | None) -> list[str]:
         for each in servers.values()
     )
     if servers and all(each["exchange"] == "tools" for each in servers.values()):
-        told.append("No server of Exchange was in the run.")
+        told.append("The run had no Exchange server.")
     elif (serves and not standing.get("none_mounted")) or not told:
-        told.append(f"There is mail{elsewhere}.")
+        told.append(f"Mail is available{elsewhere}.")
     ill = [name for name, each in servers.items() if each.get("unreached")]
-    told += [f"CLIENTS DO NOT REACH ALL OF IT: {_join_names(ill)}."] if ill else []
-    lines = [f"How things stand now ({clock(standing['at'])}): {' '.join(told)}"]
+    told += [f"CLIENT ACCESS IS IMPAIRED: {_join_names(ill)}."] if ill else []
+    lines = [f"Status at {clock(standing['at'])}: {' '.join(told)}"]
     for name, each in standing["virtual_servers"].items():
         where = f" on {each['owner']}" if each["owner"] else ""
         lines.append(f"{name}: {each['state'].replace('_', ' ')}{where}")
@@ -163,7 +163,7 @@ def standing_lines(standing: Mapping[str, Any] | None) -> list[str]:
             # An installer that hangs or was interrupted keeps the services from running.
             first = ", once its services run" if each["exchange"] == "stopped" else ""
             first = first if each["exchange"] else ", once it is up and no installer runs there"
-            lines.append(f"To have {name} serve again by hand{first}: {'; '.join(each['by_hand'])}")
+            lines.append(f"To return {name} to service manually{first}: {'; '.join(each['by_hand'])}")
     return lines
 
 
@@ -176,8 +176,8 @@ def _words(server: Mapping[str, Any]) -> str:
         said = [_EXCHANGE[server["exchange"]]]
     else:
         said = ["in the cluster" if service == "running" else f"NOT IN THE CLUSTER, the Cluster service is {service}"]
-    said += ["OUT OF SERVICE"] if server.get("service") == "out" else []
-    said += [f"clients do not reach {', '.join(server['unreached'])}"] if server.get("unreached") else []
+    said += ["IN MAINTENANCE MODE"] if server.get("service") == "out" else []
+    said += [f"clients cannot reach {', '.join(server['unreached'])}"] if server.get("unreached") else []
     said += ["out of the rotation"] if server["rotation"] == "out" else []
     said += [f"still stopped: {', '.join(server['stopped'])}"] if server["stopped"] else []
     said += [problem] if problem else []

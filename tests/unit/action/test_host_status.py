@@ -79,8 +79,8 @@ def test_how_every_server_stands(lab: Lab) -> None:
     for name, each in found.items():
         record.stands(name, each, AT)
     said = standing_lines(record.to_dict()["standing"])
-    assert said[0].endswith("NO MAIL: mail/EVS2. NOT KNOWN: mbx4. There is mail elsewhere.")
-    assert "mbx3: a part of Exchange runs; still stopped: MSExchangeIS" in said
+    assert said[0].endswith("NO MAIL: mail/EVS2. UNKNOWN: mbx4. Mail is available elsewhere.")
+    assert "mbx3: Exchange is partly running; still stopped: MSExchangeIS" in said
 
 
 @pytest.mark.parametrize(

@@ -111,8 +111,8 @@ def test_how_it_stands(lab: Lab) -> None:
     told = Standing()
     told.add_status("adm1", found, "2026-11-22T02:41:00.000Z")
     text = "\n".join(standing_lines(told.to_dict(["adm1"], [], {})))
-    assert "adm1: has the management tools alone" in text
-    assert "There is mail" not in text and "NO MAIL" not in text
+    assert "adm1: has only the management tools" in text
+    assert "Mail is available" not in text and "NO MAIL" not in text
 
 
 def test_the_doctor_asks_for_no_administrator_there(lab: Lab) -> None:

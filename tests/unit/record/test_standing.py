@@ -42,13 +42,15 @@ def test_nobody_was_asked() -> None:
 
 def test_servers_that_could_not_be_read_prove_no_mail() -> None:
     lines = told(dict.fromkeys(("s1", "s2"), single(problem="the password was refused")), ["s1", "s2"])
-    assert lines[0].endswith("NOT KNOWN: s1, s2.")
+    assert lines[0].endswith("UNKNOWN: s1, s2.")
 
 
 @pytest.mark.parametrize("second", [False, True])
 def test_there_is_mail_only_if_a_database_is_mounted(second: bool) -> None:
     answers = {"s1": single(today={"databases": {"DB1": False}}), "s2": single(today={"databases": {"DB2": second}})}
-    assert told(answers, ["s1", "s2"])[0].endswith("There is mail elsewhere." if second else "NOT MOUNTED: DB1, DB2.")
+    assert told(answers, ["s1", "s2"])[0].endswith(
+        "Mail is available elsewhere." if second else "NOT MOUNTED: DB1, DB2."
+    )
 
 
 @pytest.mark.parametrize(
@@ -56,7 +58,7 @@ def test_there_is_mail_only_if_a_database_is_mounted(second: bool) -> None:
     [
         (
             {"n1": node(), "n2": node(), "mbx1": single()},
-            ["There is mail.", "c/EVS1: online on N1", "mbx1: Exchange runs", "n1, n2: in the cluster"],
+            ["Mail is available.", "c/EVS1: online on N1", "mbx1: Exchange is running", "n1, n2: in the cluster"],
         ),
         (
             {"n1": node("partially_online"), "n2": node(service="stopped"), "mbx1": single("stopped")},
@@ -70,18 +72,18 @@ def test_there_is_mail_only_if_a_database_is_mounted(second: bool) -> None:
         (
             {"n1": {"problem": "n1 does not answer"}, "mbx1": single(stopped=["SNMP", "Trend"])},
             [
-                "NOT KNOWN: c/EVS1. There is mail elsewhere.",
+                "UNKNOWN: c/EVS1. Mail is available elsewhere.",
                 "c/EVS1: unknown",
-                "mbx1: Exchange runs; still stopped: SNMP, Trend",
+                "mbx1: Exchange is running; still stopped: SNMP, Trend",
                 "n1: could not be read: n1 does not answer",
-                "n2: could not be read: It had dropped out of the run",
+                "n2: could not be read: The run had lost contact with it",
             ],
         ),
     ],
 )
 def test_whether_there_is_mail_comes_first(answers: dict[str, Any], lines: list[str]) -> None:
     said = told(answers, ["mbx1", "n1", "n2"])
-    assert said[0] == f"How things stand now (02:41 UTC): {lines[0]}"
+    assert said[0] == f"Status at 02:41 UTC: {lines[0]}"
     assert [line for line in lines[1:] if not any(line in each for each in said[1:])] == []
 
 
@@ -90,13 +92,13 @@ def test_a_load_balanced_set_of_which_nobody_serves() -> None:
     sets = {"web": ["fe1", "fe2"]}
     assert "NO MAIL: web." in told({"fe1": out, "fe2": out}, ["fe1", "fe2"], sets)[0]
     said = told({"fe1": out, "fe2": inside}, ["fe1", "fe2"], sets)
-    assert said[0].endswith("There is mail.")
-    assert "fe1: Exchange runs; out of the rotation" in said
+    assert said[0].endswith("Mail is available.")
+    assert "fe1: Exchange is running; out of the rotation" in said
 
 
 def test_many_servers_take_a_line() -> None:
     hosts = [f"mbx{number:03}" for number in range(100)]
-    assert told(dict.fromkeys(hosts, single()), hosts)[1:] == ["mbx000 and 99 others: Exchange runs"]
+    assert told(dict.fromkeys(hosts, single()), hosts)[1:] == ["mbx000 and 99 others: Exchange is running"]
 
 
 def test_terminal_page_and_record_have_it() -> None:
@@ -107,7 +109,7 @@ def test_terminal_page_and_record_have_it() -> None:
     found = record.to_dict()
     assert found["standing"]["away"] == ["c/EVS1"]
     # Users without mail come first, right below the outcome.
-    assert summary(found, "record.html")[2] == "  How things stand now (02:41 UTC): NO MAIL: c/EVS1."
+    assert summary(found, "record.html")[2] == "  Status at 02:41 UTC: NO MAIL: c/EVS1."
     assert "NO MAIL: c/EVS1." in render(found)
 
 
@@ -128,7 +130,7 @@ def test_a_database_with_one_copy_left_is_served() -> None:
     found.add_status("ex1", single(), AT)
     standing = found.to_dict(["ex1"], [], {}) or {}
     first = standing_lines({**standing, "one_copy": ["DB01"]})[0]
-    assert first.endswith("DOWN TO ONE HEALTHY COPY: DB01. There is mail."), first
+    assert first.endswith("DOWN TO ONE HEALTHY COPY: DB01. Mail is available."), first
 
 
 def test_what_was_not_told_hides_nothing_of_what_was() -> None:
@@ -142,4 +144,4 @@ def test_what_was_not_told_hides_nothing_of_what_was() -> None:
 def test_what_ends_the_maintenance_by_hand_starts_no_services(exchange: str, first: str) -> None:
     out = {"service": "out", "by_hand": ["Set-ServerComponentState EX1"]}
     said = told({"ex1": single(exchange, today=out)}, ["ex1"])
-    assert f"To have ex1 serve again by hand{first}: Set-ServerComponentState EX1" in said
+    assert f"To return ex1 to service manually{first}: Set-ServerComponentState EX1" in said
