@@ -81,7 +81,7 @@ def test_every_confirmation_that_is_offered_for_copying_has_the_placeholder() ->
         *root.glob("plugins/**/*.py"),
         *root.glob("roles/**/*.yml"),
     ]
-    offered = r"(?:stated='|refused shows it: )([^:'{\n]+):"
+    offered = r"(?:stated='|text to enter, such as\s+)([^:'{\n]+):"
     names = {name for file in files for name in re.findall(offered, file.read_text(encoding="utf-8"))}
     assert names == {statement_text.PLACEHOLDER}
 
