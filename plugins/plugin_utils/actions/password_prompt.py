@@ -13,7 +13,8 @@ from ansible import context
 from ansible.errors import AnsibleError
 
 from ..hosts.accounts import same_account
-from .credential_hints import PASSWORDS, TRANSPORTS, USERS
+from ..hosts.winrm.ansible_winrm_options import value_for, variables_for
+from .credential_hints import PASSWORDS, TRANSPORTS
 from .kerberos import has_ticket, logons
 from .own_connection import can_go_beside
 
@@ -66,12 +67,13 @@ def find_foreign_passwords(
     others = {
         name: str(other)
         for (name, read), logon in zip(readers.items(), logons(*readers.values()), strict=True)
-        if logon != "certificate" and (other := next(filter(None, map(read, USERS[::-1])), None))
+        if logon != "certificate" and (other := value_for("user", read))
     }
     wrong = [name for name, other in others.items() if not same_account(user, other)]
     if not wrong:
         return None
-    variable = next(filter(readers[wrong[0]], USERS[::-1]))
+    read = readers[wrong[0]]
+    variable = next(filter(read, variables_for("user", read("ansible_connection"))))
     return {
         "host": "",
         "what": f"the inventory names {others[wrong[0]]} for {_join_hosts(wrong)}, and AWX has the password of {user}",

@@ -15,6 +15,7 @@ from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.action import carry_out
 from ansible_collections.mailops.exchange.plugins.connection import winrm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction, HostAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for
 
 from .runner import make
 
@@ -145,3 +146,17 @@ def test_items_of_a_loop_share_a_session_if_its_end_is_known(
         run("psrp", {**ACCOUNT, "ansible_loop": item}, carry_out.ActionModule, args={"module": "server_check"})
     assert (Where.sessions[-1] is Where.sessions[-2]) is shared
     assert not carry_out._kept[0].connected, "the last item has closed it"
+
+
+@pytest.mark.parametrize("name", ["psrp", "winrm", "ssh", "mailops.exchange.winrm"])
+@pytest.mark.parametrize("sets", [("ssh",), ("psrp",), ("winrm",), ("ssh", "psrp", "winrm")])
+def test_the_account_is_found_in_the_inventory_as_the_connection_finds_it(name: str, sets: tuple[str, ...]) -> None:
+    """Roles and checks need the account of another host, whose connection they do not have."""
+    variables = {**ACCOUNT, "ansible_connection": name}
+    variables |= {f"ansible_{each}_{what}": f"X\\{each}-{what}" for each in sets for what in ("user", "pass")}
+    run(name, variables)
+    endpoint = Where.sessions[-1].endpoint
+    assert (value_for("user", variables.get), value_for("password", variables.get)) == (
+        endpoint.user,
+        endpoint.password,
+    )

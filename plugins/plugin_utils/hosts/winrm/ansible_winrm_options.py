@@ -17,7 +17,7 @@ from ..errors import Refused
 
 PREFIX, PSRP = "ansible_winrm_", "ansible_psrp_"
 USERS = ("ansible_user", f"{PSRP}user", f"{PREFIX}user", "mailops_exchange_user")
-"""Variables for the account. A later one has priority."""
+"""Variables for the account."""
 _TRUE, _FALSE = ("1", "1.0", "yes", "on", "true", "y", "t"), ("0", "0.0", "no", "off", "false", "n", "f")
 _LOGONS = ("ntlm", "kerberos", "negotiate", "certificate")
 _STRICT = {
@@ -103,6 +103,25 @@ def default_logon(connection: str, user: str | None, certificate: Any = None) ->
     return "kerberos" if "@" in (user or "") else "certificate" if certificate else "ntlm"
 
 
+def variables_for(what: str, connection: Any) -> list[str]:
+    """Return the variables that a host's ``user``, ``password`` or ``host`` comes from, the one with priority first."""
+    name = short_name(connection)
+    # psrp has no variables of its own for the password, and reads those of winrm.
+    sets = [each for each in ("winrm", "psrp") if name not in ("winrm", "psrp") or each == name]
+    sets = [*(["winrm"] if what == "password" else sets), *(["ssh"] if name == "ssh" else [])]
+    endings = ("password", "pass") if what == "password" else (what,)
+    return [
+        f"mailops_exchange_{what}",
+        *(f"ansible_{each}_{end}" for each in sets for end in endings),
+        f"ansible_{what}",
+    ]
+
+
+def value_for(what: str, variable: Callable[[str], Any]) -> Any:
+    """Return a host's ``user``, ``password`` or ``host``, or None. ``variable`` returns the value of one, or None."""
+    return next(filter(None, map(variable, variables_for(what, variable("ansible_connection")))), None)
+
+
 def logon_of(variable: Callable[[str], Any], user: str | None = None) -> str:
     """Return the logon that Ansible's variables choose for a host, or an empty text if they are refused.
 
@@ -116,7 +135,7 @@ def logon_of(variable: Callable[[str], Any], user: str | None = None) -> str:
     except Refused:
         return ""
     if "transport" not in found and connection == "winrm":
-        user = next(filter(None, (variable(name) for name in USERS[::-1] if not name.startswith(unread))), user)
+        user = value_for("user", variable) or user
     return str(found.get("transport") or default_logon(connection, str(user), found.get("certificate_pem")))
 
 
