@@ -9,6 +9,7 @@ DOCUMENTATION:
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
+    - Deprecated, and no longer used by the collection. Import the task file C(failback) of the role C(mailops.exchange.exchange_roll) instead.
     - Returns the final steps in their order, each with the task file of the role P(mailops.exchange.exchange_roll#role)
       that carries it out.
   positional: _input, host, own
@@ -30,7 +31,7 @@ DOCUMENTATION:
 EXAMPLES: |
   - name: Finish the cluster
     ansible.builtin.include_tasks: "{{ part.file }}"
-    loop: "{{ exchange_roll_finish_steps | mailops.exchange.finish_parts(inventory_hostname, exchange_roll_step_tasks) }}"
+    loop: "{{ exchange_roll_failback_steps | mailops.exchange.finish_parts(inventory_hostname, exchange_roll_step_tasks) }}"
     loop_control:
       loop_var: part
 

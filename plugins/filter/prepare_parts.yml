@@ -9,6 +9,7 @@ DOCUMENTATION:
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
+    - Deprecated, and no longer used by the collection. Import the task file C(prepare) of the role C(mailops.exchange.exchange_roll) instead.
     - Returns the preparations of the plan in their order, each with the task file of the role
       P(mailops.exchange.exchange_roll#role) that carries it out. All servers carry them out together.
   positional: _input, own, pages

@@ -10,10 +10,11 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import claimed_servers, task_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import claimed_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import progress as rolling
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import role_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import excluded_hosts as inventory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
 
@@ -60,13 +61,6 @@ def progress(
     # again.
     found = facts[name].get("exchange_roll_current", plan) if facts else plan
     return rolling.progress(found, name, facts or variables, play, there)
-
-
-def turn_parts(
-    plan: Mapping[str, Any], name: str, found: Mapping[str, Any], now: Mapping[str, Any]
-) -> list[dict[str, Any]]:
-    """See ``rolling.task_files``."""
-    return task_files.parts(plan, name, {**now, "found": found})
 
 
 def outside(
@@ -147,11 +141,7 @@ class FilterModule:
             "observed": collect_observations,
             "outside": outside,
             "progress": progress,
-        }
-        own |= {
-            "turn_parts": turn_parts,
-            "finish_parts": task_files.finish_parts,
-            "prepare_parts": task_files.prepare_parts,
+            "role_steps": role_steps,
         }
         own |= {"packed": pack, "taken_servers": taken_servers, "standing_in": claimed_servers.servers_to_claim}
         own |= {"mend_first": mend_first}

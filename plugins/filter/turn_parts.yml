@@ -9,10 +9,8 @@ DOCUMENTATION:
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
-    - Returns the steps of a server in the plan in their order, each with the task file of the role
-      P(mailops.exchange.exchange_roll#role) that carries it out, and further files that they need, such as custom
-      tasks.
-    - Only files with something to do are included.
+    - Deprecated, and no longer used by the collection. Import the role C(mailops.exchange.exchange_roll) instead.
+    - Returns one part, with all steps of the server and the task file of that role that runs them.
   positional: _input, host, found, now
   options:
     _input:
@@ -28,17 +26,14 @@ DOCUMENTATION:
       type: dict
       required: true
     now:
-      description:
-        - C(held), whether its turn is skipped; C(rehearsal); C(mail), whether a test message is sent; C(reads_back),
-          whether its packages are read back to verify them.
-        - C(hooks) and C(own), custom task files by place and by keyword of the step.
+      description: Not read, because the task file finds the state of the run itself.
       type: dict
       required: true
 
 EXAMPLES: |
-  - name: Carry out the plan for this server
+  - name: Update this server
     ansible.builtin.include_tasks: "{{ part.file }}"
-    loop: "{{ exchange_roll_current | mailops.exchange.turn_parts(inventory_hostname, exchange_roll_found, exchange_roll_at_hand) }}"
+    loop: "{{ exchange_roll_current | mailops.exchange.turn_parts(inventory_hostname, exchange_roll_found, {}) }}"
     loop_control:
       loop_var: part
 

@@ -42,7 +42,7 @@ def custom_tasks(folder: Path, name: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("tasks_from", "setting", "key"), [("hook", "hooks", "before_turn"), ("own_step", "step_tasks", "restart_host")]
+    ("tasks_from", "setting", "key"), [("hook", "hooks", "before_turn"), ("custom_step", "step_tasks", "restart_host")]
 )
 def test_custom_task_files_run_in_the_order_of_each_server(
     tmp_path: Path, tasks_from: str, setting: str, key: str

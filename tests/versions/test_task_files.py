@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMEN
 STEPS = sorted(f"steps/{path.stem}" for path in (ROOT / "roles/exchange_roll/tasks/steps").glob("*.yml"))
 TOLD = (
     *("settings", "look", "plan", "begin", "prepare", "main", "turn", "alone", "update", "connector", "put_back"),
-    *("finish", "close", "verify"),
+    *("finish", "close", "verify", "facts", "start", "pre_run", "standalone", "failback", "cleanup", "final_status"),
 )
 """Those that the role's README lists."""
 
@@ -40,4 +40,4 @@ def test_each_is_found_with_what_it_imports(core: str, tmp_path: Path) -> None:
         check=False,
     )
     assert done.returncode == 0, done.stderr
-    assert "Take the server out of service" in done.stdout
+    assert "put the server into maintenance mode" in done.stdout

@@ -20,7 +20,9 @@ FINISHED = "exchange_roll_finish_done"
 HEALTHY = "exchange_roll_turn_healthy"
 """Set if the turn has failed, but the host has the update, is in service, and its database copies are healthy."""
 VERIFIED = "exchange_roll_verified"
-"""Results of the checks after an update, and of the other steps with the same logon."""
+"""Result of the check of the version after an update."""
+CHECKED = "exchange_roll_version_checked"
+"""Set if that check came before a custom step."""
 FINISH_FAILED = "exchange_roll_finish_failed"
 STOPPED = "exchange_roll_stopped"
 LEFT_OUT = "exchange_roll_left_out"
@@ -28,8 +30,8 @@ BEGUN = "exchange_roll_wave_begun"
 INSTALLED = "exchange_roll_installed"
 ROTATION = "exchange_roll_rotation"
 ASKED = "exchange_roll_mail_asked"
-STILL = "exchange_roll_still"
-"""Result of the last check whether the run still has its claim on the server."""
+LOCK = "exchange_roll_lock"
+"""Result of the last check whether the run still has the lock on the server."""
 
 
 def progress(
@@ -107,8 +109,8 @@ def progress(
         "finish_waits": waits,
         "finishes": not waits and ends.get(str(group)) == name and name in finish and name not in unmoved,
         "held": plan["members"].get(name, "") if ends.get(str(group)) in finish else "",
-        "taken_over": any(_is_taken_over(told(host).get(STILL)) for host in mates),
-        "updated": [host for host in unfinished if _is_verified(told(host).get(VERIFIED))],
+        "taken_over": any(_is_taken_over(told(host).get(LOCK)) for host in mates),
+        "updated": [host for host in unfinished if _is_verified(told(host), turns[host])],
         "broken": before,
         "blockers": list(dict.fromkeys(waited_for(unprepared + incomplete + failing + dropped) + unmoved)),
         "begun": bool(failing or stopping) or len(unfinished) < len(turns),
@@ -126,10 +128,12 @@ def _out(rotation: Mapping[str, Any] | None) -> bool:
     return bool(rotation) and (rotation or {}).get("state") in ("out", "draining")
 
 
-def _is_verified(result: Mapping[str, Any] | None) -> bool:
-    """Return whether the update was verified. If steps after ``verify_host`` have been taken, it was."""
-    items = [each for each in (result or {}).get("results") or [] if "item" in each]
-    return bool(items) and not any(each["item"]["step"] == "verify_host" and _has_failed(each) for each in items)
+def _is_verified(facts: Mapping[str, Any], turn: Mapping[str, Any]) -> bool:
+    """Return whether the version was checked. If the server needed no update, an earlier run has done that."""
+    result = facts.get(VERIFIED)
+    if not result or _has_failed(result) or result.get("unreachable"):
+        return False
+    return not result.get("skipped") or CHECKED in facts or not turn["install"]
 
 
 def _has_failed(result: Mapping[str, Any] | None) -> bool:

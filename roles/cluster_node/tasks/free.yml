@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Move everything off the node, and stop its Cluster service
+- name: Move every group off the node, and stop its Cluster service
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: stage
+    tasks_from: update
     rolespec_validate: false
   vars:
     exchange_roll_stage: free

@@ -1,5 +1,5 @@
 ---
-# After a failure: returns the node to the cluster, and brings every virtual server of the turn online on a node that
+# After a failure: returns the node to the cluster, and brings every virtual server of its update online on a node that
 # can run its version. Nothing is installed or upgraded. If an installer is still running, it continues, and its node
 # stays out of the cluster, because cluster_service refuses to start then. If a virtual server could not upgrade itself,
 # the cluster has already moved it back to its previous node.

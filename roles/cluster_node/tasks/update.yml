@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Install the updates, and bring the node back into its cluster
+- name: Install the updates, and start the Cluster service
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: stage
+    tasks_from: update
     rolespec_validate: false
   vars:
     exchange_roll_stage: update

@@ -2,10 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The role exchange_roll has the tasks of every topology.
+# KB 328839 has the same procedure for single servers with Exchange 2000 and 2003.
 
-- name: Carry out the turn of the server
+- name: Stop agents, install, restart, check the version and start the agents, as with Exchange 2003
   ansible.builtin.import_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: alone
+    name: mailops.exchange.exchange2003_server
     rolespec_validate: false

@@ -2,6 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# After a failure.
+
 - name: Restore the services and groups that this server's update has stopped
   ansible.builtin.import_role:
     name: mailops.exchange.cluster_node

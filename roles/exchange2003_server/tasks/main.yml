@@ -2,10 +2,78 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The role exchange_roll has the tasks of every topology.
+# A single server with Exchange 2000 or 2003 (KB 328839). Setup itself stops and starts the services of Exchange.
+# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# After a failure: put_back.yml.
 
-- name: Carry out the turn of the server
-  ansible.builtin.import_role:
+# Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
+- name: Save that a full backup will be due after the service pack
+  mailops.exchange.backup_due:
+    state: begun
+    update: "{{ exchange_roll_todo.backup_due }}"
+  when: exchange_roll_todo.backup_due is defined
+
+- name: Stop antivirus and backup agents
+  mailops.exchange.interfering_services:
+    state: stopped
+    step: "{{ exchange_roll_todo.stop_services }}"
+  when: exchange_roll_todo.stop_services is defined
+
+- name: Install each update, and restart if Setup asks for it (update_install, host_restart)
+  ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: alone
+    tasks_from: install
     rolespec_validate: false
+  loop: "{{ exchange_roll_todo.installations | default([]) }}"
+  loop_control:
+    loop_var: exchange_roll_installation
+    label: "{{ exchange_roll_installation.label }}"
+
+# The restart may have returned it to the pool, where other members are not updated.
+- name: Check that a front-end is still out of its pool
+  ansible.builtin.include_role:
+    name: mailops.exchange.load_balancing
+    tasks_from: still_out
+    rolespec_validate: false
+  vars:
+    load_balancing_found: "{{ exchange_roll_rotation }}"
+    load_balancing_rehearsal: "{{ exchange_roll_rehearsal }}"
+  when: exchange_roll_todo.installations is defined and exchange_roll_turn.install and exchange_roll_turn.set is ansible.builtin.truthy
+
+# The store upgrades its databases before it mounts them, which can take hours.
+- name: Check the version in the registry, and wait for the services
+  mailops.exchange.exchange_info:
+    updates: "{{ exchange_roll_updates }}"
+    step: "{{ exchange_roll_todo.verify_host }}"
+  register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
+  when: exchange_roll_todo.verify_host is defined
+
+- name: Upgrade Active Directory Connector (connector_upgrade, connector_maps)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: connector
+    rolespec_validate: false
+  when: exchange_roll_todo.upgrade_connector is defined
+
+- name: Start antivirus and backup agents again
+  mailops.exchange.interfering_services:
+    state: restored
+    step: "{{ exchange_roll_todo.start_services }}"
+  when: exchange_roll_todo.start_services is defined
+
+# Backups from before a service pack cannot be restored after it.
+- name: Save that a full backup is due
+  mailops.exchange.backup_due:
+    state: noted
+    update: "{{ exchange_roll_todo.note_backup_due.after.backup_due }}"
+    databases: "{{ exchange_roll_databases }}"
+    step: "{{ exchange_roll_todo.note_backup_due }}"
+  when: exchange_roll_todo.note_backup_due is defined
+
+# Only if a playbook of yours calls this role: exchange_roll then calls it again, with the steps of the plan.
+- name: Add the lock, the health checks and the rescue
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: standalone
+    rolespec_validate: false
+  when: exchange_roll_todo is undefined

@@ -4,10 +4,10 @@ argument_specs:
     short_description: Update one node of an Exchange 5.5 cluster
     description:
       - The order of the nodes depends on the kind of update.
-      - The playbook C(mailops.exchange.apply) makes the plan and calls this role. The settings are described in the role
-        C(mailops.exchange.exchange_roll).
+      - The file C(tasks/main.yml) is the procedure. The plan decides which of its tasks a server needs.
+      - The playbook C(mailops.exchange.apply) makes the plan and calls this role. So can a playbook of yours, see
+        C(docs/own-playbooks.md). The role C(mailops.exchange.exchange_roll) describes the settings.
     options:
       exchange_roll_turn:
-        description: The turn of this host, from C(turns) of the plan.
+        description: What the plan has for this server. By default its entry in C(turns) of the plan.
         type: dict
-        required: true

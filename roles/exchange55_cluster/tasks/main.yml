@@ -2,13 +2,114 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The role exchange_roll has the tasks of every topology. The plan follows C4 of KB 328839 for a service pack: first the
-# active node, without moving Exchange, then the passive node. Before its Cluster service is stopped, other groups leave
-# it. Afterwards the group of Exchange is only checked, because setup has brought it online again. A hotfix is installed
-# while the group is offline, by the steps of Q271634.
+# A node of an Exchange 5.5 cluster. A service pack (KB 328839) is installed on the active node first, where Setup takes
+# Exchange offline and brings it online again, and then on the passive node. A hotfix (Q271634) is installed on each node
+# while it owns the offline group.
+# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# After a failure: put_back.yml.
 
-- name: Carry out the turn of the node
-  ansible.builtin.import_role:
+- name: Move the other groups off the passive node (service pack)
+  mailops.exchange.cluster_group:
+    name: "{{ item.object }}"
+    node: "{{ item.node }}"
+    timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
+    step: "{{ item }}"
+  loop: "{{ exchange_roll_todo.move_group | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+# Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
+- name: Save that a full backup will be due after the service pack
+  mailops.exchange.backup_due:
+    state: begun
+    update: "{{ exchange_roll_todo.backup_due }}"
+  when: exchange_roll_todo.backup_due is defined
+
+- name: Stop antivirus and backup agents
+  mailops.exchange.interfering_services:
+    state: stopped
+    step: "{{ exchange_roll_todo.stop_services }}"
+  when: exchange_roll_todo.stop_services is defined
+
+- name: Stop the Cluster service of the passive node (service pack)
+  mailops.exchange.cluster_service:
+    state: stopped
+    step: "{{ exchange_roll_todo.stop_cluster_service }}"
+  when: exchange_roll_todo.stop_cluster_service is defined
+
+- name: Take Exchange offline, and leave its disks online (hotfix)
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange_roll_todo.take_offline.object }}"
+    state: offline
+    step: "{{ exchange_roll_todo.take_offline }}"
+  when: exchange_roll_todo.take_offline is defined
+
+- name: Move the offline group to this node (hotfix)
+  mailops.exchange.cluster_group:
+    name: "{{ item.object }}"
+    node: "{{ item.node }}"
+    timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
+    step: "{{ item }}"
+  loop: "{{ exchange_roll_todo.move_offline_group | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Install each update (update_install)
+  ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: alone
+    tasks_from: install
     rolespec_validate: false
+  loop: "{{ exchange_roll_todo.installations | default([]) }}"
+  loop_control:
+    loop_var: exchange_roll_installation
+    label: "{{ exchange_roll_installation.label }}"
+
+- name: Start the Cluster service
+  mailops.exchange.cluster_service:
+    state: started
+    updates: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
+    step: "{{ exchange_roll_todo.start_cluster_service }}"
+  when: exchange_roll_todo.start_cluster_service is defined
+
+- name: Check the version in the registry
+  mailops.exchange.exchange_info:
+    updates: "{{ exchange_roll_updates }}"
+    step: "{{ exchange_roll_todo.verify_host }}"
+  register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
+  when: exchange_roll_todo.verify_host is defined
+
+- name: Upgrade Active Directory Connector (connector_upgrade, connector_maps)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: connector
+    rolespec_validate: false
+  when: exchange_roll_todo.upgrade_connector is defined
+
+- name: Check Exchange, and after the last hotfix bring it online on its original node first
+  ansible.builtin.include_tasks: virtual_server.yml
+  loop: "{{ exchange_roll_todo.virtual_servers | default([]) }}"
+  loop_control:
+    loop_var: exchange55_cluster_evs
+    label: "{{ exchange55_cluster_evs.group }}"
+
+- name: Start antivirus and backup agents again
+  mailops.exchange.interfering_services:
+    state: restored
+    step: "{{ exchange_roll_todo.start_services }}"
+  when: exchange_roll_todo.start_services is defined
+
+- name: Save that a full backup is due
+  mailops.exchange.backup_due:
+    state: noted
+    update: "{{ exchange_roll_todo.note_backup_due.after.backup_due }}"
+    databases: "{{ exchange_roll_databases }}"
+    step: "{{ exchange_roll_todo.note_backup_due }}"
+  when: exchange_roll_todo.note_backup_due is defined
+
+# Only if a playbook of yours calls this role: exchange_roll then calls it again, with the steps of the plan.
+- name: Add the lock, the health checks and the rescue
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: standalone
+    rolespec_validate: false
+  when: exchange_roll_todo is undefined

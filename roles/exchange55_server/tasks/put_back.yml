@@ -28,5 +28,7 @@
         - name: Start the other services that were stopped
           ansible.builtin.include_role:
             name: mailops.exchange.exchange_roll
-            tasks_from: after_failure
+            tasks_from: put_back
             rolespec_validate: false
+          vars:
+            exchange_roll_installer_ended: true

@@ -2,10 +2,27 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The role exchange_roll has the tasks of every topology.
+# A member of a database availability group (DAG), as in Microsoft's "Performing maintenance on DAG members".
+# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# After a failure: put_back.yml. After the last member: failback.yml.
 
-- name: Carry out the turn of the member
+# prepare has paused it (PreferenceMoveFrequency), and an interrupted run has resumed it.
+- name: Pause the DAG's automatic failback again after an interruption
+  mailops.exchange.dag_hold:
+    dag: "{{ exchange_roll_turn.cluster }}"
+  module_defaults:
+    mailops.exchange.dag_hold: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.begins is defined and exchange_roll_found.dag_note | default(none) is ansible.builtin.truthy and not exchange_roll_rehearsal
+
+# Move-ActiveMailboxDatabase, to the copies that the plan has chosen. Users lose their mailbox for some seconds.
+- name: Switch the active databases over to other members
+  mailops.exchange.database_move:
+    steps: "{{ exchange_roll_todo.move_database }}"
+  module_defaults:
+    mailops.exchange.database_move: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.move_database is defined
+
+- name: Enter maintenance mode, install, restart and leave maintenance mode
   ansible.builtin.import_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: alone
+    name: mailops.exchange.exchange_mailbox_server
     rolespec_validate: false

@@ -2,10 +2,93 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The role exchange_roll has the tasks of every topology. put_back.yml has what is special about this one.
+# A server with Exchange 2013 or later, as in Microsoft's "Performing maintenance on DAG members".
+# A task runs if the plan has its step for this server (exchange_roll_todo), so a rerun skips what is done.
+# After a failure: put_back.yml.
 
-- name: Carry out the turn of the server
-  ansible.builtin.import_role:
+# A server that was found out of its pool is kept out, because a restart could return it.
+- name: Take the server out of its load balancer's pool
+  ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: alone
+    tasks_from: steps/leave_rotation
     rolespec_validate: false
+  vars:
+    exchange_roll_steps: "{{ exchange_roll_todo.leave_rotation }}"
+  when: exchange_roll_todo.leave_rotation is defined
+
+# The module drains HubTransport (Set-ServerComponentState) and redirects the queued messages (Redirect-Message). In a
+# DAG it then pauses the cluster node (Suspend-ClusterNode) and blocks the activation of database copies
+# (Set-MailboxServer). Last, it sets ServerWideOffline. Exchange itself finds the member that takes the messages.
+- name: Drain the transport, and put the server into maintenance mode
+  mailops.exchange.server_maintenance:
+    state: entered
+    hand_to: "{{ [] if exchange_roll_turn.cluster else exchange_roll_turn.hand_to | default([]) }}"
+    at_once: "{{ exchange_roll_turn.at_once | default([]) }}"
+    step: "{{ exchange_roll_todo.begin_maintenance }}"
+  module_defaults:
+    mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.begin_maintenance is defined
+
+- name: Stop antivirus and backup agents
+  mailops.exchange.interfering_services:
+    state: stopped
+    step: "{{ exchange_roll_todo.stop_services }}"
+  when: exchange_roll_todo.stop_services is defined
+
+- name: Install each update, and restart (update_install, host_restart)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: install
+    rolespec_validate: false
+  loop: "{{ exchange_roll_todo.installations | default([]) }}"
+  loop_control:
+    loop_var: exchange_roll_installation
+    label: "{{ exchange_roll_installation.label }}"
+
+- name: Check the build, and wait for the services
+  mailops.exchange.exchange_info:
+    step: "{{ exchange_roll_todo.verify_host }}"
+  register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
+  when: exchange_roll_todo.verify_host is defined
+
+# The module restores what it found: ServerWideOffline, the cluster node (Resume-ClusterNode), the activation settings
+# and HubTransport. Databases fail back later, when all members are done.
+- name: Take the server out of maintenance mode, and wait until its database copies are healthy
+  mailops.exchange.server_maintenance:
+    state: left
+    databases: false
+    tell_only: "{{ ['databases', 'copies'] | difference(exchange_roll_stop_on) }}"
+    step: "{{ exchange_roll_todo.end_maintenance }}"
+  module_defaults:
+    mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.end_maintenance is defined
+
+- name: On a computer with only the management tools, start the services that Setup has left stopped
+  mailops.exchange.server_maintenance:
+    state: left
+  module_defaults:
+    mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.ends is defined and exchange_roll_tools_only and not exchange_roll_rehearsal
+
+- name: Start antivirus and backup agents again
+  mailops.exchange.interfering_services:
+    state: restored
+    step: "{{ exchange_roll_todo.start_services }}"
+  when: exchange_roll_todo.start_services is defined
+
+- name: Put the server back into its load balancer's pool
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: steps/join_rotation
+    rolespec_validate: false
+  vars:
+    exchange_roll_steps: "{{ exchange_roll_todo.join_rotation }}"
+  when: exchange_roll_todo.join_rotation is defined
+
+# Only if a playbook of yours calls this role: exchange_roll then calls it again, with the steps of the plan.
+- name: Add the lock, the health checks and the rescue
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: standalone
+    rolespec_validate: false
+  when: exchange_roll_todo is undefined

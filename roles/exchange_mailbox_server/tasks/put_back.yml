@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # After a failure, for every server with Exchange 2013 or later: returns it to service on its current build. Databases
-# that were moved away stay there, because their copies are healthy.
+# that were switched over stay there, because their copies are healthy.
 
 - name: Check whether the installer is still running, or has broken off
   mailops.exchange.exchange_info:
@@ -12,7 +12,7 @@
   ignore_errors: true # A server that does not respond is returned to service, too.
 
 # If an installer is still running, the server stays as it is for the next run. If the server does not respond, an
-# installer can only be running if the turn failed after starting one.
+# installer can only be running if the update failed after starting one.
 - name: Restore what can be restored
   when: >-
     (exchange_mailbox_server_left.installations | default({})).values() | select | selectattr('phase', 'in', ['armed', 'running']) | length == 0
@@ -21,9 +21,9 @@
   module_defaults:
     mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
   block:
-    # After an interrupted upgrade, the server stays out of service until that is complete. The next run checks whether
-    # the member becomes healthy, because no other member leaves the group in this run.
-    - name: Return the server to service
+    # After an interrupted upgrade, the server stays in maintenance mode until that is complete. The next run checks whether
+    # the member becomes healthy, because no other member leaves the DAG in this run.
+    - name: Take the server out of maintenance mode
       mailops.exchange.server_maintenance:
         state: left
         wait: "{{ not exchange_roll_turn.cluster }}"
@@ -34,27 +34,29 @@
         step: "{{ exchange_roll_put_back | combine({'step': 'end_maintenance', 'object': inventory_hostname}) }}"
       when:
         - not (exchange_mailbox_server_left.exchange | default({})).unfinished_setup | default('', true)
-        - not exchange_roll_without_server
+        - not exchange_roll_tools_only
 
     - name: Start the services that the installer has left stopped
       mailops.exchange.server_maintenance:
         state: left
-      when: exchange_roll_without_server
+      when: exchange_roll_tools_only
 
-    - name: Put the server back into its load-balanced set
+    - name: Put the server back into its load balancer's pool
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: join_set
+        tasks_from: steps/join_rotation
         rolespec_validate: false
       vars:
-        exchange_roll_joining: [{before: {rotation: out}}]
+        exchange_roll_steps: [{before: {rotation: out}}]
       when:
-        - exchange_roll_leave_steps | length > 0
+        - exchange_roll_turn.steps | selectattr('step', 'eq', 'leave_rotation') | length > 0
         - not (exchange_mailbox_server_left.exchange | default({})).unfinished_setup | default('', true)
 
   always:
     - name: Start the other services that were stopped
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: after_failure
+        tasks_from: put_back
         rolespec_validate: false
+      vars:
+        exchange_roll_installer_ended: true

@@ -1,6 +1,6 @@
 ---
 # Checks whether the full backup that is due after a service pack (KB 328839) was made, after the servers were read.
-# `exchange_roll_backup_state`: due only reports it; seen also removes the note when the event log shows the backup.
+# `exchange_roll_backup_state`: due only reports it; seen also removes the state file when the event log shows the backup.
 
 # A virtual server is backed up on its current node, so all nodes of a cluster are considered together.
 - name: Check whether the full backup after the service pack is still due
@@ -18,7 +18,7 @@
   register: exchange_roll_backup_seen
   when: exchange_roll_found.backup_due is mapping or exchange_roll_found.optimizer_by_hand is mapping
 
-- name: List the backups and other work that are still due
+- name: List the follow-up tasks
   ansible.builtin.debug:
     msg: "{{ exchange_roll_backup_seen.due }}"
   when: exchange_roll_backup_seen.due is defined

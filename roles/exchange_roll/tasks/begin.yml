@@ -1,42 +1,8 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# No message is sent. A server that refuses mail now is no failure after its update.
-- name: Check whether the servers accept mail for the test address
-  mailops.exchange.mail_test:
-    state: asked
-    recipient: "{{ exchange_roll_mail_test }}"
-  register: exchange_roll_mail_asked
-  when:
-    - exchange_roll_mail_test | length > 0
-    - exchange_roll_current.changes
-    - not exchange_roll_without_server
+# Another name of pre_run.yml.
 
-- name: Run the custom tasks before the run
-  ansible.builtin.include_tasks: hook.yml
-  vars:
-    exchange_roll_hook: before_run
-  when:
-    - "'before_run' in exchange_roll_hooks"
-    - exchange_roll_current.changes
-    - not exchange_roll_window_closed
-  run_once: true
-
-- name: Restore what did not return after an earlier update
-  ansible.builtin.include_tasks: unwell.yml
-  when:
-    - exchange_roll_found.unwell | default(none) is mapping
-    - inventory_hostname not in exchange_roll_current.turns
-
-# On the hosts of the first and the last turn. The rest of an interrupted plan is another plan, and does not replace the
-# approved one.
-- name: Save the approved plan for a job that continues it
-  mailops.exchange.approved_plan:
-    state: present
-    plan: "{{ exchange_roll_current }}"
-  register: exchange_roll_left_plan
-  ignore_errors: true # Without the plan, only a relaunch of this job can continue it.
-  when:
-    - exchange_roll_leaves_plan
-    - exchange_roll_current.digest == exchange_roll_approved_plan
-    - inventory_hostname in [exchange_roll_current.waves | flatten | first | default(''), exchange_roll_current.waves | flatten | last | default('')]
-    - not exchange_roll_rehearsal
-    - not exchange_roll_window_closed
+- name: Run pre_run.yml
+  ansible.builtin.import_tasks: pre_run.yml

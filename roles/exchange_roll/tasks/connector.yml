@@ -2,24 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A service pack does not include Active Directory Connector. It is upgraded by its own setup from the service pack, and
+# A service pack does not include Active Directory Connector. It is upgraded by its own Setup from the service pack, and
 # then its schema maps are compared with their export.
 
-- name: Call the operator for the upgrade of Active Directory Connector
-  ansible.builtin.include_tasks: steps/upgrade_connector.yml
-  vars:
+- name: Page the operator for the upgrade of Active Directory Connector
+  ansible.builtin.include_tasks: notify_operator.yml
+  vars: &exchange_roll_upgrade
     exchange_roll_steps: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'upgrade_connector') | list }}"
-    exchange_roll_calls_only: true
-  when: exchange_roll_pages
-
-- name: Page the operator for it
-  ansible.builtin.include_tasks: attention.yml
-  when: exchange_roll_called | length > 0
+  when: exchange_roll_pages and 'upgrade_connector' not in exchange_roll_step_tasks
 
 - name: Upgrade Active Directory Connector from the service pack
   ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
-  vars:
-    exchange_roll_steps: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'upgrade_connector') | list }}"
+  vars: *exchange_roll_upgrade
 
 - name: Compare the schema maps with those from before the upgrade
   ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"

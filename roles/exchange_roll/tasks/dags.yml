@@ -1,21 +1,21 @@
 ---
-# Read once in a run, with a few cmdlets for all groups, if a server of the run is a member of one.
+# Read once in a run, with a few cmdlets for all DAGs, if a server of the run is a member of one.
 
-- name: Read the database availability groups
+- name: Read the DAGs
   module_defaults:
     mailops.exchange.dag_info: "{{ exchange_roll_shell_once }}"
   when:
-    - exchange_roll_members | length > 0
+    - exchange_roll_modern | selectattr('member') | length > 0
     - exchange_roll_dags_read is undefined
   block:
     - name: Read where each database is active, and the state of its copies
       mailops.exchange.dag_info:
-      delegate_to: "{{ exchange_roll_speaker if exchange_roll_speaker != inventory_hostname else omit }}"
+      delegate_to: "{{ exchange_roll_shell_host if exchange_roll_shell_host != inventory_hostname else omit }}"
       register: exchange_roll_dags_told
       run_once: true
-      ignore_errors: "{{ exchange_roll_judges }}"
+      ignore_errors: "{{ exchange_roll_judges | default(false) }}"
 
-    - name: Record the state of the groups
+    - name: Record the state of the DAGs
       ansible.builtin.set_fact:
         exchange_roll_dags_read: "{{ exchange_roll_dags_told.dags }}"
       run_once: true
@@ -26,20 +26,20 @@
     mailops.exchange.organization_info: "{{ exchange_roll_shell_once }}"
   when:
     - exchange_roll_sites_at_once != '1'
-    - exchange_roll_today | length > 0
+    - exchange_roll_modern | length > 0
     - exchange_roll_routes is undefined
   block:
     - name: Read the hub sites, and the source servers of the Send connectors
       mailops.exchange.organization_info:
-        only: "{{ exchange_roll_today[:1] | map(attribute='computer_name') | list }}"
+        only: "{{ exchange_roll_modern[:1] | map(attribute='computer_name') | list }}"
         aspects:
           - routes
-      delegate_to: "{{ exchange_roll_speaker if exchange_roll_speaker != inventory_hostname else omit }}"
+      delegate_to: "{{ exchange_roll_shell_host if exchange_roll_shell_host != inventory_hostname else omit }}"
       register: exchange_roll_routes_told
       run_once: true
-      ignore_errors: "{{ exchange_roll_judges }}"
+      ignore_errors: "{{ exchange_roll_judges | default(false) }}"
 
-    - name: Record them
+    - name: Record the mail routes
       ansible.builtin.set_fact:
         exchange_roll_routes: "{{ exchange_roll_routes_told.organization.routes }}"
       run_once: true

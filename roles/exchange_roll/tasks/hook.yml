@@ -1,18 +1,18 @@
 ---
 # Custom task files. The including task sets the place in exchange_roll_hook (before_run, after_run, before_wave,
-# after_wave, before_turn, after_turn, before_installation, after_installation, attention). They run for the host of the
-# turn. A failure in them stops the run like any other, except for attention. Ansible's own setting decides whether
+# after_wave, before_turn, after_turn, before_installation, after_installation, attention). They run for the current
+# server. A failure in them stops the run like any other, except for attention. Ansible's own setting decides whether
 # their results are hidden, which the plays override for the collection's tasks.
 
 - name: Announce that the run will send no heartbeat for a while
-  ansible.builtin.import_tasks: still.yml
+  ansible.builtin.import_tasks: lock_check.yml
   vars:
     exchange_roll_silent: true
 
 # Each item holds the host's whole list. Ansible merges equal items of several hosts, in the order of the first host.
 - name: Run the custom tasks
   ansible.builtin.include_tasks:
-    file: "{{ exchange_roll_hook_path }}"
+    file: "{{ exchange_roll_hook_file | mailops.exchange.control_file('mailops_exchange_hooks') }}"
     apply:
       no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
   vars:
@@ -23,5 +23,5 @@
     loop_var: exchange_roll_hook_item
     label: "{{ exchange_roll_hook }}: {{ exchange_roll_hook_file }}"
 
-- name: Check that no other run has taken over the server
-  ansible.builtin.import_tasks: still.yml
+- name: Check that this run still has the lock
+  ansible.builtin.import_tasks: lock_check.yml

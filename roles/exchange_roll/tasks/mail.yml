@@ -1,3 +1,6 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The next server only begins if mail flows, because the update would have the same effect there. A server that accepted
 # no mail before the update (a firewall, a front-end for the web alone) stops nothing.
@@ -6,7 +9,7 @@
   mailops.exchange.mail_test:
     recipient: "{{ exchange_roll_mail_test }}"
     failure: "{{ exchange_roll_mail_failure }}"
-    queues: "{{ exchange_roll_mail_queues }}"
-    closed: "{{ exchange_roll_mail_closed }}"
+    queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
+    closed: "{{ exchange_roll_progress.mail_closed }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
-  when: not exchange_roll_without_server
+  when: exchange_roll_mail_test | length > 0 and not exchange_roll_tools_only and not exchange_roll_rehearsal

@@ -1,8 +1,8 @@
 ---
-- name: Read the directory, where the gates have not
+- name: Read the directory, unless the preflight checks have
   ansible.builtin.import_tasks: directory.yml
 
-- name: Read the database availability groups, where the gates have not
+- name: Read the DAGs, unless the preflight checks have
   ansible.builtin.import_tasks: dags.yml
 
 # Back-ends may only get the update if the front-ends have it, and the directory does not show hotfixes. For a front-end
@@ -13,7 +13,7 @@
     verify: "{{ exchange_roll_verify_package }}"
     reach_timeout: "{{ exchange_roll_elsewhere_timeout }}"
   delegate_to: "{{ item }}"
-  loop: "{{ exchange_roll_front_ends_elsewhere }}"
+  loop: "{{ exchange_roll_outside.wanted }}"
   register: exchange_roll_elsewhere
   run_once: true
   ignore_errors: true
@@ -32,11 +32,11 @@
 # A new job of AWX has no files of the cancelled one.
 - name: Read the approved plan that was left on the servers
   mailops.exchange.approved_plan:
-  register: exchange_roll_plan_lies
+  register: exchange_roll_saved_plan
   ignore_errors: true # Without the plan, only the digest counts.
   ignore_unreachable: true
   when:
-    - exchange_roll_leaves_plan
+    - exchange_roll_saves_plan
     - approved_plan_packed | default('', true) | length == 0
     - exchange_roll_found.exchange is defined
 
@@ -49,18 +49,26 @@
     approved_digest: "{{ exchange_roll_approved_plan }}"
     approved_packed: "{{ exchange_roll_known_plans }}"
     left_out: "{{ exchange_roll_absent }}"
-    documents: "{{ exchange_roll_plan_documents }}"
-    whole: "{{ exchange_roll_show_plan or not exchange_roll_begins }}"
+    documents: "{{ exchange_roll_plan_documents | default(true) }}"
+    whole: "{{ exchange_roll_show_plan or not (exchange_roll_applies or exchange_roll_plan_known | default(false)) }}"
     mail_test: "{{ exchange_roll_mail_test }}"
     rehearsal: "{{ dress_rehearsal | default({}, true) }}"
-    rehearsed: "{{ exchange_roll_begins and not exchange_roll_rehearsal and exchange_roll_rehearsed }}"
+    rehearsed: "{{ exchange_roll_applies and not exchange_roll_rehearsal and exchange_roll_rehearsed }}"
     hooks: "{{ exchange_roll_hooks.keys() | list }}"
-    predict: "{{ exchange_roll_begins and exchange_roll_step_tasks | length == 0 }}"
+    predict: "{{ exchange_roll_applies and exchange_roll_step_tasks | length == 0 }}"
+  vars:
+    # Whether the plan is carried out at once. Only then a dress rehearsal can be required.
+    exchange_roll_applies: "{{ exchange_roll_begins | default(false) }}"
+    # Plans that the workflow has passed on, or that a job has saved
+    exchange_roll_known_plans: >-
+      {{ [approved_plan_packed] if approved_plan_packed | default('', true)
+      else exchange_roll_saved_plans.values() | map(attribute='packed', default='') | select | list }}
+    exchange_roll_saved_plans: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_saved_plan', {}) }}"
   register: exchange_roll_planned
   run_once: true
 
-# With fewer forks, some members of a set would wait for others while they are out of the rotation and not updated.
-- name: Check that all members of a load-balanced set fit into one batch
+# With fewer forks, some members of a pool would wait for others while they are drained and not updated.
+- name: Check that all members of a pool fit into one batch
   ansible.builtin.assert:
     that: item.value.hosts | length <= ansible_forks
     quiet: true
@@ -72,7 +80,7 @@
     label: "{{ item.key }}"
   run_once: true
 
-# The same applies to members of an availability group, and to single servers of several sites.
+# The same applies to members of a DAG, and to single servers of several sites.
 - name: Check that all servers that are updated at once fit into one batch
   ansible.builtin.assert:
     that: exchange_roll_largest | int <= ansible_forks
@@ -93,7 +101,7 @@
 - name: Record the plan for all servers
   ansible.builtin.set_fact:
     exchange_roll_current: "{{ exchange_roll_planned.plan }}"
-    exchange_roll_shell_servers: "{{ exchange_roll_shells_found }}"
+    exchange_roll_shell_servers: "{{ (exchange_roll_modern | mailops.exchange.remote_shell).servers }}"
   run_once: true
 
 - name: Record that the plan has predicted all steps
@@ -109,7 +117,7 @@
     exchange_roll_plan: "{{ exchange_roll_left_to_do }}"
     exchange_roll_front_waves: "{{ exchange_roll_left_to_do.waves[: exchange_roll_left_to_do.front_waves] }}"
     exchange_roll_back_waves: "{{ exchange_roll_left_to_do.waves[exchange_roll_left_to_do.front_waves :] }}"
-    exchange_roll_remaining: "{{ ansible_play_hosts_all if exchange_roll_goes_on else [] }}"
+    exchange_roll_remaining: "{{ ansible_play_hosts_all if exchange_roll_continues else [] }}"
   vars:
     exchange_roll_left_to_do: "{{ exchange_roll_planned.plan if exchange_roll_planned.steps is undefined else {'waves': [], 'front_waves': 0} }}"
   run_once: true

@@ -2,22 +2,63 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The preparations of the plan, while everything is in service. With strategy linear, all servers run the same list
-# together, so that none begins before Active Directory is prepared. A server skips parts that it does not have.
+# Prepares the servers while all are in service. With strategy linear they do so together, so that none begins before
+# Active Directory is prepared. A copy can outlast the maintenance window. After its end, a server is only prepared if
+# its interrupted update has to be finished, and Active Directory is never prepared.
 
 - name: Prepare the server
+  vars:
+    # A server with failed preflight checks only saves where its databases or virtual servers are.
+    exchange_roll_prepare: >-
+      {{ exchange_roll_current.prepare[inventory_hostname] | default([])
+      | selectattr('step', 'eq', exchange_roll_preparation) | list }}
+    exchange_roll_steps: >-
+      {{ [] if exchange_roll_prepare | length == 0 or (exchange_roll_preparation in ['prepare_directory', 'stage_package']
+      and exchange_roll_failed_checks | length > 0) else exchange_roll_prepare }}
   block:
-    # Each item holds the host's whole list, as in hook.yml. Custom tasks of one server make its list differ.
-    - name: Prepare the server
-      ansible.builtin.include_tasks: prepare_part.yml
-      loop: "{{ exchange_roll_preparations | product([exchange_roll_preparations]) | map('list') | list }}"
-      loop_control:
-        loop_var: exchange_roll_preparation
-        label: "{{ exchange_roll_part.label }}"
+    - name: Page the operator, if Active Directory is prepared by hand
+      ansible.builtin.include_tasks: notify_operator.yml
+      vars: &exchange_roll_directory_step
+        exchange_roll_preparation: prepare_directory
+      when:
+        - exchange_roll_steps | length > 0 and not exchange_roll_window_closed
+        - exchange_roll_pages and 'prepare_directory' not in exchange_roll_step_tasks
+
+    - name: Record that Active Directory stays unprepared, because the maintenance window has ended
+      ansible.builtin.set_fact:
+        exchange_roll_directory_left: true
+      vars: *exchange_roll_directory_step
+      delegate_to: localhost
+      delegate_facts: true
+      when: exchange_roll_steps | length > 0 and exchange_roll_window_closed
+
+    - name: Prepare Active Directory for a cumulative update (directory_preparation)
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+      vars: *exchange_roll_directory_step
+      when: exchange_roll_steps | length > 0 and hostvars['localhost']['exchange_roll_directory_left'] is undefined
+
+    - name: Copy the packages (update_package)
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
       vars:
-        exchange_roll_preparations: "{{ exchange_roll_current | mailops.exchange.prepare_parts(exchange_roll_step_tasks, exchange_roll_pages) }}"
-        exchange_roll_part: "{{ exchange_roll_preparation[0] }}"
-        exchange_roll_steps: "{{ exchange_roll_prepare | selectattr('step', 'eq', exchange_roll_part.word) | list }}"
+        exchange_roll_preparation: stage_package
+      when: &exchange_roll_due exchange_roll_steps | length > 0 and not exchange_roll_postponed
+
+    - name: Up to Exchange 2003, save the owners of the groups, the schema maps and the tuning (host_note and others)
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+      loop: >-
+        {{ [] if exchange_roll_postponed else exchange_roll_current.prepare[inventory_hostname] | default([])
+        | selectattr('step', 'in', ['note_owners', 'export_schema_maps', 'save_tuning']) | list }}
+      loop_control:
+        loop_var: exchange_roll_saving
+        label: "{{ exchange_roll_saving.words }}"
+      vars:
+        exchange_roll_preparation: "{{ exchange_roll_saving.step }}"
+
+    - name: Save where the databases are active, and pause the DAG's automatic failback (dag_hold)
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+      vars:
+        exchange_roll_preparation: note_databases
+      when: *exchange_roll_due
 
     - name: Record that the server is prepared
       ansible.builtin.set_fact:
@@ -25,6 +66,6 @@
 
   # The host drops out of the run. If all hosts do so, the end of the playbook does not run.
   always:
-    - name: Release the server, because it is not prepared
-      ansible.builtin.include_tasks: give_back.yml
+    - name: Release the lock, because the server is not prepared
+      ansible.builtin.include_tasks: lock_release.yml
       when: exchange_roll_prepared is undefined

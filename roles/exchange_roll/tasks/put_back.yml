@@ -1,12 +1,34 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# For `rescue`, in every topology. If an installer is still running, services that would disturb it stay stopped until
-# the next run has seen its end.
+# After a failure, in every topology: starts the services that were stopped for the update. If an installer is still
+# running, they stay stopped until the next run has seen its end. No planned step is needed, so this can run at any time.
 
 - name: Check whether the installer is still running
   mailops.exchange.exchange_info:
     updates: "{{ exchange_roll_updates }}"
   register: exchange_roll_left_running
+  when: exchange_roll_installer_ended is undefined
 
-- name: Restore the services and groups that this server's update has stopped
-  ansible.builtin.include_tasks: after_failure.yml
-  when: exchange_roll_left_running.installations.values() | select | selectattr('phase', 'in', ['armed', 'running']) | length == 0
+- name: Restore what was stopped
+  when: >-
+    exchange_roll_installer_ended is defined
+    or exchange_roll_left_running.installations.values() | select | selectattr('phase', 'in', ['armed', 'running']) | length == 0
+  block:
+    - name: Start antivirus and backup agents again
+      mailops.exchange.interfering_services:
+        state: restored
+        step: "{{ exchange_roll_put_back | combine({'step': 'start_services', 'object': inventory_hostname}) }}"
+
+    # The databases of a virtual server are upgraded with it, not with the node. Then the state file stays unfinished,
+    # and the next run completes it.
+    - name: Save that a full backup is due, if the service pack was installed
+      mailops.exchange.backup_due:
+        state: noted
+        update: "{{ item.after.backup_due }}"
+        databases: "{{ exchange_roll_databases }}"
+      loop: "{{ exchange_roll_turn.after | default([]) | selectattr('step', 'eq', 'note_backup_due') }}"
+      loop_control:
+        label: "{{ item.object }}"
+      when: not exchange_roll_current.virtual_servers[exchange_roll_turn.cluster | default('', true)] | default('', true)

@@ -3,7 +3,7 @@
 
 - name: Check that the inventory names Exchange servers
   ansible.builtin.assert:
-    that: exchange_roll_named_servers | length > 0
+    that: lookup('ansible.builtin.inventory_hostnames', exchange_roll_group) | length > 0
     quiet: true
     fail_msg: >-
       The inventory has no server for {{ exchange_roll_group }}: nothing was looked at.

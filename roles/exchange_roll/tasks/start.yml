@@ -5,28 +5,28 @@
 - name: End the play if check mode has nothing more to do
   ansible.builtin.meta: end_play
   when:
-    - not exchange_roll_goes_on
+    - not exchange_roll_continues
     - exchange_roll_mail_test | length == 0
 
-# First of all, a run claims its servers, so that two runs never take more out of service than one would.
+# First of all, a run locks its servers, so that two runs never take more out of service than one would.
 - name: Begin the run
   block:
-    - name: Claim the servers for this run
-      ansible.builtin.include_tasks: take.yml
+    - name: Lock the servers for this run
+      ansible.builtin.include_tasks: lock_acquire.yml
       when:
         - exchange_roll_current.changes
         - not exchange_roll_rehearsal
 
-    - name: Begin the run
-      ansible.builtin.import_tasks: begin.yml
+    - name: Do what comes before the first change
+      ansible.builtin.import_tasks: pre_run.yml
 
     - name: Record that the run has begun
       ansible.builtin.set_fact:
         exchange_roll_begun: true
 
   always:
-    - name: Release the servers, because the run does not begin
-      ansible.builtin.include_tasks: give_back.yml
+    - name: Release the locks, because the run does not begin
+      ansible.builtin.include_tasks: lock_release.yml
       when:
         - exchange_roll_begun is undefined
-        - exchange_roll_claimed | length > 0
+        - exchange_roll_locked | length > 0

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Earlier name of the turn, which custom playbooks may include.
+# Another name of main.yml.
 
-- name: Carry out the turn of the server
+- name: Run main.yml
   ansible.builtin.import_tasks: main.yml

@@ -2,12 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The middle part of a front-end's turn, when it is out of its load-balanced set. Every host includes every part: Ansible
-# orders the files of a looped include by the first host that names them, so a part that it skipped would come last.
+# Hands the steps of this server to the role of its topology, in exchange_roll_todo. A front-end is out of its pool by
+# now, and is updated like a single server.
 
-- name: Update the front-end
-  ansible.builtin.include_tasks: update_part.yml
-  loop: "{{ (exchange_roll_part | default(exchange_roll_parts | first)).middle }}"
+# The loop has one item, unless mailops_exchange_step_tasks replaces steps. Then the role runs up to such a step, the
+# custom tasks run, and the role continues.
+- name: Run the procedure
+  ansible.builtin.include_role:
+    name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_section.custom else exchange_roll_turn.role | replace('frontend', 'server') }}"
+    tasks_from: "{{ 'custom_step' if exchange_roll_section.custom else 'main' }}"
+    rolespec_validate: false
+  loop: "{{ exchange_roll_turns | mailops.exchange.role_steps(exchange_roll_step_tasks, exchange_roll_found, exchange_roll_stage | default('')) }}"
   loop_control:
-    loop_var: exchange_roll_middle
-    label: "{{ exchange_roll_middle.label }}"
+    loop_var: exchange_roll_section
+    label: "{{ exchange_roll_turn.role }}"
+  vars:
+    exchange_roll_todo: "{{ exchange_roll_section.of[inventory_hostname] }}"
+    exchange_roll_turns: >-
+      {{ exchange_roll_current.waves[exchange_roll_turn.wave] | map('extract', exchange_roll_current.turns) | list
+      if exchange_roll_parallel else [exchange_roll_turn] }}

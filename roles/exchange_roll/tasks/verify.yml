@@ -7,17 +7,17 @@
   register: exchange_roll_patches
   run_once: true
 
-- name: Read the database availability groups
+- name: Read the DAGs
   ansible.builtin.import_tasks: dags.yml
 
-# Otherwise the result would recommend a run that the gates refuse.
+# Otherwise the result would recommend a run that the preflight checks refuse.
 - name: Check that no copy of a database has been unhealthy since the update of its member
   ansible.builtin.assert:
-    that: exchange_roll_mend_first == ''
+    that: exchange_roll_repairs_due == ''
     quiet: true
-    fail_msg: "{{ exchange_roll_mend_first }}"
+    fail_msg: "{{ exchange_roll_repairs_due }}"
   vars:
-    exchange_roll_mend_first: "{{ exchange_roll_estate | mailops.exchange.mend_first }}"
+    exchange_roll_repairs_due: "{{ exchange_roll_estate | mailops.exchange.mend_first }}"
   run_once: true
 
 - name: Compare the servers with the updates
@@ -28,7 +28,7 @@
 
 - name: Check that nothing is left to do
   ansible.builtin.assert:
-    # A server without a turn is complete, unless only the end of its group is left.
+    # A server without steps is complete, unless only the failback of its DAG or cluster is left.
     that: >-
       exchange_roll_current.setup_at_work == []
       and (not exchange_roll_current.changes
@@ -49,9 +49,9 @@
   when: exchange_roll_found.unwell | default(none) is mapping
   block:
     - name: Check whether services and databases run by now
-      ansible.builtin.include_tasks: unwell.yml
+      ansible.builtin.include_tasks: recover_unhealthy.yml
       vars:
-        exchange_roll_only_looks: true
+        exchange_roll_read_only: true
 
     - name: Stop if something is missing
       ansible.builtin.fail:

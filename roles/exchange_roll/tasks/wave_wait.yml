@@ -3,11 +3,11 @@
 
 - name: Wait for the custom tasks before the wave
   ansible.builtin.wait_for:
-    timeout: "{{ exchange_roll_wave_interval }}"
+    timeout: "{{ exchange_roll_wave_interval | default(5) }}"
   delegate_to: localhost
   check_mode: false
-  when: exchange_roll_wave_pending
+  when: exchange_roll_progress.wave_pending
 
 - name: Check again whether the wave has begun
   ansible.builtin.include_tasks: wave_wait.yml
-  when: exchange_roll_wave_pending
+  when: exchange_roll_progress.wave_pending

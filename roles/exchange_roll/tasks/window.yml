@@ -1,8 +1,12 @@
 ---
 # Before the servers are read, because their state at the beginning of the window counts.
 - name: Wait for the beginning of the maintenance window
-  when: exchange_roll_window_in | float > 0
+  when: exchange_roll_wait | float > 0
   run_once: true
+  vars:
+    exchange_roll_wait: >-
+      {{ 0 if exchange_roll_rehearsal or not exchange_roll_start_after
+      else exchange_roll_start_after | mailops.exchange.moment - now().timestamp() }}
   block:
     - name: Report until when nothing happens
       ansible.builtin.debug:
@@ -10,7 +14,7 @@
           The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then: no server is read or
           changed before. To call it off, stop this run.
 
-    - name: Record when the statements were made, because their age counts
+    - name: Record when the confirmations were given, because their age counts
       ansible.builtin.set_fact:
         exchange_roll_stated_at: "{{ stated_at | default(now().timestamp(), true) }}"
 
@@ -18,6 +22,6 @@
     # five minutes (https://github.com/ansible/awx/issues/12530).
     - name: Wait for the beginning of the maintenance window
       ansible.builtin.wait_for:
-        timeout: "{{ [[exchange_roll_window_in | float | round(0, 'ceil') | int, 0] | max, 180] | min }}"
-      loop: "{{ range(0, exchange_roll_window_in | float | round(0, 'ceil') | int, 180) | list }}"
+        timeout: "{{ [[exchange_roll_wait | float | round(0, 'ceil') | int, 0] | max, 180] | min }}"
+      loop: "{{ range(0, exchange_roll_wait | float | round(0, 'ceil') | int, 180) | list }}"
       delegate_to: localhost

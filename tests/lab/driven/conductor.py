@@ -380,6 +380,7 @@ class Conductor:
         A host that includes it several times runs it as often.
         """
         every = (*place.conditions, *conditions(node)) if word.startswith("include") else ()
+        hosts = hosts[:1] if node.get("run_once") else hosts
         together: dict[tuple[str, str, int], tuple[Any, dict[str, Any], list[str]]] = {}
         for host in hosts:
             scope, times = Scope(self, host, place, node.get("vars")), Counter[tuple[str, str]]()
@@ -431,7 +432,7 @@ class Conductor:
                 if unknown:
                     raise Unknown(f"{word} with {', '.join(unknown)}")
                 given = evaluate(arguments, each)
-                found.append(((given["name"], given.get("tasks_from", "main")), more))
+                found.append(((given["name"], given.get("tasks_from", "main").removesuffix(".yml")), more))
         return found
 
 

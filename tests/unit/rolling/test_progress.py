@@ -91,19 +91,17 @@ def test_the_members_of_a_set_go_together(said: dict[str, Any], key: str) -> Non
 
 
 @pytest.mark.parametrize(
-    ("last", "updated"),
+    ("result", "more", "updated"),
     [
-        ({}, []),
-        ({"verify_host": True}, []),
-        ({"verify_host": False}, ["fe1"]),
-        ({"verify_host": False, "end_maintenance": True}, ["fe1"]),
-        # Another task file came between them, so each had a loop of its own.
-        ({"check_after": True}, ["fe1"]),
+        ({"skipped": True}, {}, []),
+        ({"failed": True}, {}, []),
+        ({"failed": False}, {}, ["fe1"]),
+        # The role has continued after a custom step.
+        ({"skipped": True}, {"exchange_roll_version_checked": True}, ["fe1"]),
     ],
 )
-def test_who_has_shown_the_update_is_updated_whatever_fails_then(last: dict[str, bool], updated: list[str]) -> None:
-    items = [{"item": {"step": step}, "failed": failed} for step, failed in last.items()]
-    assert stands("fe2", fe1={"exchange_roll_verified": {"results": items}})["updated"] == updated
+def test_a_checked_version_counts_whatever_fails_then(result: Any, more: dict[str, bool], updated: list[str]) -> None:
+    assert stands("fe2", fe1={"exchange_roll_verified": result, **more})["updated"] == updated
 
 
 def test_what_took_no_mail_before_is_told_once() -> None:

@@ -13,8 +13,6 @@ import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.driven import conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
-from ansible_collections.mailops.exchange.tests.lab.driven.roles import Place, role
-from ansible_collections.mailops.exchange.tests.lab.driven.scopes import Scope
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
 NAMES = ("n1", "n2")
@@ -48,7 +46,7 @@ def conduct(
     """Return a run that has claimed all hosts. ``variables`` override those of the role."""
     inventory = {"all": {"children": {"exchange_servers": {"hosts": {name: {} for name in hosts}}}}}
     claims = {"results": [{"item": name} for name in hosts]}
-    known = {"exchange_roll_claims": claims, "exchange_roll_rehearsal": False, "exchange_roll_hooks": {}}
+    known = {"exchange_roll_locks": claims, "exchange_roll_rehearsal": False, "exchange_roll_hooks": {}}
     return Conductor(inventory, doer or Doer(lambda *unused: {}), Deaf(), extra=known | variables, limit=limit)
 
 
@@ -58,20 +56,6 @@ def take(monkeypatch: pytest.MonkeyPatch, run: Conductor, file: str) -> Conducto
     monkeypatch.setattr(conductor, "plays", lambda playbook: [{"hosts": "exchange_servers", "tasks": [task]}])
     run.run("apply")
     return run
-
-
-@pytest.mark.parametrize("exchange", [{"services": {"MSExchangeIS": {}}}, {"role": "tools"}])
-def test_what_takes_a_server_out_of_service_is_known_of_one_without_a_turn(exchange: dict[str, Any]) -> None:
-    """Before ansible-core 2.19 all options are evaluated for each part, here for databases that move home."""
-    run = conduct(
-        exchange_roll_current={"turns": {}},
-        exchange_roll_found={"exchange": exchange},
-        exchange_roll_shell={},
-        exchange_roll_updates=["exchange-2026-10-su"],
-    )
-    place = Place(roles=(role("exchange_roll"),))
-    found = Scope(run, "n1", place, item={"item": {"step": "move_database_home"}}).find("exchange_roll_tasks")
-    assert found["move_database_home"]["options"] == {"steps": [{"step": "move_database_home"}]}
 
 
 @pytest.mark.parametrize(("place", "silent"), [("before_run", NAMES), ("before_turn", ("n1",))])
@@ -89,27 +73,18 @@ def test_what_is_done_for_the_whole_run_may_last_for_all_of_its_servers(
 
 def test_who_waits_for_a_wave_to_begin_may_be_silent(monkeypatch: pytest.MonkeyPatch) -> None:
     doer = Doer(lambda *unused: {"other": None})
-    first = {"exchange_roll_wave_first": "n1", "exchange_roll_wave_pending": False}
-    run = conduct(doer, exchange_roll_turn={"wave": 0}, **first)
-    take(monkeypatch, run, "wave")
+    first = {"exchange_roll_progress": {"wave_first": "n1", "wave_pending": False}}
+    run = conduct(
+        doer, exchange_roll_turn={"wave": 0, "steps": []}, exchange_roll_hooks={"after_wave": "unused.yml"}, **first
+    )
+    take(monkeypatch, run, "before_server")
     assert [options["silent"] for unused, host, options in doer.asked if host == "n2"] == [True, False]
 
 
 def test_whoever_pages_somebody_leaves_a_server_that_was_taken_over(monkeypatch: pytest.MonkeyPatch) -> None:
     called = [{"computer": "N1", "task": "install"}]
-    run = conduct(Doer(lambda *unused: ROSSI), exchange_roll_called=called)
-    assert take(monkeypatch, run, "attention").failed == {*NAMES}
-
-
-def test_a_look_that_saw_nothing_hides_no_earlier_one(monkeypatch: pytest.MonkeyPatch) -> None:
-    looks = {"n1": {}, "n2": {"at": 1.0}}
-    run = conduct(
-        Doer(lambda word, host: {"look": looks[host]}),
-        exchange_roll_together=[{"step": "check_before"}],
-        exchange_roll_tasks={"check_before": {"module": "server_check", "options": {}}},
-    )
-    take(monkeypatch, run, "out_of_service")
-    assert [run.facts[name].get("exchange_roll_well_before") for name in NAMES] == [None, {"at": 1.0}]
+    run = conduct(Doer(lambda *unused: ROSSI), exchange_roll_called=called, exchange_roll_already_called=True)
+    assert take(monkeypatch, run, "notify_operator").failed == {*NAMES}
 
 
 def test_a_group_that_was_taken_over_is_left_to_the_other_run(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -117,6 +92,6 @@ def test_a_group_that_was_taken_over_is_left_to_the_other_run(monkeypatch: pytes
     hosts = sorted(plan["turns"])
     doer = Doer(lambda word, host: ROSSI if (word, host) == ("server_claim", "ex1") else {"other": None})
     run = conduct(doer, hosts, exchange_roll_current=plan, exchange_roll_shell={})
-    take(monkeypatch, run, "close")
+    take(monkeypatch, run, "cleanup")
     released = {options["dag"] for word, unused, options in doer.asked if word == "dag_hold"}
     assert released == {"DAG2"}

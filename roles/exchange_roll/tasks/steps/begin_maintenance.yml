@@ -2,5 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Drain the server and take it out of service
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/out_of_service.yml"
+- name: Drain the transport, and put the server into maintenance mode
+  mailops.exchange.server_maintenance:
+    state: entered
+    hand_to: "{{ [] if exchange_roll_turn.cluster else exchange_roll_turn.hand_to | default([]) }}"
+    at_once: "{{ exchange_roll_turn.at_once | default([]) }}"
+    step: "{{ exchange_roll_step }}"
+  module_defaults:
+    mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"

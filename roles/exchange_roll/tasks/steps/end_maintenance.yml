@@ -2,5 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Return the server to service, and wait until it and its database copies are healthy
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/into_service.yml"
+- name: Take the server out of maintenance mode, and wait until its database copies are healthy
+  mailops.exchange.server_maintenance:
+    state: left
+    databases: false
+    tell_only: "{{ ['databases', 'copies'] | difference(exchange_roll_stop_on) }}"
+    step: "{{ exchange_roll_step }}"
+  module_defaults:
+    mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Take the server out of its load-balanced set
+- name: Take the server out of its load balancer's pool
   ansible.builtin.import_role:
     name: mailops.exchange.load_balancing
     tasks_from: leave

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Record where the databases are active, and keep their group from moving them
+- name: Save where the databases are active, and pause the DAG's automatic failback
   mailops.exchange.dag_hold:
     dag: "{{ item.object }}"
     databases: "{{ item.after.databases }}"

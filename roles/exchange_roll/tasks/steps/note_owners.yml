@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Record the owners of the groups, and their possible owners
+- name: Save the owners of the groups, and their possible owners
   mailops.exchange.host_note:
     owners: "{{ item.after.owners }}"
     possible_owners: "{{ item.after.possible_owners }}"

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# One member does this for all. The others remove their notes in parallel at the end of the run (close.yml).
-- name: Let the group move its databases home by itself again
+# One member does this for all. The others remove their state files in parallel at the end of the run (cleanup.yml).
+- name: Resume the DAG's automatic failback
   mailops.exchange.dag_hold:
     state: released
     dag: "{{ item.object }}"

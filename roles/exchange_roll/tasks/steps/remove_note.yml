@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Without the notes, the next run does not repeat the failover test.
-- name: Remove the record of the owners
+# Without these files, the next run does not repeat the failover test.
+- name: Remove the state files of the nodes
   mailops.exchange.host_note:
     state: absent
     step: "{{ item }}"

@@ -10,4 +10,4 @@
   loop: "{{ exchange_roll_steps }}"
   loop_control:
     label: "{{ item.object }}"
-  when: not exchange_roll_closed_for_it # The maintenance window may end between two packages.
+  when: not exchange_roll_postponed # The maintenance window may end between two packages.

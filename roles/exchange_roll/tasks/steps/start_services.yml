@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Start the services that were stopped for the update
+- name: Start antivirus and backup agents again
   mailops.exchange.interfering_services:
     state: restored
     step: "{{ item }}"

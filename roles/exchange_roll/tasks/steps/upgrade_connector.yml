@@ -6,8 +6,13 @@
 - name: Upgrade Active Directory Connector from the service pack
   mailops.exchange.connector_upgrade:
     updates: "{{ exchange_roll_updates }}"
-    maps_stated: "{{ exchange_roll_connector_stated }}"
+    maps_stated: "{{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden) is ansible.builtin.truthy }}"
     verify: "{{ exchange_roll_verify_package }}"
     call: "{{ exchange_roll_call }}"
     step: "{{ omit if exchange_roll_call == 'only' else exchange_roll_step }}"
+  vars:
+    # The preflight check of the connector's maps may have passed by a confirmation or an override.
+    exchange_roll_connector_check: >-
+      {{ exchange_roll_gates | default([]) | selectattr('id', 'eq', 'connector') | selectattr('host', 'eq', inventory_hostname)
+      | first | default({'statement': none, 'overridden': none}) }}
   register: exchange_roll_asked

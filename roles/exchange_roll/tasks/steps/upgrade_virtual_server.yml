@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The upgrade has to run on the node that owns the virtual server (otherwise it fails with c1037b44). That is not the
-# node of the turn if only another updated node is a possible owner.
+# current node if only another updated node is a possible owner.
 - name: Upgrade the virtual server on the updated node (KB 328839, clusters)
   mailops.exchange.virtual_server:
     group: "{{ exchange_roll_step.object }}"

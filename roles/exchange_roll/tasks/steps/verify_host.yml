@@ -2,5 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Since Exchange 2013, the build alone shows the update.
 - name: Check that the server has the update and its services run
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/into_service.yml"
+  mailops.exchange.exchange_info:
+    updates: "{{ omit if exchange_roll_turn.shells is defined else exchange_roll_updates }}"
+    step: "{{ exchange_roll_step }}"
+  register: exchange_roll_verified

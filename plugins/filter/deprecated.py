@@ -1,0 +1,51 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Filters that list task files of the role exchange_roll. The roles no longer use them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from itertools import groupby
+from typing import Any
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import SAME, Step, all_steps
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import title
+
+_PREPARATIONS = "prepare_directory stage_package note_owners export_schema_maps save_tuning note_databases"
+
+
+def turn_parts(plan: Mapping[str, Any], name: str, found: Any, now: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the one part that updates a server, or skips it, with all of its steps."""
+    return [{"file": "main.yml", "host": name, "steps": all_steps(plan["turns"][name]), "label": "Update the server"}]
+
+
+def prepare_parts(plan: Mapping[str, Any], own: Collection[str], pages: bool) -> list[dict[str, Any]]:
+    """Return a part for each kind of preparation in the plan."""
+    planned = {step["step"] for steps in plan["prepare"].values() for step in steps}
+    parts = []
+    for word in filter(planned.__contains__, _PREPARATIONS.split()):
+        if pages and word == "prepare_directory" and word not in own:
+            parts.append({"file": "notify_operator.yml", "word": word, "label": "Page the operator for it"})
+        parts.append({"file": _file(word, own), "word": word, "label": title(word)})
+    return parts
+
+
+def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list[dict[str, Any]]:
+    """Return a part for consecutive steps of a failback that have the same file, and one for each custom step."""
+    mine = [step for step in steps if step["step"] != "remove_databases_note" or step["host"] == name]
+    groups = groupby(mine, lambda step: (_file(step["step"], own), step["step"] in own and step["index"]))
+    parts = [(key[0], list(group)) for key, group in groups]
+    return [{"host": name, "file": file, "steps": each, "label": title(each[0]["step"])} for file, each in parts]
+
+
+def _file(word: str, own: Collection[str]) -> str:
+    return "custom_step.yml" if word in own else f"steps/{SAME.get(word, word)}.yml"
+
+
+class FilterModule:
+    """Filters of this file, for Ansible."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Return the filters by name."""
+        return {"turn_parts": turn_parts, "prepare_parts": prepare_parts, "finish_parts": finish_parts}

@@ -1,0 +1,62 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# One Exchange virtual server (EVS). No upgrade is started by hand: it moves online, its System Attendant upgrades it on
+# the updated node, and then the store upgrades the databases, which can take hours.
+
+- name: Allow the virtual server on the updated node, if an earlier run has restricted it
+  mailops.exchange.cluster_owners:
+    resource: "{{ item.resource }}"
+    nodes: "{{ item.nodes }}"
+    step: "{{ item }}"
+  loop: "{{ exchange2000_cluster_evs.restore_owners | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Move the group to the updated node
+  mailops.exchange.cluster_group:
+    name: "{{ item.object }}"
+    node: "{{ item.node }}"
+    timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
+    step: "{{ item }}"
+  loop: "{{ exchange2000_cluster_evs.move_group | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Bring the virtual server online for its upgrade, if it was offline
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange2000_cluster_evs.group }}"
+    state: online
+    timeout: "{{ exchange_roll_online_timeout }}"
+    step: "{{ exchange2000_cluster_evs.bring_online_to_upgrade }}"
+  when: exchange2000_cluster_evs.bring_online_to_upgrade is defined
+
+# Not before the upgrade: if the System Attendant fails (events 2146 and 2065), the cluster moves the group back to its
+# previous node. Afterwards, a failover to a node without the update would end with event 1025.
+- name: Keep the virtual server on updated nodes
+  mailops.exchange.cluster_owners:
+    resource: "{{ item.resource }}"
+    nodes: "{{ item.nodes }}"
+    step: "{{ item }}"
+  loop: "{{ exchange2000_cluster_evs.limit_owners | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Bring the virtual server online, if it is still offline
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange2000_cluster_evs.group }}"
+    state: online
+    timeout: "{{ exchange_roll_online_timeout }}"
+    step: "{{ exchange2000_cluster_evs.bring_online }}"
+  when: exchange2000_cluster_evs.bring_online is defined
+
+- name: Check that the virtual server is online on the updated node, and that the directory shows its version
+  mailops.exchange.virtual_server:
+    state: verified
+    group: "{{ exchange2000_cluster_evs.group }}"
+    owner: "{{ exchange2000_cluster_evs.verify_virtual_server.after.owner }}"
+    update: "{{ exchange_roll_cluster_update }}"
+    timeout: "{{ exchange_roll_group_timeout }}"
+    step: "{{ exchange2000_cluster_evs.verify_virtual_server }}"
+  when: exchange2000_cluster_evs.verify_virtual_server is defined

@@ -1,0 +1,34 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# After the last node of a cluster, also of Exchange 2000. One of Exchange 5.5 has no failover test.
+
+- name: Allow the virtual servers on all their nodes again
+  mailops.exchange.cluster_owners:
+    resource: "{{ item.resource }}"
+    nodes: "{{ item.nodes }}"
+    step: "{{ item }}"
+  loop: "{{ exchange_roll_todo.restore_owners | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Test the failover of each virtual server, and move every group to its preferred node
+  mailops.exchange.cluster_group:
+    name: "{{ item.object }}"
+    node: "{{ item.node }}"
+    timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
+    step: "{{ item }}"
+  loop: "{{ exchange_roll_todo.move_group | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+# Without these files, the next run does not repeat the failover test.
+- name: Remove the state files of the nodes (host_note)
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: steps/remove_note
+    rolespec_validate: false
+  vars:
+    exchange_roll_steps: "{{ exchange_roll_todo.remove_note }}"
+  when: exchange_roll_todo.remove_note is defined

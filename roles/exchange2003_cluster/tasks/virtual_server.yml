@@ -1,0 +1,80 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# One Exchange virtual server (EVS). Its users have no mail from the first task until its resources are online.
+
+- name: Take every resource offline except IP Address, Network Name and Physical Disk
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange2003_cluster_evs.group }}"
+    state: offline
+    step: "{{ exchange2003_cluster_evs.take_offline }}"
+  when: exchange2003_cluster_evs.take_offline is defined
+
+- name: Allow the virtual server on the updated node, if an earlier run has restricted it
+  mailops.exchange.cluster_owners:
+    resource: "{{ item.resource }}"
+    nodes: "{{ item.nodes }}"
+    step: "{{ item }}"
+  loop: "{{ exchange2003_cluster_evs.restore_owners | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Move the group to the updated node
+  mailops.exchange.cluster_group:
+    name: "{{ item.object }}"
+    node: "{{ item.node }}"
+    timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
+    step: "{{ item }}"
+  loop: "{{ exchange2003_cluster_evs.move_group | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Page the operator for the upgrade
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: notify_operator
+    rolespec_validate: false
+  vars:
+    exchange_roll_steps: ["{{ exchange2003_cluster_evs.upgrade_virtual_server }}"]
+  when: exchange2003_cluster_evs.upgrade_virtual_server is defined and exchange_roll_pages
+
+# On the node that owns it: elsewhere the upgrade fails with c1037b44.
+- name: Upgrade the virtual server
+  mailops.exchange.virtual_server:
+    group: "{{ exchange2003_cluster_evs.group }}"
+    update: "{{ exchange2003_cluster_evs.upgrade_virtual_server['update'] }}"
+    method: "{{ exchange_roll_upgrade_method }}"
+    command: "{{ exchange_roll_upgrade_command }}"
+    call: "{{ exchange_roll_call }}"
+    step: "{{ exchange2003_cluster_evs.upgrade_virtual_server }}"
+  delegate_to: "{{ exchange2003_cluster_evs.upgrade_virtual_server.node_host | default(omit) }}"
+  register: exchange_roll_asked # noqa: var-naming[no-role-prefix]
+  when: exchange2003_cluster_evs.upgrade_virtual_server is defined
+
+# A failover to a node without the update would end with event 1025.
+- name: Keep the virtual server on updated nodes
+  mailops.exchange.cluster_owners:
+    resource: "{{ item.resource }}"
+    nodes: "{{ item.nodes }}"
+    step: "{{ item }}"
+  loop: "{{ exchange2003_cluster_evs.limit_owners | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Bring the resources online
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange2003_cluster_evs.group }}"
+    state: online
+    timeout: "{{ exchange_roll_online_timeout }}"
+    step: "{{ exchange2003_cluster_evs.bring_online }}"
+  when: exchange2003_cluster_evs.bring_online is defined
+
+- name: Check that the virtual server is online on the updated node
+  mailops.exchange.cluster_info:
+    expect:
+      group: "{{ exchange2003_cluster_evs.group }}"
+      owner: "{{ exchange2003_cluster_evs.verify_virtual_server.after.owner }}"
+      state: online
+    step: "{{ exchange2003_cluster_evs.verify_virtual_server }}"
+  when: exchange2003_cluster_evs.verify_virtual_server is defined

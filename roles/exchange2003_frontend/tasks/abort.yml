@@ -1,0 +1,23 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# A member cannot leave the pool. No member is updated, and those that have left return.
+
+- name: Return to the pool, and stop
+  block:
+    - name: Put the front-end back into the pool
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: steps/join_rotation
+        rolespec_validate: false
+      vars:
+        exchange_roll_steps: [{before: {rotation: out}}]
+      when: exchange2003_frontend_leave | length > 0
+
+  always:
+    - name: Stop the run with the reason
+      ansible.builtin.fail:
+        msg: >-
+          {{ exchange2003_frontend_failure | default('The set ' ~ exchange_roll_turn.set ~ ' is not updated in this run, because '
+          ~ exchange2003_frontend_staying | join(', ') ~ ' cannot leave the rotation. Mend that and start the run again.') }}

@@ -1,0 +1,42 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The group of Exchange. After a service pack it is only checked, because Setup has brought it online.
+
+- name: Take Exchange offline, because the group moves only offline
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange55_cluster_evs.group }}"
+    state: offline
+    step: "{{ exchange55_cluster_evs.take_offline }}"
+  when: exchange55_cluster_evs.take_offline is defined
+
+- name: Move the group to its original node
+  mailops.exchange.cluster_group:
+    name: "{{ item.object }}"
+    node: "{{ item.node }}"
+    timeout: "{{ exchange_roll_database_timeout if item.upgrades | default(false) else exchange_roll_group_timeout }}"
+    step: "{{ item }}"
+  loop: "{{ exchange55_cluster_evs.move_group | default([]) }}"
+  loop_control:
+    label: "{{ item.words }}"
+
+- name: Bring the resources online
+  mailops.exchange.cluster_resource:
+    group: "{{ exchange55_cluster_evs.group }}"
+    state: online
+    timeout: "{{ exchange_roll_online_timeout }}"
+    step: "{{ exchange55_cluster_evs.bring_online }}"
+  when: exchange55_cluster_evs.bring_online is defined
+
+# Only the node itself shows the version of Exchange 5.5.
+- name: Check that Exchange is online with the new version
+  mailops.exchange.cluster_info:
+    expect:
+      group: "{{ exchange55_cluster_evs.group }}"
+      owner: "{{ exchange55_cluster_evs.verify_virtual_server.after.owner }}"
+      state: online
+      version: "{{ exchange55_cluster_evs.verify_virtual_server.after.version }}"
+    step: "{{ exchange55_cluster_evs.verify_virtual_server }}"
+  delegate_to: "{{ exchange55_cluster_evs.verify_virtual_server.node_host | default(omit) }}"
+  when: exchange55_cluster_evs.verify_virtual_server is defined

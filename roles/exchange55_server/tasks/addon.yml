@@ -1,0 +1,22 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Page the operator, if the add-on is upgraded by hand
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: notify_operator
+    rolespec_validate: false
+  vars:
+    exchange_roll_steps: ["{{ exchange55_server_addon }}"]
+  when: exchange_roll_pages
+
+- name: Upgrade the add-on from the service pack
+  mailops.exchange.exchange_addon:
+    name: "{{ exchange55_server_addon.object }}"
+    updates: ["{{ exchange55_server_addon['update'] }}"]
+    command: "{{ exchange_roll_addon_commands[exchange55_server_addon.object] | default(omit) }}"
+    verify: "{{ exchange_roll_verify_package }}"
+    call: "{{ exchange_roll_call }}"
+    step: "{{ exchange55_server_addon }}"
+  register: exchange_roll_asked # noqa: var-naming[no-role-prefix]

@@ -1,0 +1,22 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# After the last member of the DAG.
+
+- name: Fail the databases back to their preferred servers
+  mailops.exchange.database_move:
+    steps: "{{ exchange_roll_todo.move_database }}"
+  module_defaults:
+    mailops.exchange.database_move: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.move_database is defined
+
+# One member does this for all. The others remove their state files at the end of the run.
+- name: Resume the DAG's automatic failback
+  mailops.exchange.dag_hold:
+    state: released
+    dag: "{{ exchange_roll_todo.remove_databases_note.object }}"
+    step: "{{ exchange_roll_todo.remove_databases_note }}"
+  module_defaults:
+    mailops.exchange.dag_hold: "{{ exchange_roll_shell }}"
+  when: exchange_roll_todo.remove_databases_note is defined

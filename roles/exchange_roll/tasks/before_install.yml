@@ -1,0 +1,62 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# What may have to come before an installer; see install.yml.
+
+- name: Record whether the previous Setup has asked for the restart that follows this one
+  ansible.builtin.set_fact:
+    exchange_roll_restart_due: "{{ exchange_roll_restart_due | default(false) or exchange_roll_installed.restart_required | default(false, true) }}"
+  when: exchange_roll_one.shares_restart is defined
+
+# Other hosts of the wave may have failed since this one began. A running installer is waited for in any case.
+- name: Stop if another server has failed
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_failed_hosts | join(', ') }}. Mend
+      that and start the run again: it goes on from here.
+  vars:
+    exchange_roll_failed_hosts: "{{ (exchange_roll_progress.failing + exchange_roll_progress.dropped) | unique }}"
+  when:
+    - exchange_roll_one.first is defined and exchange_roll_turn.install and not exchange_roll_under_way
+    - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1
+    - exchange_roll_failed_hosts | length > 0
+
+- name: Stop the Cluster service, if the previous restart has started it
+  ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+  vars:
+    exchange_roll_steps: ["{{ exchange_roll_one.stop_cluster_service }}"]
+  when: exchange_roll_one.stop_cluster_service is defined
+
+- name: Stop if the previous update has failed on another member of the pool
+  ansible.builtin.fail:
+    msg: >-
+      {{ exchange_roll_one.install_update.object }} is not begun on {{ inventory_hostname }}, because of
+      {{ exchange_roll_progress.set_failing | join(', ') }}. Mend that and start the run again: it goes on from here.
+  when:
+    - exchange_roll_one.install_update is defined and exchange_roll_turn.mates | length > 1 and not exchange_roll_under_way
+    - exchange_roll_progress.set_failing | length > 0
+
+- name: Run the custom tasks before the installation
+  ansible.builtin.include_tasks: hook.yml
+  vars:
+    exchange_roll_hook: before_installation
+    exchange_roll_steps: ["{{ exchange_roll_one.install_update }}"]
+  when: exchange_roll_one.install_update is defined and 'before_installation' in exchange_roll_hooks
+
+# If one of them does not respond, update_install refuses to start.
+- name: Read what the other nodes of an Exchange 5.5 cluster are doing
+  mailops.exchange.update_install:
+    update: "{{ exchange_roll_one.install_update.object }}"
+    state: observed
+  loop: "{{ exchange_roll_turn.beside if exchange_roll_one.install_update is defined and not exchange_roll_rehearsal else [] }}"
+  register: exchange_roll_peer_states
+  delegate_to: "{{ item }}"
+  ignore_errors: true
+  ignore_unreachable: true
+
+- name: Page the operator, if Setup is run by hand
+  ansible.builtin.include_tasks: notify_operator.yml
+  vars:
+    exchange_roll_steps: ["{{ exchange_roll_one.install_update }}"]
+  when: exchange_roll_one.install_update is defined and exchange_roll_pages and 'install_update' not in exchange_roll_step_tasks

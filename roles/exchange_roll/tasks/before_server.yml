@@ -1,0 +1,75 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The first host of a wave runs its custom tasks. The others wait for it, because strategy free would not hold them back.
+- name: Run the custom tasks between two waves
+  when: "'before_wave' in exchange_roll_hooks or 'after_wave' in exchange_roll_hooks"
+  vars:
+    # After the end of the maintenance window, only work in progress is finished.
+    exchange_roll_only_finishes: "{{ exchange_roll_window_closed and not exchange_roll_postponed }}"
+  block:
+    - name: Begin the wave
+      when: inventory_hostname == exchange_roll_progress.wave_first
+      block:
+        - name: Run the custom tasks after the previous wave
+          ansible.builtin.include_tasks: hook.yml
+          vars:
+            exchange_roll_hook: after_wave
+            exchange_roll_wave: "{{ exchange_roll_turn.wave | int - 1 }}"
+          when:
+            - exchange_roll_turn.wave | int > 0
+            - "'after_wave' in exchange_roll_hooks"
+            - not exchange_roll_only_finishes
+
+        - name: Run the custom tasks before the wave
+          ansible.builtin.include_tasks: hook.yml
+          vars:
+            exchange_roll_hook: before_wave
+            exchange_roll_wave: "{{ exchange_roll_turn.wave | int }}"
+          when:
+            - "'before_wave' in exchange_roll_hooks"
+            - not exchange_roll_only_finishes
+
+        - name: Record that the wave has begun
+          ansible.builtin.set_fact:
+            exchange_roll_wave_begun: true
+
+    - name: Announce that the server will get no heartbeat for a while
+      ansible.builtin.import_tasks: lock_check.yml
+      vars:
+        exchange_roll_silent: true
+      when: inventory_hostname != exchange_roll_progress.wave_first
+
+    - name: Wait until the wave has begun
+      ansible.builtin.include_tasks: wave_wait.yml
+      when: inventory_hostname != exchange_roll_progress.wave_first
+
+    - name: Check that this run still has the lock
+      ansible.builtin.import_tasks: lock_check.yml
+
+    - name: Stop if something failed before the wave
+      ansible.builtin.fail:
+        msg: "{{ inventory_hostname }} is left as it is: what runs before the wave failed on {{ exchange_roll_progress.wave_first }}."
+      when:
+        - hostvars[exchange_roll_progress.wave_first].exchange_roll_wave_begun is undefined
+        - not exchange_roll_only_finishes
+
+- name: Run the custom tasks before this server
+  ansible.builtin.include_tasks: hook.yml
+  vars:
+    exchange_roll_hook: before_turn
+  when: "'before_turn' in exchange_roll_hooks"
+
+# A host without WinRM cannot compute hashes. The whole package is read back, which takes minutes, and must not happen
+# while mail is down.
+- name: Verify the packages before anything is stopped
+  mailops.exchange.update_install:
+    state: proved
+    update: "{{ item }}"
+    verify: "{{ exchange_roll_verify_package }}"
+  loop: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list }}"
+  register: exchange_roll_proved
+  when:
+    - ansible_connection | default('') == 'mailops.exchange.rpc'
+    - not exchange_roll_under_way and not exchange_roll_rehearsal

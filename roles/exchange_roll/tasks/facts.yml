@@ -1,0 +1,37 @@
+---
+# Read-only. There is no other state than the result, from which an interrupted run is continued. If the play sets
+# ignore_unreachable, an unreachable server stays in it, and the result says so. exchange_roll_lookback has the hours of
+# the event log that the preflight checks need.
+
+- name: Ask the load balancer for the state of the server
+  ansible.builtin.include_role:
+    name: mailops.exchange.load_balancing
+    tasks_from: look
+    rolespec_validate: false
+  when:
+    - exchange_roll_load_balanced | length > 0
+    - exchange_roll_rotation_method == 'hook'
+
+# If a cluster cannot be read, the preflight checks and the plan refuse it with the reason.
+- name: Read the server, its cluster and its services
+  mailops.exchange.host_look:
+    updates: "{{ exchange_roll_updates }}"
+    verify: "{{ exchange_roll_verify_package }}"
+    settle: "{{ exchange_roll_group_timeout }}"
+    set: "{{ exchange_roll_load_balanced }}"
+    method: "{{ exchange_roll_rotation_method }}"
+    said: "{{ mailops_exchange_rotation_state | default(omit) }}"
+    front_end: "{{ omit if exchange_roll_front_end in [none, ''] else exchange_roll_front_end }}"
+    leave_connector: "{{ exchange_roll_connector == 'leave' }}"
+    lookback: "{{ exchange_roll_lookback | default(omit) }}"
+    reach_timeout: "{{ exchange_roll_reach_timeout }}"
+  register: exchange_roll_looked
+
+- name: Record what was found
+  ansible.builtin.set_fact:
+    exchange_roll_found: "{{ exchange_roll_looked.found | default(exchange_roll_lost) }}"
+    exchange_roll_rotation: "{{ exchange_roll_looked.rotation | default(none) }}"
+  vars:
+    exchange_roll_lost:
+      unreachable: "{{ exchange_roll_looked.msg | default('it told nothing') }}"
+      remedy: "{{ exchange_roll_looked.remedy | default('') }}"

@@ -1,0 +1,32 @@
+---
+# Fails back in a DAG or cluster, on the host that the plan names in `finish` (`by`). Normally its last server has done
+# that already. This file is for those that an earlier run has left, and for those that had to wait.
+
+- name: Fail back where that is still open
+  when:
+    - exchange_roll_finish_done is undefined
+    - exchange_roll_finish_failed is undefined
+  block:
+    - name: Check whether the run may continue
+      ansible.builtin.set_fact:
+        exchange_roll_blocked_by: "{{ exchange_roll_progress.finish_waits }}"
+        exchange_roll_left_out: "{{ exchange_roll_window_closed }}"
+
+    - name: Skip, because of a failure
+      ansible.builtin.debug:
+        msg: >-
+          Nothing moves home yet. Not done: {{ exchange_roll_blocked_by | join(', ') }}. Start the run again when what has failed is
+          mended: it goes on from here.
+      when: exchange_roll_blocked_by | length > 0
+
+    - name: Skip, because the maintenance window has ended
+      ansible.builtin.debug:
+        msg: >-
+          Nothing moves home yet: the maintenance window ended at {{ exchange_roll_stop_after }}. The next run goes on from here.
+      when:
+        - exchange_roll_left_out
+        - exchange_roll_blocked_by | length == 0
+
+    - name: Fail back
+      ansible.builtin.include_tasks: failback_steps.yml
+      when: exchange_roll_blocked_by == [] and not exchange_roll_left_out

@@ -1,0 +1,39 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Fails back in a DAG or cluster whose servers are all updated, and restores the settings that the run has changed there.
+# The tasks are in exchange_dag/tasks/failback.yml and, for the clusters of all versions, in that of exchange2003_cluster.
+
+- name: Fail back
+  block:
+    # The loop has one item, unless mailops_exchange_step_tasks replaces steps.
+    - name: Run the failback of the topology
+      ansible.builtin.include_role:
+        name: "mailops.exchange.{{ 'exchange_roll' if exchange_roll_section.custom else 'exchange_dag' if exchange_roll_dag else 'exchange2003_cluster' }}"
+        tasks_from: "{{ 'custom_step' if exchange_roll_section.custom else 'failback' }}"
+        rolespec_validate: false
+      loop: "{{ [{'host': inventory_hostname, 'steps': exchange_roll_failback_steps}] | mailops.exchange.role_steps(exchange_roll_step_tasks) }}"
+      loop_control:
+        loop_var: exchange_roll_section
+        label: "{{ exchange_roll_dag or exchange_roll_cluster }}"
+      vars:
+        exchange_roll_todo: "{{ exchange_roll_section.of[inventory_hostname] }}"
+
+    - name: Record that the failback is done
+      ansible.builtin.set_fact:
+        exchange_roll_finish_done: true
+
+  rescue:
+    # The databases are available where they are. Other DAGs continue, and the run retries this at its end.
+    - name: Leave the databases where they are for now
+      ansible.builtin.debug:
+        msg: "{{ exchange_roll_dag }} is not finished: {{ exchange_roll_failure }} That is tried again when the other servers are done."
+      when: exchange_roll_retry_later | default(false)
+
+    # A virtual server that does not come online is an outage, so nothing new begins anywhere.
+    - name: Record what went wrong
+      ansible.builtin.set_fact:
+        exchange_roll_finish_failed: true
+        exchange_roll_stopped: "{{ exchange_roll_failure }}"
+      when: not exchange_roll_retry_later | default(false)

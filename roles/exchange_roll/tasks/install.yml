@@ -1,0 +1,46 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Installs one update, and restarts. The roles of all topologies include this for each item of
+# exchange_roll_todo.installations. exchange_roll_step_file is steps/STEP.yml, or the site's own tasks for that step.
+
+- name: Install one update
+  vars:
+    exchange_roll_one: "{{ exchange_roll_installation.of[inventory_hostname] | default({}) }}"
+  block:
+    # The only update of a single server with Exchange 2013 or later needs none of this, unless there are hooks.
+    - name: Check the other servers, run the custom tasks and page the operator
+      ansible.builtin.include_tasks: before_install.yml
+      when: >-
+        exchange_roll_turn.shells is undefined or exchange_roll_one.first is undefined or exchange_roll_hooks | length > 0
+        or exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1
+
+    # An administrator may have moved a database back, or activated a component. An installation in progress is
+    # completed without this check, because Exchange may not respond until then.
+    - name: Check once more that the server is in maintenance mode
+      mailops.exchange.server_maintenance:
+        state: entered
+        at_once: "{{ exchange_roll_turn.at_once | default([]) }}"
+      module_defaults:
+        mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
+      when: exchange_roll_one.needs_maintenance_mode is defined and not exchange_roll_rehearsal
+
+    - name: Run Setup, and wait for its end (update_install)
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+      vars:
+        exchange_roll_steps: ["{{ exchange_roll_one.install_update }}"]
+      when: exchange_roll_one.install_update is defined
+
+    - name: Restart the server (host_restart)
+      ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
+      vars:
+        exchange_roll_steps: ["{{ exchange_roll_one.restart_host }}"]
+      when: exchange_roll_one.restart_host is defined
+
+    - name: Run the custom tasks after the installation
+      ansible.builtin.include_tasks: hook.yml
+      vars:
+        exchange_roll_hook: after_installation
+        exchange_roll_steps: ["{{ exchange_roll_one.completes }}"]
+      when: exchange_roll_one.completes is defined and 'after_installation' in exchange_roll_hooks

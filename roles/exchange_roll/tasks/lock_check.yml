@@ -1,0 +1,32 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Before and after long tasks that show no progress. If another run has taken over the server, this run does nothing
+# more there, and restores nothing: that is up to the other run.
+
+- name: Check that this run still has the lock
+  mailops.exchange.server_claim:
+    silent: "{{ exchange_roll_silent | default(false) }}"
+    reach_timeout: "{{ exchange_roll_lock_timeout | default(omit) }}"
+  register: exchange_roll_lock
+  ignore_errors: true # The next step reports problems with the server.
+  when:
+    - inventory_hostname in exchange_roll_locked
+    - exchange_roll_turn_done is undefined
+
+# While custom tasks for the whole run are running, all other servers wait without a task of their own.
+- name: Renew the locks on the other servers of the run
+  mailops.exchange.server_claim:
+    silent: "{{ exchange_roll_silent | default(false) }}"
+  loop: "{{ exchange_roll_locked | difference([inventory_hostname]) }}"
+  delegate_to: "{{ item }}"
+  register: exchange_roll_other_locks
+  ignore_errors: true # main.yml checks the lock of each server before its update.
+  ignore_unreachable: true
+  when: exchange_roll_hook | default('') in ['before_run', 'after_run', 'before_wave', 'after_wave']
+
+- name: Leave the server to the run that has the lock
+  ansible.builtin.fail:
+    msg: "{{ inventory_hostname }} is left as it is: {{ exchange_roll_lock.msg }}"
+  when: exchange_roll_taken_over

@@ -1,0 +1,33 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Calls the operator for the current step without waiting, so that custom tasks (the hook attention) can page somebody
+# before the step waits. If they fail, the run continues, because the terminal and the server show the call, too.
+
+- name: Call the operator, if the step needs one
+  ansible.builtin.include_tasks: "steps/{{ exchange_roll_step.step }}.yml"
+  vars:
+    exchange_roll_calls_only: true
+  when: exchange_roll_already_called is undefined
+
+- name: Page the operator
+  block:
+    - name: Run the custom tasks that page the operator
+      ansible.builtin.include_tasks: hook.yml
+      loop: "{{ exchange_roll_called }}"
+      loop_control:
+        loop_var: exchange_roll_attention
+        label: "{{ exchange_roll_attention.computer }}: {{ exchange_roll_attention.task }}"
+      vars:
+        exchange_roll_hook: attention
+        # Somebody may be paged because the server does not respond.
+        exchange_roll_lock_timeout: 0
+
+  rescue:
+    - name: Check that this run still has the lock
+      ansible.builtin.import_tasks: lock_check.yml
+
+    - name: Continue without the page
+      ansible.builtin.debug:
+        msg: "The tasks of the hook attention failed on {{ inventory_hostname }}. The run waits for the person all the same."

@@ -1,0 +1,69 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The server has its update, so the plan has nothing for it. The run continues with the others, and reports at its end
+# that this server is unhealthy.
+
+- name: Restore the services and databases that ran before the update
+  vars:
+    exchange_roll_repairs: "{{ not (exchange_roll_rehearsal or exchange_roll_read_only | default(false)) }}"
+  block:
+    # An administrator may have it in maintenance mode because it is unhealthy.
+    - name: Lock the server for this run
+      mailops.exchange.server_claim:
+      vars:
+        exchange_roll_in_turn: true
+      register: exchange_roll_repair_lock
+      when: exchange_roll_repairs
+
+    - name: Leave the server to the other run
+      ansible.builtin.fail:
+        msg: >-
+          {{ inventory_hostname }} has its update, and not all has come back since. {{ exchange_roll_repair_lock.msg }}
+          Start the run again when that is over.
+      when: (exchange_roll_repair_lock.other | default(none)) is mapping
+
+    - name: Start services and mount databases that did not return after an earlier update
+      mailops.exchange.server_maintenance:
+        state: left
+        databases: false
+        copies_timeout: 60
+        tell_only: "{{ ['databases', 'copies'] | difference(exchange_roll_stop_on) }}"
+      module_defaults:
+        mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
+      register: exchange_roll_repaired
+
+    - name: Check whether the server is as healthy as before its update
+      mailops.exchange.server_check:
+        before: "{{ exchange_roll_found.unwell.before }}"
+        stop_on: "{{ exchange_roll_stop_on }}"
+        remember: true
+        settle_timeout: 60
+      module_defaults:
+        mailops.exchange.server_check: "{{ exchange_roll_shell }}"
+      when: exchange_roll_found.unwell.before | default(none, true) is mapping
+
+    # Only in a run that changes nothing.
+    - name: Check that nothing is missing
+      ansible.builtin.assert:
+        that: not ((ansible_check_mode or exchange_roll_read_only | default(false)) and exchange_roll_repaired.changed)
+        quiet: true
+        fail_msg: >-
+          {{ inventory_hostname }} has its update, and this has not come back since:
+          {{ (exchange_roll_found.unwell.services + exchange_roll_found.unwell.databases) | join(', ') }}. Start mailops.exchange.apply,
+          which tries it again.
+
+  rescue:
+    - name: Record what went wrong
+      ansible.builtin.set_fact:
+        exchange_roll_stopped: "{{ exchange_roll_failure }}"
+
+  always:
+    - name: Release the lock
+      mailops.exchange.server_claim:
+        state: released
+      register: exchange_roll_repaired
+      ignore_errors: true # The lock expires after a while.
+      ignore_unreachable: true
+      when: exchange_roll_repairs and inventory_hostname not in exchange_roll_locked

@@ -1,0 +1,90 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# What every topology has in common, around the procedure in its role. Ansible starts a process even for a task
+# that it skips, so tasks that few servers need share one include.
+
+- name: Run the custom tasks before this server, and verify packages that have to be read back
+  ansible.builtin.include_tasks: before_server.yml
+  when: exchange_roll_hooks | length > 0 or ansible_connection | default('') == 'mailops.exchange.rpc'
+
+# While the server is still in service: the update has not caused problems that exist now.
+- name: Check the health of the server before its update
+  mailops.exchange.server_check:
+    remember: true
+    own_installer: "{{ 'install_update' in exchange_roll_step_tasks }}"
+  module_defaults: &exchange_roll_check
+    mailops.exchange.server_check: "{{ exchange_roll_shell }}"
+  register: exchange_roll_health
+  when: exchange_roll_turn.install and not (exchange_roll_under_way or exchange_roll_tools_only or exchange_roll_rehearsal)
+
+- name: Run the role of the topology
+  ansible.builtin.import_tasks: update.yml
+  when: not exchange_roll_parallel
+
+# This role drains the whole pool first, and includes update.yml itself.
+- name: Run the role of the front-ends
+  ansible.builtin.include_role:
+    name: "mailops.exchange.{{ exchange_roll_turn.role }}"
+    rolespec_validate: false
+  vars:
+    exchange_roll_todo: {}
+  when: exchange_roll_parallel
+
+# Damage by the update would also happen to the next server.
+- name: Check that the server is as healthy as before its update
+  mailops.exchange.server_check:
+    before: "{{ exchange_roll_health.look | default(exchange_roll_saved_health, true) }}"
+    stop_on: "{{ exchange_roll_stop_on }}"
+    remember: true
+    services: "{{ exchange_roll_found.exchange.services | default({}, true) }}"
+    steps: "{{ exchange_roll_turn.steps }}"
+  module_defaults: *exchange_roll_check
+  vars:
+    # An interrupted run has saved its check on the server.
+    exchange_roll_saved_health: "{{ (exchange_roll_found.unwell | default({}, true)).before | default({}, true) }}"
+  when:
+    - (exchange_roll_turn.install and not exchange_roll_tools_only) or exchange_roll_saved_health | length > 0
+    - not exchange_roll_rehearsal
+
+- name: Send a test message through the server
+  ansible.builtin.import_tasks: mail.yml
+
+# Any difference from the plan stops the run before a second server of the kind is changed.
+- name: Check that the first server of its kind is as planned
+  mailops.exchange.exchange_info:
+    updates: "{{ exchange_roll_updates }}"
+    expect: "{{ exchange_roll_expected | first }}"
+  vars:
+    exchange_roll_expected: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'verify_host') | map(attribute='after') | list }}"
+  when: exchange_roll_turn.canary and not exchange_roll_rehearsal and exchange_roll_expected | length > 0
+
+- name: Check that every group of its cluster is as planned
+  mailops.exchange.cluster_info:
+    expect:
+      group: "{{ item.key }}"
+      owner: "{{ item.value.owner }}"
+      state: "{{ item.value.state }}"
+  loop: "{{ exchange_roll_turn.leads_to | default({}) | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+  when: exchange_roll_turn.canary and not exchange_roll_rehearsal
+
+- name: Run the custom tasks after this server
+  ansible.builtin.include_tasks: hook.yml
+  vars:
+    exchange_roll_hook: after_turn
+  when: "'after_turn' in exchange_roll_hooks"
+
+- name: Record that this server is done
+  ansible.builtin.set_fact:
+    exchange_roll_turn_done: true
+    exchange_roll_in_turn: true
+
+# This does not wait for other DAGs and clusters, even if they have failed.
+- name: Fail back, if this was the last server of its DAG or cluster
+  ansible.builtin.include_tasks: failback_steps.yml
+  vars:
+    exchange_roll_retry_later: "{{ exchange_roll_dag | length > 0 }}"
+  when: exchange_roll_progress.finishes and not exchange_roll_window_closed

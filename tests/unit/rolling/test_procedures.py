@@ -1,0 +1,302 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The roles run the steps of a plan in its order. The modules are stand-ins that record their calls."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from hypothesis import Phase, given, settings
+from hypothesis import strategies as st
+
+from ansible_collections.mailops.exchange.plugins.filter.deprecated import finish_parts, prepare_parts, turn_parts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import SAME
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_words
+from ansible_collections.mailops.exchange.tests.lab.driven import conductor
+from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
+from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT, plays, read
+from ansible_collections.mailops.exchange.tests.unit.rolling import test_edge, test_properties
+from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, SP3_2000, World, two_nodes
+from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
+from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling import support55, test_properties55
+
+Plan = dict[str, Any]
+TASKS = ROOT / "roles/exchange_roll/tasks"
+ANTIVIRUS = {"TrendServer": {"display_name": "Trend", "start_type": "auto", "why": ""}}
+
+
+def single(product: str, *updates: dict[str, Any]) -> Plan:
+    world = World(product)
+    world.server("s1")
+    return make_plan(world.estate(), list(updates), {})
+
+
+def front_ends(product: str, *updates: dict[str, Any]) -> Plan:
+    """Return the plan for a pool in which only the second member has antivirus."""
+    world = World(product)
+    for name in ("fe1", "fe2"):
+        world.server(name, front_end=True)["rotation"] = {"set": "web", "method": "nlb", "state": "in"}
+    world.hosts["fe2"]["interfering"]["running"] = dict(ANTIVIRUS)
+    return make_plan(world.estate(), list(updates), {})
+
+
+PLANS: dict[str, Callable[[], Plan]] = {
+    "exchange_dag": lambda: two_groups().plan(),
+    "exchange_mailbox_server": lambda: test_edge.plan({"ex1": test_edge.server("ex1", "mailbox")}),
+    "exchange_edge": lambda: test_edge.plan({"edge1": test_edge.server("edge1")}),
+    "exchange2003_server": lambda: single("2003", SP2, HOTFIX),
+    "exchange2003_cluster": lambda: make_plan(two_nodes().estate(), [SP2, HOTFIX], {}),
+    "exchange2003_frontend": lambda: front_ends("2003", SP2, HOTFIX),
+    "exchange2000_server": lambda: single("2000", SP3_2000),
+    "exchange2000_cluster": lambda: make_plan(two_nodes("2000").estate(), [SP3_2000], {}),
+    "exchange2000_frontend": lambda: front_ends("2000", SP3_2000),
+    "exchange55_server": lambda: support55.plan_of(support55.from_lab("exchange55_single")),
+    "exchange55_cluster": lambda: support55.plan_of(support55.hotfix_world()),
+}
+
+
+class Run:
+    """The plays of ``apply`` from the preparations to the failback, or the ``tasks`` of a custom play for each wave."""
+
+    def __init__(
+        self,
+        plan: Plan,
+        tasks: list[Any] | None = None,
+        *,
+        found: Mapping[str, Any] | None = None,
+        answer: Callable[[str, dict[str, Any]], dict[str, Any]] = lambda *unused: {},
+        **extra: Any,
+    ) -> None:
+        self.calls: list[tuple[str, str, dict[str, Any]]] = []
+        self.failures: list[str] = []
+        self._answer = answer
+        hosts = {name: {"mailops_exchange_update": "any"} for name in plan["predicted"]["hosts"]}
+        inventory = {"all": {"children": {"exchange_servers": {"hosts": hosts}}}}
+        self.run = Conductor(inventory, self, self, extra={"exchange_roll_shell": {"servers": []}, **extra})
+        front = plan["front_waves"]
+        self.run.facts["localhost"] |= {
+            "exchange_roll_plan": plan,
+            "exchange_roll_front_waves": plan["waves"][:front],
+            "exchange_roll_back_waves": plan["waves"][front:],
+        }
+        for name in hosts:
+            self.run.facts[name] |= {
+                "exchange_roll_current": plan,
+                "exchange_roll_found": {"exchange": {}, **(found or {})},
+                "exchange_roll_rotation": {"method": "nlb", "state": "in"},
+            }
+        for play in plays("apply"):
+            if any(word in play["name"] for word in ("Fail back", "Prepare", "wave by wave")):
+                self.run._run_play({**play, "tasks": tasks} if tasks and "serial" in play else play)
+
+    def do(
+        self, action: str, seen: Mapping[str, Any], delegated: str | None, arguments: dict[str, Any], check: bool
+    ) -> dict[str, Any]:
+        """Record the call of a module; see ``conductor.Doer``."""
+        module = action.rpartition(".")[2]
+        self.calls.append((delegated or seen["inventory_hostname"], module, arguments))
+        return {"changed": False, "installations": {}, **self._answer(module, arguments)}
+
+    def task(self, host: str, node: Any, action: str, result: dict[str, Any], status: str, item: bool) -> None:
+        """Record a failure; see ``conductor.Teller``."""
+        if status == "failed":
+            self.failures.append(result["msg"])
+
+    @property
+    def steps(self) -> list[dict[str, Any]]:
+        """Planned steps in the order in which they ran."""
+        moves = [options.get("steps") if module == "database_move" else None for unused, module, options in self.calls]
+        each = [moved or [call[2].get("step") or {}] for call, moved in zip(self.calls, moves, strict=True)]
+        return [step for steps in each for step in steps if "index" in step]
+
+    def said(self, host: str) -> list[str]:
+        """Return the modules that were called on a host, each with its state."""
+        return [f"{module} {options.get('state', '')}".strip() for on, module, options in self.calls if on == host]
+
+
+def assert_as_planned(plan: Plan, run: Run) -> None:
+    assert run.failures == []
+    # The other members of a DAG remove their state files when the run cleans up.
+    planned, ran = ([s for s in steps if s["step"] != "remove_databases_note"] for steps in (plan["steps"], run.steps))
+    for host in {step["host"] for step in planned}:
+        assert [step for step in ran if step["host"] == host] == [step for step in planned if step["host"] == host]
+
+
+def write(path: Path, *tasks: dict[str, Any]) -> str:
+    path.write_text(yaml.safe_dump(list(tasks)), encoding="utf-8")
+    return str(path)
+
+
+def include(file: str, role: str = "exchange_roll", how: str = "include") -> dict[str, Any]:
+    return {f"ansible.builtin.{how}_role": {"name": f"mailops.exchange.{role}", "tasks_from": file}}
+
+
+def mark(folder: Path, name: str) -> str:
+    """Return a custom task file that is seen among the calls."""
+    return write(folder / f"{name}.yml", {"mailops.exchange.custom": {"state": name}})
+
+
+@pytest.mark.parametrize("role", PLANS)
+def test_a_role_runs_the_steps_of_the_plan_and_custom_steps_make_the_same_calls(role: str, tmp_path: Path) -> None:
+    plan = PLANS[role]()
+    assert role in {turn["role"] for turn in plan["turns"].values()}
+    run = Run(plan)
+    assert_as_planned(plan, run)
+
+    files = SAME | ({"verify_virtual_server": "verify_upgraded"} if role == "exchange2000_cluster" else {})
+    own = {word: write(tmp_path / f"{word}.yml", include(f"steps/{files.get(word, word)}")) for word in step_words()}
+    custom = Run(plan, mailops_exchange_step_tasks=own)
+    assert_as_planned(plan, custom)
+    one, other = ([call for call in each.calls if "step" in call[2]] for each in (run, custom))
+    assert sorted(one, key=lambda call: call[2]["step"]["index"]) == sorted(
+        other, key=lambda call: call[2]["step"]["index"]
+    )
+
+
+@settings(max_examples=6, deadline=None, phases=[Phase.generate])  # Shrinking would take minutes.
+@given(product=st.sampled_from(["2003", "2000", "5.5"]), data=st.data())
+def test_the_order_holds_for_a_rerun_from_any_moment(product: str, data: st.DataObject) -> None:
+    if product == "5.5":
+        world = data.draw(test_properties55.worlds())
+        updates, options = world.updates, test_properties55.options_of(data.draw)
+    else:
+        world, updates = data.draw(test_properties.estates(product))
+        options = test_properties.options_of(data.draw)
+    plan = make_plan(world.estate(), updates, options)
+    for step in plan["steps"][: data.draw(st.integers(0, len(plan["steps"])))]:
+        world.do(step)
+    plan = make_plan(world.estate(), updates, options)
+    assert_as_planned(plan, Run(plan))
+
+
+@pytest.mark.parametrize("role", PLANS)
+def test_a_failure_at_the_head_of_a_role_stops_its_update(role: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    main, fail = ROOT / "roles" / role / "tasks/main.yml", {"ansible.builtin.fail": {"msg": "Not tonight."}}
+    monkeypatch.setattr(conductor, "read", lambda path: [fail, *read(path)] if path == main else read(path))
+    run = Run(PLANS[role]())
+    assert "Not tonight." in run.failures
+    assert {step["phase"] for step in run.steps} <= {"prepare"}
+
+
+@pytest.mark.parametrize("role", ["exchange_edge", "exchange2003_cluster", "exchange2003_frontend"])
+def test_a_custom_playbook_calls_the_role_of_a_topology(role: str) -> None:
+    plan = PLANS[role]()
+    assert Run(plan, [include("main", role, "import")]).calls == Run(plan).calls
+
+
+@pytest.mark.parametrize("role", [*PLANS, "exchange_roll"])
+def test_a_role_without_a_plan_says_what_to_do(role: str) -> None:
+    run = Run(PLANS["exchange_edge"](), [include("main", role, "import")], exchange_roll_current={"prepare": {}})
+    assert "Run the playbook mailops.exchange.apply" in run.failures[-1]
+    assert not [step for step in run.steps if step["phase"] != "prepare"]
+
+
+def test_a_custom_playbook_that_ignores_the_waves_is_refused() -> None:
+    plan = PLANS["exchange2003_cluster"]()
+    first, second = (wave[0] for wave in plan["waves"])
+    only = {**include("main", "exchange2003_cluster"), "when": f"inventory_hostname == '{second}'"}
+    assert f"because {first} is not prepared or has to be updated first" in Run(plan, [only]).failures[0]
+
+
+def test_the_stages_of_a_node_can_be_run_alone() -> None:
+    plan = make_plan(two_nodes().estate(), [SP2], {})
+    name = plan["waves"][1][0]
+    stages = [Run(plan, [include(stage, "cluster_node")]).steps for stage in ("free", "update")]
+    assert [[step["step"] for step in steps if step.get("turn") == name] for steps in stages] == [
+        ["move_group", "stop_cluster_service"],
+        ["install_update", "restart_host", "start_cluster_service", "verify_host", "restore_owners"],
+    ]
+
+
+def test_checks_and_hooks_stand_around_the_procedure(tmp_path: Path) -> None:
+    places = ("before_turn", "before_installation", "after_installation", "after_turn")
+    hooks = {place: mark(tmp_path, place) for place in places}
+    run = Run(PLANS["exchange_edge"](), mailops_exchange_hooks=hooks, mailops_exchange_mail_test="a@contoso.example")
+    assert [call for call in run.said("edge1") if not call.startswith(("update_package", "hook_state"))] == [
+        *("custom before_turn", "server_check", "server_maintenance entered", "custom before_installation"),
+        *("server_maintenance entered", "update_install", "host_restart", "custom after_installation"),
+        *("exchange_info", "server_maintenance left", "server_check", "mail_test", "custom after_turn"),
+    ]
+
+
+def test_a_running_installer_is_awaited_without_asking_exchange() -> None:
+    plan = PLANS["exchange_edge"]()
+    update = next(step["object"] for step in plan["steps"] if step["step"] == "install_update")
+    said = Run(plan, found={"under_way": True, "installations": {update: {"phase": "running"}}}).said("edge1")
+    assert said[:2] == ["server_maintenance entered", "update_install"]
+
+
+def test_the_operator_is_called_and_paged_before_the_run_waits(tmp_path: Path) -> None:
+    def answer(module: str, options: dict[str, Any]) -> dict[str, Any]:
+        return {"call": {"computer": "S1", "task": "install"}} if options.get("call") == "only" else {}
+
+    run = Run(single("2003", SP2), answer=answer, mailops_exchange_hooks={"attention": mark(tmp_path, "page")})
+    seen = [
+        options.get("call", "page") for unused, module, options in run.calls if module in ("update_install", "custom")
+    ]
+    assert seen == ["only", "page", "made"]
+
+
+@pytest.mark.parametrize(("under_way", "installed"), [(False, False), (True, True)])
+def test_after_the_window_only_work_in_progress_is_finished(under_way: bool, installed: bool) -> None:
+    run = Run(PLANS["exchange_edge"](), found={"under_way": under_way}, mailops_exchange_stop_after="2020-01-01 05:00")
+    assert (run.failures, "update_install" in run.said("edge1")) == ([], installed)
+
+
+def test_one_restart_serves_all_updates_that_ask_for_it() -> None:
+    plan = single("2003", SP2, HOTFIX)
+    steps = plan["turns"]["s1"]["steps"]
+    steps.remove(next(step for step in steps if step["step"] == "restart_host"))
+    run = Run(plan, answer=lambda module, options: {"restart_required": options.get("update") == SP2["id"]})
+    assert [options["required"] for unused, module, options in run.calls if module == "host_restart"] == [True]
+
+
+def test_exchange_55_saves_its_state_before_a_service_pack_and_before_a_hotfix() -> None:
+    world = support55.from_lab("exchange55_single", [support55.SP4, support55.FIX])
+    plan = support55.plan_of(world)
+    said = Run(plan).said(next(iter(plan["turns"])))
+    assert [call for call in said if call.startswith(("exchange_services", "update_install", "perf", "backup"))] == [
+        *("performance_optimizer saved", "backup_due begun", "performance_optimizer due", "exchange_services stopped"),
+        *("update_install", "exchange_services restored", "exchange_services noted", "update_install"),
+        *("exchange_services restored", "performance_optimizer run", "backup_due noted"),
+    ]
+
+
+def test_a_server_counts_as_updated_if_a_step_after_a_custom_one_fails(tmp_path: Path) -> None:
+    own = {"end_maintenance": mark(tmp_path, "end")}
+    run = Run(
+        PLANS["exchange_edge"](),
+        answer=lambda module, options: {"failed": "before" in options, "msg": "Unhealthy."},
+        mailops_exchange_step_tasks=own,
+    )
+    assert run.run.facts["edge1"]["exchange_roll_version_checked"]
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        *(("look", "facts"), ("begin", "pre_run"), ("finish", "failback")),
+        *(("close", "cleanup"), ("alone", "standalone"), ("turn", "main")),
+    ],
+)
+def test_documented_task_files_keep_their_old_names(old: str, new: str) -> None:
+    assert [task["ansible.builtin.import_tasks"] for task in read(TASKS / f"{old}.yml")] == [f"{new}.yml"]
+    assert read(TASKS / f"{new}.yml")
+
+
+def test_the_deprecated_filters_name_files_that_run_the_plan() -> None:
+    plan = PLANS["exchange2003_cluster"]()
+    ((part,),) = {tuple(each["file"] for each in turn_parts(plan, name, {}, {})) for name in plan["turns"]}
+    assert_as_planned(plan, Run(plan, [include(part)]))
+    prepared = prepare_parts(plan, {"note_owners": "mine.yml"}, False)
+    assert [each["file"] for each in prepared] == ["steps/stage_package.yml", "custom_step.yml"]
+    steps = plan["finish"]["mail"]["steps"]
+    parts = finish_parts(steps, "n1", {})
+    assert [step for each in parts for step in each["steps"]] == steps
+    assert all((TASKS / each["file"]).is_file() for each in parts)
