@@ -22,7 +22,7 @@
     - name: Announce that the run will send no heartbeat for a while
       ansible.builtin.include_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: still
+        tasks_from: lock_check
         rolespec_validate: false
       vars:
         exchange_roll_silent: true
@@ -48,7 +48,7 @@
 - name: Check that no other run has taken over the server
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: still
+    tasks_from: lock_check
     rolespec_validate: false
 
 - name: Save the result of the tasks
