@@ -149,7 +149,8 @@
     awx_setup_found: >-
       {{ query('awx.awx.controller_api', awx_setup_api_path ~ 'workflow_job_templates',
       query_params=awx_setup_filter | combine({'name': awx_setup_workflow_name})) }}
-    awx_setup_listed: "{{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[2] }}"
+    # With the heading, because ansible-core 2.18 would turn the names alone into a list.
+    awx_setup_listed: "{{ (awx_setup_found | map(attribute='description') | join).partition(awx_setup_teams_heading)[1:] | join }}"
     awx_setup_all_teams: >-
       {{ query('awx.awx.controller_api', awx_setup_api_path ~ 'teams', query_params=awx_setup_filter, return_all=true, max_objects=100000)
       | map(attribute='name') | list }}
