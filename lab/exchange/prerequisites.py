@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 #: The product code of Exchange 2016 and later [V, public installation scripts].
 _CODE = "cd981244-e9b8-405a-9026-6aeb9dcef1f1"
 #: Where the policy "Turn on Script Execution" is stored [R].
-_POLICY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\PowerShell"
+POLICY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\PowerShell"
 _PACKAGE, _FOLDER = "installer_package", "folder"
 
 
@@ -33,14 +33,19 @@ def registry_view(host: Host) -> Tree:
     for word, (key, version) in data["keys"].items():
         if _there(host, word):
             tree[key] = {"Version": ("REG_SZ", str(version))}
-    if host.world.estate["hosts"][host.name]["script_policy"]:
-        tree[_POLICY] = {"EnableScripts": ("REG_DWORD", 1), "ExecutionPolicy": ("REG_SZ", "RemoteSigned")}
     for code, row in _products(host).items():
         tree[f"{data['installer']}\\{code}\\InstallProperties"] = {
             "DisplayName": ("REG_SZ", row["name"]),
             "LocalPackage": ("REG_SZ", f"{host.system_root}\\Installer\\{row['package']}"),
         }
     return tree
+
+
+def policy_view(host: Host) -> Tree:
+    """Return the key of the Group Policy on PowerShell scripts, if the host has one."""
+    if not host.exchange_build or not host.world.estate["hosts"][host.name]["script_policy"]:
+        return {}
+    return {POLICY: {"EnableScripts": ("REG_DWORD", 1), "ExecutionPolicy": ("REG_SZ", "RemoteSigned")}}
 
 
 def place_files(host: Host) -> None:

@@ -13,8 +13,9 @@ short_description: Check whether a server is as healthy after its update as befo
 version_added: 1.0.0
 description:
   - Checks everything that an administrator checks before updating the next server. For Exchange 2013 and later, this is
-    what clients reach over the web, whether the databases are mounted, the copies of databases, the health sets, and
-    the errors in the event logs. For earlier versions and Edge Transport servers, it is the errors in the event logs.
+    what clients reach over the web, whether the databases are mounted, the copies of databases, the component states,
+    the health sets, and the errors in the event logs. For earlier versions and Edge Transport servers, it is the errors
+    in the event logs.
   - With the result of an earlier task, it waits until the server is as healthy as then. Earlier problems are reported,
     but not waited for.
   - Data that cannot be read is unknown, and does not make the task fail.
@@ -63,12 +64,14 @@ options:
       - web
       - databases
       - copies
+      - components
       - health
       - events
     default:
       - web
       - databases
       - copies
+      - components
   remember:
     description:
       - Whether the server keeps a note of its state. With O(before) the note has the earlier state of everything that
@@ -122,8 +125,8 @@ RETURN = r"""
 look:
   description:
     - The problems, and in C(at) their time by the server's clock. C(found) has for each of C(web), C(databases),
-      C(copies), C(health) and C(events) the problem of each thing, empty for none, and null if unknown, with the reason
-      in C(unknown). C(certificate) is the thumbprint of the one that clients get.
+      C(copies), C(components), C(health) and C(events) the problem of each thing, empty for none, and null if unknown,
+      with the reason in C(unknown). C(certificate) is the thumbprint of the one that clients get.
     - With O(before) also new problems (C(since)), and earlier or possibly earlier ones (C(before)).
   returned: success
   type: dict

@@ -118,3 +118,34 @@ def test_a_setup_that_is_rerun_finds_a_service_to_stop(tmp_path: Path) -> None:
     with bench(found, tmp_path, faults=[{"host": "mx1", "on": "install", "do": "services_disabled"}]) as lab:
         assert lab.run().outcome != "done"
         assert_done(lab, lab.run())
+
+
+WINDOWS = "windows2019-kb5066586"
+MEMBER = {"product": "2019", "os": "server2019"}
+
+
+def test_a_disabled_windows_update_service_fails_the_preflight_check(tmp_path: Path) -> None:
+    with bench(estate({"mx1": MEMBER | {"start_types": {"wuauserv": "disabled"}}}, WINDOWS), tmp_path) as lab:
+        run = lab.run()
+    assert run.outcome == "refused" and "sc config wuauserv start= demand" in check(run, "services_enabled", "failed")
+
+
+def test_a_superseded_windows_update_is_skipped_and_not_tried_again(tmp_path: Path) -> None:
+    server = MEMBER | {"hotfixes": ["KB5131085"], "superseded": ["KB5066586"]}
+    with bench(estate({"mx1": server}, [SECURITY, WINDOWS]), tmp_path) as lab:
+        run = lab.run()
+        assert run.outcome == "done", run.record["problems"]
+        assert "the newer KB5131085" in check(run, "windows_level", "warning")
+        assert "was not installed on mx1: Windows declined it (0x80240017)" in str(run.record["due"])
+        assert not lab.world.hosts["mx1"].pending_restart
+        assert lab.run(check=True).steps == []
+        # Another update may be the prerequisite that was missing.
+        lab.world.hosts["mx1"].hotfixes.append("KB5005112")
+        assert ("mx1", "install_update", WINDOWS, True) in lab.run(check=True).steps
+
+
+def test_a_declined_windows_update_fails_without_a_newer_one(tmp_path: Path) -> None:
+    with bench(estate({"mx1": MEMBER | {"superseded": ["KB5066586"]}}, WINDOWS), tmp_path) as lab:
+        run = lab.run()
+    (problem,) = run.record["problems"]
+    assert "exit code 0x80240017" in problem["what"] and "event log Setup" in problem["remedy"]

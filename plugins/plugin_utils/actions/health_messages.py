@@ -7,15 +7,18 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
+from ..dag.manual_commands import set_state_command
 from ..dag.names import quote
+from ..exchange.maintenance.components import ACTIVE
 from ..exchange.servers.certificates import Certificate
 from ..exchange.servers.health_pages import PAGES
-from ..exchange.servers.server_health import COPIES, DATABASES, EVENTS, HEALTH, WEB
+from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, HEALTH, WEB
 
 TITLES = {
     WEB: "what clients reach over the web",
     DATABASES: "whether the databases are mounted",
     COPIES: "the database copies",
+    COMPONENTS: "the server component states",
     HEALTH: "Exchange's health sets",
     EVENTS: "errors in the event logs",
 }
@@ -23,6 +26,7 @@ _WORDS = {
     WEB: "clients do not reach {} ({})",
     DATABASES: "the database {} is {}",
     COPIES: "its copy of {} {}",
+    COMPONENTS: "the component {} is inactive (requester {})",
     HEALTH: "the health set {} is {}",
     EVENTS: "error {} in the event log ({})",
 }
@@ -73,6 +77,12 @@ def remedies(wrong: Mapping[str, Mapping[str, str]], name: str, stops: Collectio
     told = [
         ways[aspect].format(name=name, server=server, thing=thing, quoted=quote(thing))
         for aspect, thing in first.items()
+        if aspect != COMPONENTS
+    ]
+    told += [
+        set_state_command(name, component, requester, ACTIVE)
+        for component, requesters in wrong.get(COMPONENTS, {}).items()
+        for requester in requesters.split(", ")
     ]
     stopping = [aspect for aspect in wrong if aspect in stops]
     if not stopping:

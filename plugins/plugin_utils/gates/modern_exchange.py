@@ -13,7 +13,7 @@ from ..dag.manual_commands import end_maintenance_commands
 from ..dag.names import quote
 from ..updates import security
 from ..updates.kinds import kind_of
-from . import edge
+from . import edge, windows_updates
 from .authentication import USE
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, hours, join_names
 
@@ -69,8 +69,10 @@ def remote_shell(view: View) -> Iterator[Finding]:
 
 
 def services_enabled(view: View) -> Iterator[Finding]:
-    """Check that no other update has left services disabled."""
+    """Check that no other update has left services disabled, and that those are enabled that update Windows."""
     for host in view.open:
+        if needed := windows_updates.disabled_services(view, host):
+            yield needed
         if not view.is_modern(host) or view.has_only_tools(host):
             continue
         exchange = view.readable_hosts[host]["exchange"]
@@ -97,7 +99,7 @@ def services_enabled(view: View) -> Iterator[Finding]:
         elif down:
             remedy = f"The System log of {host} shows why. The run does not wait for them."
             yield Finding(host, WARNING, f"start with Windows, and do not run: {', '.join(down)}", remedy)
-        else:
+        elif not needed:
             yield Finding(host, PASSED, "no update has left services disabled")
 
 

@@ -10,6 +10,7 @@ from typing import Any
 
 from .model import FAILED, PASSED, WARNING, Finding, View, join_names, read_data
 from .setup import unfit_windows
+from .windows_updates import maybe_superseded
 
 IIS_FIX = "KB831464"
 OBJECT = "UCE Content Filter"
@@ -53,6 +54,7 @@ def fix_of(view: View, host: str) -> str | None:
 def windows_level(view: View) -> Iterator[Finding]:
     """Check that the update supports this Windows and its service pack."""
     yield from unfit_windows(view)
+    yield from maybe_superseded(view)
     for host in view.open:
         system = view.readable_hosts[host]["exchange"].get("os") or {}
         pack = int(system.get("service_pack") or 0)

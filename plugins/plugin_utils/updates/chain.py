@@ -132,6 +132,9 @@ def _level(found: Mapping[str, Any], updates: Updates, phases: Mapping[str, str]
         waits = phases.get(key) == "finished" and (installation or {}).get("restart_pending")
         if entry and waits and levels.is_suite(entry) and level.service_pack >= int(entry["result"]["service_pack"]):
             level = updates.level_after(key, level)
+        if entry and (installation or {}).get("superseded"):
+            # Windows has a later update, and does not list this one.
+            level = updates.level_after(key, level)
     return level
 
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -151,6 +151,15 @@ def has(update: Update, level: Level) -> bool:
             return hotfix_of(update) in level.hotfixes
         case "tasks" | "restart":
             return update.get("kb") in level.hotfixes
+
+
+def later_hotfixes(update: Update, hotfixes: Iterable[str]) -> list[str]:
+    """Return the hotfixes with a higher KB number than a Windows update. One of them may supersede it.
+
+    The numbers prove nothing: an update of .NET Framework supersedes no cumulative update of Windows.
+    """
+    numbers = {fix: int(fix[2:]) for fix in (hotfix_of(update), *hotfixes) if fix[:2] == "KB" and fix[2:].isdecimal()}
+    return sorted(fix for fix, number in numbers.items() if number > numbers.get(hotfix_of(update), number))
 
 
 def _suite_after(update: Update, level: Level) -> tuple[int, int] | None:

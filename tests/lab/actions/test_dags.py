@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -374,3 +375,15 @@ def test_a_database_on_its_way_to_another_member_is_waited_for(times: int, *, le
         gone = perform(lab, server_maintenance, state="entered")
     assert gone["failed"] is not leaves, gone
     assert leaves or "its status is Mounting" in gone["msg"], gone
+
+
+@pytest.mark.parametrize(("seconds", "behind"), [(40, False), (60, True)])
+def test_a_copy_is_behind_only_if_it_stays_so(seconds: int, behind: bool) -> None:
+    """Only a copy that was behind all the time is not waited for after the update."""
+    with estate(databases={"DB01": {"copies": ["ex2", "ex3", "ex1"], "burst_seconds": seconds}}) as lab:
+        with lab.world.clock.lock:
+            lab.world.clock.sleep(60 - lab.world.clock.now() % 60)
+        entered = perform(lab, server_maintenance, state="entered", copies_left=1)
+        assert not entered["failed"], entered
+        saved = json.loads(lab.world.hosts["ex1"].files.read(r"C:\Windows\mailops\roll\server.json"))
+    assert saved["maintenance"]["member"]["not_ready"] == ["DB01"] * behind

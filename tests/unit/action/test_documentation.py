@@ -123,7 +123,7 @@ def test_choices_are_those_that_the_code_knows() -> None:
         assert choices("rolling_plan", option) == (list(words), words[0]), option
     for name, option in (("preflight", "directory_preparation"), ("directory_preparation", "method")):
         assert choices(name, option) == (list(METHODS), METHODS[0])
-    stopping = [server_health.WEB, server_health.DATABASES, server_health.COPIES]
+    stopping = [server_health.WEB, server_health.DATABASES, server_health.COPIES, server_health.COMPONENTS]
     assert choices("server_check", "stop_on") == (list(server_health.ASPECTS), stopping)
     aspects = organization.ASPECTS
     known, usual = choices("organization_info", "aspects")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -198,4 +199,25 @@ def test_silence_is_trouble_where_the_web_was_reached_before(lab: Lab) -> None:
 
 def test_what_does_not_tell_stops_nobody(lab: Lab) -> None:
     silent = on(lab, port=lab.exchange_port + 7, before={"at": 0, "found": {"web": {}, "health": {}}}, web_port=0)
-    assert (silent["failed"], {*silent["look"]["unknown"]}) == (False, {"databases", "copies", "health"})
+    assert (silent["failed"], {*silent["look"]["unknown"]}) == (False, {"databases", "copies", "components", "health"})
+
+
+def test_components_that_are_inactive_since_the_update(tmp_path: Path) -> None:
+    """POP3 does not count, because the site does not run it."""
+    estate = """
+update: exchange-2026-10-su
+hosts:
+  ex1:
+    product: "2019"
+    start_types: {MSExchangeImap4: automatic}
+    components: {RpsProxy: {Sidelined: Inactive}}
+    inactive_components: [FrontendTransport, ImapProxy, PopProxy]
+"""
+    with running(tmp_path, written(estate)) as own:
+        before = on(own, web_port=0)["look"]
+        updated(own, "ex1")
+        worse = on(own, web_port=0, before=before, settle_timeout=1)
+    assert worse["failed"]
+    assert worse["look"]["since"] == {"components": {"FrontendTransport": "HealthAPI", "ImapProxy": "HealthAPI"}}
+    assert worse["look"]["before"]["components"] == {"RpsProxy": "Sidelined"}
+    assert "Set-ServerComponentState EX1 -Component ImapProxy -Requester HealthAPI -State Active" in worse["remedy"]

@@ -16,7 +16,14 @@ exit_codes:
   3010: {meaning: "success, a restart is asked for", success: true, restart: true}
   2359301: {meaning: "success, a restart is asked for", success: true, restart: true}       # V: 0x240005, WU_S_REBOOT_REQUIRED
   2359302: {meaning: it is installed already, success: true}                               # V: 0x240006, KB 949545
-  2149842967: {meaning: "not for this Windows, or it needs another update first", success: false}   # V: 0x80240017
+  2149842967:   # V: 0x80240017
+    meaning: it is not for this Windows, needs another update first, or a newer one is installed
+    remedy: See the prerequisites in its KB article. If the server has a newer update, remove this one from mailops_exchange_update.
+    success: false
+  2147943458:   # V: 0x80070422, ERROR_SERVICE_DISABLED
+    meaning: the Windows Update service (wuauserv) or Windows Modules Installer (TrustedInstaller) is disabled
+    remedy: Set its start type to manual, and rerun.
+    success: false
   2147942405: {meaning: access denied, success: false}
   1618: {meaning: another installation is running, success: false, again: true}
 processes: [wusa.exe]

@@ -17,11 +17,12 @@ from ...hosts.lost_contact import GONE
 from ...hosts.restart import BACK
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
-from ..catalogue.load import fill
+from ..catalogue.load import fill, is_msu
 from ..catalogue.modern_exchange import EDGE, TOOLS
 from ..maintenance import incomplete_recovery
 from ..servers.exchange_info import read_exchange
 from ..servers.service_startup import DATABASE_TIMEOUT, read_started
+from ..state_files import superseded
 from ..state_files.note_files import put_earlier_away
 from . import (
     edge_setup,
@@ -41,7 +42,7 @@ from .installer_progress import InstallerProgress
 from .installer_restart import finished_if_logged, wait_for_restart
 from .manual_install import install_manually
 from .operator_call import OperatorOptions, stop_if_call_only
-from .outcome import Outcome, restart_follows
+from .outcome import Outcome, restart_follows, superseded_by
 from .setup_job import ENDED, IDLE, Limit, SetupJob, check_account
 from .verdict import has_what_it_had, met_another, phrases, verdict
 
@@ -72,7 +73,7 @@ def observe(session: Session, update: Mapping[str, Any], exchange: Mapping[str, 
     ``exchange`` (as ``read_exchange``): if it shows the update, ``in_use`` contains the files that were in use during
     the installation, and ``unproven`` is true if there are any, because such an update has to be installed again. If it
     does not show the update, the installation has failed, and no restart is pending, even if the installer has asked
-    for one.
+    for one. ``superseded`` is there if Windows has declined the update, because it has a later one.
     """
     if not kind_of(update).packaged:
         return update_progress.observe(session, update["id"])
@@ -98,6 +99,13 @@ def observe(session: Session, update: Mapping[str, Any], exchange: Mapping[str, 
         "in_use": held,
         "reported": reported,
     }
+    if (
+        exchange is not None
+        and not shown
+        and is_msu(update)
+        and superseded.is_superseded(session, update["result"]["hotfix"])
+    ):
+        found["superseded"] = True
     if state.phase == "none" and exchange is not None and setup_session.restart_due(boot, installer, exchange):
         # An operator has installed the update, and the run that was to restart the server was interrupted.
         found |= {"phase": "finished", "restart_pending": True}
@@ -302,6 +310,10 @@ def _conclude(
     if (proved := finished_if_logged(session, installer, state, after)) != state:
         return _conclude(once, installer, before, proved, limit, database_timeout, since)
     outcome = verdict(installer, state, lines, before, after)
+    if is_msu(installer.update):
+        later = superseded_by(installer.update, state.exit_code, after)
+        superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later))
+        outcome = Outcome(True, False) if later else outcome
     if found := installer_processes.store_problems(installer.update, after):
         outcome = Outcome(False, outcome.restart_required, [*outcome.problems, *found])
     save_files_in_use(session, installer, lines, outcome.success)

@@ -13,7 +13,7 @@ from typing import Any
 
 from ...updates.kinds import Kind, kind_of
 from ...updates.procedures import Procedure, procedure_for
-from ..catalogue.load import log_path, programs
+from ..catalogue.load import is_msu, log_path, programs
 from .outcome import has_update, shows_installation
 
 
@@ -63,6 +63,8 @@ class Installer:
     def log_to_read(self) -> str | None:
         """The installer's log for messages: its path, or its folder if the installer chooses the name."""
         folder = self.update["log"].get("folder")
+        if is_msu(self.update) and not (folder or self.log):
+            return "the event log Setup (source WUSA)"
         return f"the newest file in {folder}" if folder else self.log
 
     @cached_property

@@ -15,6 +15,9 @@ from ...updates.kinds import kind_of
 from ..catalogue.load import is_msu
 from . import virtual_server_troubles
 
+_NOT_APPLICABLE = 0x80240017
+"""Exit code of wusa.exe if an update is superseded, or needs another first [V, dsccommunity/xWindowsUpdate#29]."""
+
 
 @dataclass(frozen=True)
 class Outcome:
@@ -117,7 +120,8 @@ def judge(
     restart = restart_follows(update, restart)
     problems += log_problems(update, log_lines)
     reached = shows_installation(update, after)
-    if not reached:
+    # That wusa.exe has failed says it all.
+    if not reached and not (problems and is_msu(update)):
         problems.append(
             _problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
@@ -133,6 +137,12 @@ def judge(
             )
         )
     return Outcome(success=not problems, restart_required=restart and reached, problems=problems)
+
+
+def superseded_by(update: Mapping[str, Any], exit_code: int | None, exchange: Mapping[str, Any]) -> list[str]:
+    """Return the later updates of a host if wusa.exe has declined this one. Without any, that is a failure."""
+    declined = is_msu(update) and (exit_code or 0) & 0xFFFFFFFF == _NOT_APPLICABLE
+    return levels.later_hotfixes(update, exchange["hotfixes"]) if declined else []
 
 
 def exit_code_text(code: int | None) -> str:

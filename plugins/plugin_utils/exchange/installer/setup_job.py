@@ -24,6 +24,7 @@ from ...hosts.errors import (
 from ...hosts.jobs import Job, JobState
 from ...hosts.session import Session
 from ...hosts.wait import ProgressReporter
+from .outcome import exit_code_text
 
 REPORTED_FILE = "reported.txt"
 """File in the folder of a job whose failure was reported, so that the next run may start the job again."""
@@ -150,7 +151,9 @@ class SetupJob:
         if meaning is not None and meaning["success"]:
             return []
         words = "" if exit_codes is None else f": {meaning['meaning'] if meaning else 'its meaning is not known'}"
-        return [{"what": f"{self.what} ended with exit code {state.exit_code}{words}", "remedy": remedy}]
+        return [
+            {"what": f"{self.what} ended with exit code {exit_code_text(state.exit_code)}{words}", "remedy": remedy}
+        ]
 
 
 def check_account(account: str | None, password: str | None, what_for: str, rights: str) -> None:

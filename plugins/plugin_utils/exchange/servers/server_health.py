@@ -19,6 +19,7 @@ from ...dag.names import short
 from ...hosts.errors import HostError, Unreadable
 from ...hosts.session import Session
 from ..maintenance import dags, standalone_databases
+from ..maintenance.components import ACTIVE, Components
 from ..maintenance.database_moves import copy_not_ready_reason, suspended_copy_message
 from . import certificates, event_errors, health_pages
 
@@ -27,7 +28,10 @@ Found = dict[str, Aspect | None]
 """Aspect -> result, or None if unknown."""
 
 WEB, DATABASES, COPIES, HEALTH, EVENTS = "web", "databases", "copies", "health", "events"
-ASPECTS = (WEB, DATABASES, COPIES, HEALTH, EVENTS)
+COMPONENTS = "components"
+ASPECTS = (WEB, DATABASES, COPIES, COMPONENTS, HEALTH, EVENTS)
+_OPTIONAL = {"ImapProxy": "MSExchangeImap4", "PopProxy": "MSExchangePop3"}
+"""Components that count only if the site runs their service, which does not start by default [V]."""
 ILL = ("Unhealthy", "Degraded")
 """States of an unhealthy health set [V, columns shown by Microsoft's Exchange team]."""
 
@@ -68,6 +72,7 @@ class HealthCheck:
             readers |= {
                 DATABASES: partial(self._databases, shell),
                 COPIES: partial(self._copies, shell),
+                COMPONENTS: partial(self._components, shell),
                 HEALTH: partial(health, shell, self.name),
             }
             readers |= {WEB: self._web} if self.port else {}
@@ -100,6 +105,18 @@ class HealthCheck:
         # An incomplete content index from before does not excuse a copy that has failed since.
         ill = {name: copy_not_ready_reason(row, lagged=name in lagged, indexed=False) for name, row in rows.items()}
         return {name: "" if suspended_copy_message(row) else ill[name] or "" for name, row in rows.items()}
+
+    def _components(self, shell: ExchangeShell) -> Aspect:
+        """Return the components that are offline -> their requesters. Maintenance mode is checked elsewhere."""
+        found = {
+            name: ", ".join(sorted(who for who, state in asked.items() if state != ACTIVE and who != dags.REQUESTER))
+            for name, asked in Components(shell, self.name).read().items()
+        }
+        optional = {name: service for name, service in _OPTIONAL.items() if found.get(name)}
+        services = self.session.services([*optional.values()]) if optional else {}
+        used = {name for name, each in services.items() if each.state == "running" or each.start_type == "auto"}
+        unused = {name for name, service in optional.items() if service not in used}
+        return {name: requesters for name, requesters in found.items() if requesters and name not in unused}
 
     def _lagged_databases(self, shell: ExchangeShell) -> set[str]:
         """Return the databases whose copy on the server replays its logs later on purpose."""

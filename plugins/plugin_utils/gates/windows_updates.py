@@ -1,0 +1,49 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Findings on updates of Windows (.msu) that wusa.exe would refuse, when the server is in maintenance mode already."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ..updates.levels import later_hotfixes
+from .model import FAILED, WARNING, Finding, View, join_names
+
+_SERVICES = {"wuauserv": "Windows Update", "trustedinstaller": "Windows Modules Installer"}
+"""Services without which wusa.exe ends with 0x80070422 [V, sous-chefs/powershell#40; the second: R]."""
+
+
+def disabled_services(view: View, host: str) -> Finding | None:
+    """Return a finding if a server gets an update of Windows while a service that installs it is disabled."""
+    services = view.facts(host).get("services") or {}
+    off = [name for name, each in services.items() if name.casefold() in _SERVICES and each["start_type"] == "disabled"]
+    if not off or not _due(view, host):
+        return None
+    named = join_names([f"{_SERVICES[name.casefold()]} ({name})" for name in off])
+    commands = "; ".join(f"sc config {name} start= demand" for name in off)
+    return Finding(
+        host,
+        FAILED,
+        f"updates of Windows cannot be installed (0x80070422), because this is disabled: {named}",
+        f"Set the start type to manual ({commands}), also in a Group Policy that sets it.",
+    )
+
+
+def maybe_superseded(view: View) -> Iterator[Finding]:
+    """Yield a warning for each update of Windows that is older than one that its server has."""
+    for host in view.open:
+        for update in _due(view, host):
+            if later := later_hotfixes(update, view.readable_hosts[host]["exchange"].get("hotfixes") or []):
+                yield Finding(
+                    host,
+                    WARNING,
+                    f"{update['result']['hotfix']} may be superseded: the server has the newer {join_names(later)}",
+                    f"If one of these is a cumulative update of Windows, remove {update['id']} from"
+                    " mailops_exchange_update. Otherwise the run tries it, and skips it if Windows declines it.",
+                )
+
+
+def _due(view: View, host: str) -> list[Mapping[str, Any]]:
+    return [each for each in view.chain(host) if each["kind"] == "windows_hotfix"] if view.is_modern(host) else []
