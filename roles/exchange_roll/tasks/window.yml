@@ -8,11 +8,24 @@
       {{ 0 if exchange_roll_rehearsal or not exchange_roll_start_after
       else exchange_roll_start_after | mailops.exchange.moment - now().timestamp() }}
   block:
+    - name: Check that the update can start in its maintenance window
+      ansible.builtin.import_role:
+        name: mailops.exchange.preflight
+        tasks_from: window
+        rolespec_validate: false
+
     - name: Report until when nothing happens
       ansible.builtin.debug:
         msg: >-
           The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then: no server is read or
           changed before. To call it off, stop this run.
+
+    - name: Report what this job blocks in AWX
+      ansible.builtin.debug:
+        msg: >-
+          Until this job ends, other jobs of this template stay pending. For an urgent update, cancel it first. The user who
+          launched it and the administrators can do that.
+      when: awx_job_id is defined or tower_job_id is defined
 
     - name: Record when the confirmations were given, because their age counts
       ansible.builtin.set_fact:
