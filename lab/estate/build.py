@@ -93,7 +93,8 @@ def build_world(estate: dict[str, Any], catalogue: dict[str, Any], start: float 
 
 def _update_keys(estate: dict[str, Any]) -> list[str]:
     update = estate.get("updates") or estate.get("update") or []
-    return [update] if isinstance(update, str) else list(update)
+    named = [update] if isinstance(update, str) else update
+    return [key for key in named if key not in estate.get("without_package", ())]
 
 
 def _failover(world: World, name: str, settings: dict[str, Any]) -> FailoverCluster:

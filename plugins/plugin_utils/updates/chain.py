@@ -104,7 +104,7 @@ def _without_package(
             continue
         if problem := task_updates.failed_check(entry, row):
             problems.add(name, *problem)
-        elif task_updates.is_needed(entry, found):
+        elif task_updates.is_needed(entry, found) or entry["id"] in _before_hook(found):
             needed.append(entry)
     first = [str(entry["id"]) for entry in needed if kind_of(entry).only_restarts]
     return first[:1], [str(entry["id"]) for entry in needed if kind_of(entry).by_tasks]

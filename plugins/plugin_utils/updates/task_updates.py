@@ -86,7 +86,7 @@ def is_needed(entry: Mapping[str, Any], found: Mapping[str, Any]) -> bool:
 
 def is_unprepared(entry: Mapping[str, Any], row: Mapping[str, Any]) -> bool:
     """Return whether a run has to download an update, or to save the result of its check, before any maintenance."""
-    return bool(row.get("answer") or (entry.get("prepare") and row.get("state") not in (PREPARED, BEGUN)))
+    return bool(row.get("answer") or (entry.get("prepare") and row.get("state") not in (PREPARED, BEGUN, FINISHED)))
 
 
 def failed_check(entry: Mapping[str, Any], row: Mapping[str, Any]) -> tuple[str, str] | None:

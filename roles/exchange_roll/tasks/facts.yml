@@ -35,3 +35,10 @@
     exchange_roll_lost:
       unreachable: "{{ exchange_roll_looked.msg | default('it told nothing') }}"
       remedy: "{{ exchange_roll_looked.remedy | default('') }}"
+
+- name: Find out whether the server needs the updates that are task files
+  ansible.builtin.include_role:
+    name: mailops.exchange.update_tasks
+    tasks_from: check
+    rolespec_validate: false
+  when: exchange_roll_found.update_tasks | default({}) | length > 0

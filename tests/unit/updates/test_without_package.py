@@ -15,6 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import follow_up
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import World
@@ -96,6 +97,18 @@ def test_a_rerun_does_not_restart_under_interrupted_tasks() -> None:
 def test_a_finished_server_is_updated_again_only_for_new_articles() -> None:
     assert not plan([WINDOWS], {WINDOWS: {"state": "finished", "answer": {"needed": True}}})["changes"]
     assert plan([WINDOWS], {WINDOWS: offered("KB9900102", state="finished")})["changes"]
+
+
+def test_an_interrupted_hook_keeps_the_installation_in_the_plan_without_a_download() -> None:
+    more = {"installations": {WINDOWS: {"phase": "finished"}}, "pending_hooks": [f"after_installation {WINDOWS}"]}
+    assert steps(plan([WINDOWS], {WINDOWS: {"state": "finished"}}, **OUT, **more)) == [WINDOWS, "restart"]
+
+
+def test_verify_does_not_call_a_server_complete_that_needs_windows_updates() -> None:
+    hosts = {
+        name: server(name, update_tasks={WINDOWS: offered(*kbs)}) for name, kbs in (("a", ["KB9900101"]), ("b", []))
+    }
+    assert [row["complete"] for row in patch_rows(hosts, hosts, KNOWN, "2026-12-26", [WINDOWS])] == [False, True]
 
 
 def test_a_pending_restart_is_all_that_happens_or_comes_first() -> None:

@@ -18,6 +18,7 @@
       {{ exchange_roll_proved.results | default([]) | selectattr('proof', 'defined') | items2dict(key_name='item', value_name='proof') }}
     exchange_roll_peer_results: "{{ exchange_roll_peer_states.results | default([]) }}"
   register: exchange_roll_installed
+  when: exchange_roll_step.tasks is undefined
 
 - name: Page somebody, because the server does not respond
   ansible.builtin.include_tasks: notify_operator.yml
@@ -30,3 +31,9 @@
   vars:
     exchange_roll_pages: false
   when: exchange_roll_installed.call is defined and exchange_roll_call != 'only'
+
+- name: Run the tasks of an update that has no installer
+  ansible.builtin.include_role:
+    name: mailops.exchange.update_tasks
+    rolespec_validate: false
+  when: exchange_roll_step.tasks is defined and exchange_roll_call != 'only'

@@ -7,7 +7,18 @@
     update: "{{ item.object }}"
     verify: "{{ exchange_roll_verify_package }}"
     step: "{{ item }}"
-  loop: "{{ exchange_roll_steps }}"
+  loop: "{{ exchange_roll_steps | rejectattr('tasks', 'defined') | list }}"
   loop_control:
     label: "{{ item.object }}"
   when: not exchange_roll_postponed # The maintenance window may end between two packages.
+
+# Ansible runs equal items for all hosts together. So these are the keys of the updates, and not the steps.
+- name: Prepare the updates that are task files
+  ansible.builtin.include_role:
+    name: mailops.exchange.update_tasks
+    rolespec_validate: false
+  vars:
+    exchange_roll_step: "{{ exchange_roll_steps | selectattr('object', 'eq', exchange_roll_key) | first }}"
+  loop: "{{ [] if exchange_roll_postponed else exchange_roll_steps | selectattr('tasks', 'defined') | map(attribute='object') | list }}"
+  loop_control:
+    loop_var: exchange_roll_key
