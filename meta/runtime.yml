@@ -67,6 +67,19 @@ action_groups:
     - server_check
     - server_maintenance
 plugin_routing:
+  filter:
+    finish_parts:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Import the task file failback of the role mailops.exchange.exchange_roll instead.
+    prepare_parts:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Import the task file prepare of the role mailops.exchange.exchange_roll instead.
+    turn_parts:
+      deprecation:
+        removal_version: 2.0.0
+        warning_text: Import the task file main of the role mailops.exchange.exchange_roll instead.
   action:
     connector_info:
       redirect: mailops.exchange.adc_info

@@ -3,13 +3,12 @@ argument_specs:
   free:
     short_description: Move all cluster groups off a node, and stop its Cluster service
     description: &used
-      - For clusters with Exchange 2000 and 2003. Their roles call it. The settings are described in the role
-        C(mailops.exchange.exchange_roll).
+      - For clusters with Exchange 2000 and 2003. It needs a plan. The role C(mailops.exchange.exchange_roll) describes
+        the settings.
     options: &turn
       exchange_roll_turn: &one
-        description: The turn of this host, from C(turns) of the plan.
+        description: What the plan has for this server. By default its entry in C(turns) of the plan.
         type: dict
-        required: true
   update:
     short_description: Install the updates on an empty node, and start its Cluster service
     description: *used

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring an update onto Exchange 2000 front-ends, the members of a load-balanced set one after the other
+  description: Update Exchange 2000 front-ends, the members of a pool one after the other
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

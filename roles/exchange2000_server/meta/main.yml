@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring an update onto an Exchange 2000 server that is not clustered, Small Business Server too
+  description: Update an Exchange 2000 server that is not clustered, Small Business Server too
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

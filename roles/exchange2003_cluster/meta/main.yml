@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring an update onto one node of an Exchange 2003 cluster and its virtual servers onto that node
+  description: Update one node of an Exchange 2003 cluster, and move virtual servers to it
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring an update onto Exchange 2003 front-ends, load-balanced ones all at the same time
+  description: Update Exchange 2003 front-ends, load-balanced ones all at the same time
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

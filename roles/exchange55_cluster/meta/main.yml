@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring an update onto one node of an Exchange 5.5 cluster
+  description: Update one node of an Exchange 5.5 cluster
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring updates onto an Exchange 5.5 server that is not clustered
+  description: Update an Exchange 5.5 server that is not clustered
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: Update one member of a database availability group
+    short_description: Update one member of a database availability group (DAG)
     description:
       - Installs security and cumulative updates while the member's databases are active on other members.
       - The file C(tasks/main.yml) is the procedure. The plan decides which of its tasks a server needs.

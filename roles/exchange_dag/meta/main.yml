@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Bring an update onto one member of a database availability group
+  description: Update one member of a database availability group (DAG)
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

@@ -16,9 +16,12 @@
     exchange_roll_steps: "{{ exchange_roll_todo.leave_rotation }}"
   when: exchange_roll_todo.leave_rotation is defined
 
-# The module drains HubTransport (Set-ServerComponentState) and redirects the queued messages (Redirect-Message). In a
-# DAG it then pauses the cluster node (Suspend-ClusterNode) and blocks the activation of database copies
-# (Set-MailboxServer). Last, it sets ServerWideOffline. Exchange itself finds the member that takes the messages.
+# The module does this, in this order:
+#   1. drains HubTransport (Set-ServerComponentState), and restarts the transport service
+#   2. in a DAG: blocks the activation of database copies (Set-MailboxServer), pauses the cluster node, and moves the
+#      remaining databases and the primary active manager to other members
+#   3. redirects the queued messages (Redirect-Message), in a DAG to another member
+#   4. sets ServerWideOffline to Inactive
 - name: Drain the transport, and put the server into maintenance mode
   mailops.exchange.server_maintenance:
     state: entered
@@ -51,8 +54,8 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-# The module restores what it found: ServerWideOffline, the cluster node (Resume-ClusterNode), the activation settings
-# and HubTransport. Databases fail back later, when all members are done.
+# The module restores what it found, in this order: ServerWideOffline; in a DAG the cluster node and the activation
+# policy; HubTransport. Then it restarts the transport service. Databases fail back when all members are done.
 - name: Take the server out of maintenance mode, and wait until its database copies are healthy
   mailops.exchange.server_maintenance:
     state: left
