@@ -149,3 +149,32 @@ def test_a_declined_windows_update_fails_without_a_newer_one(tmp_path: Path) -> 
         run = lab.run()
     (problem,) = run.record["problems"]
     assert "exit code 0x80240017" in problem["what"] and "event log Setup" in problem["remedy"]
+
+
+@pytest.mark.parametrize("order", [[SECURITY, WINDOWS], [WINDOWS, SECURITY]], ids=["Exchange first", "Windows first"])
+def test_the_first_update_gets_its_restart_if_the_second_one_fails(tmp_path: Path, order: list[str]) -> None:
+    with bench(estate({"mx1": MEMBER, "mx2": MEMBER}, order, databases={"Staff": {}}), tmp_path) as lab:
+        updated = []
+
+        def fail_the_next_installer(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "installer_ended" and not updated:
+                updated.append((facts["host"], facts["host"].boot_time))
+                lab.world.faults.load([{"host": facts["host"].name, "on": "install", "do": "exit", "code": 1603}])
+
+        lab.world.observers.append(fail_the_next_installer)
+        run = lab.run()
+        lab.settle()
+        ((host, started),) = updated
+        assert run.outcome != "done" and "although" not in str(run.record["problems"])
+        assert host.boot_time != started and not host.pending_restart
+        assert lab.world.referee.report()["violations"] == []
+        put_back = [step["step"] for step in run.record["steps"] if step["phase"] == "put_back"]
+        assert put_back.index("restart_host") < put_back.index("end_maintenance")
+
+
+def test_an_inactive_component_stops_the_run_before_the_next_member(tmp_path: Path) -> None:
+    hosts = {name: each | {"inactive_components": ["FrontendTransport"]} for name, each in members(2).items()}
+    with bench(estate(hosts, databases={"Staff": {}}), tmp_path) as lab:
+        run = lab.run()
+        assert len(lab.world.referee.report()["installations"]) == 1
+    assert "-Component FrontendTransport -Requester HealthAPI -State Active" in str(run.record["problems"])

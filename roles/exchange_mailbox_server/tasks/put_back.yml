@@ -21,6 +21,33 @@
   module_defaults:
     mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
   block:
+    # Several updates share one restart. Without it the server would run on files that are only partly replaced.
+    - name: Make the restart that an earlier update of this server has asked for
+      when:
+        - exchange_roll_installed is defined
+        - (exchange_mailbox_server_left.installations | default({})).values() | select | selectattr('restart_pending') | length > 0
+        - not exchange_mailbox_server_left.exchange.unfinished_setup
+      block:
+        - name: Check that the server is still in maintenance mode
+          mailops.exchange.server_maintenance:
+            state: entered
+            at_once: "{{ exchange_roll_turn.at_once | default([]) }}"
+          when: not exchange_roll_tools_only
+
+        - name: Restart the server (host_restart)
+          ansible.builtin.include_role:
+            name: mailops.exchange.exchange_roll
+            tasks_from: "{{ 'custom_step' if 'restart_host' in exchange_roll_step_tasks else 'steps/restart_host' }}"
+            rolespec_validate: false
+          vars:
+            exchange_roll_steps:
+              - "{{ exchange_roll_put_back | combine({'step': 'restart_host', 'object': inventory_hostname, 'before': {'restart_pending': true}}) }}"
+
+      rescue:
+        - name: Report that the restart is still pending
+          ansible.builtin.debug:
+            msg: "{{ inventory_hostname }} still needs a restart, which the next run makes: {{ exchange_roll_failure }}"
+
     # After an interrupted upgrade, the server stays in maintenance mode until that is complete. The next run checks whether
     # the member becomes healthy, because no other member leaves the DAG in this run.
     - name: Take the server out of maintenance mode
