@@ -44,7 +44,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Samba]:
 
 def opened(server: Samba, **options: str) -> CopyingSession:
     way = {"user": f"{getpass.getuser()}@CONTOSO.EXAMPLE", "password": PASSWORD, "kerberos_hostname": EX1, **options}
-    return CopyingSession(Endpoint(ADDRESS, auth="kerberos", **way), server.port, host="ex1", poll_interval=0.1)
+    return CopyingSession(Endpoint(ADDRESS, **{"auth": "kerberos", **way}), server.port, host="ex1", poll_interval=0.1)
 
 
 def test_a_ticket_is_the_logon(server: Samba, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -61,3 +61,11 @@ def test_what_kerberos_refuses_is_told(server: Samba) -> None:
         opened(server, password="wrong-1").try_copying()
     with pytest.raises(Unreachable, match="the realm does not know the server by this name"):
         opened(server, kerberos_hostname="ex7.contoso.example").try_copying()
+
+
+def test_negotiate_takes_the_ticket_and_tries_a_wrong_password_once(server: Samba) -> None:
+    """This server has NTLM disabled."""
+    with opened(server, auth="negotiate") as session:
+        session.try_copying()
+    with pytest.raises(Unreachable, match="the password is wrong"):
+        opened(server, auth="negotiate", password="wrong-1").try_copying()

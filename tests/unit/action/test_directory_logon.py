@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace
@@ -29,6 +30,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import is_kerberos_chosen
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 
+from ..settings.test_first_inventory import server
 from .runner import make
 
 CHOSEN = {"mailops_exchange_transport": "kerberos"}
@@ -116,6 +118,17 @@ def test_begin_follows_the_servers_of_an_inventory(
     inventory = {"groups": {"exchange_servers": ["ex1"]}, "hostvars": {"ex1": CHOSEN}}
     assert NOT_TRIED in run(first_inventory, arguments, inventory_hostname="localhost", **inventory)["msg"]
     assert protocols == ["kerberos"]
+
+
+def test_begin_warns_if_the_libraries_are_missing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    said: list[str] = []
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setitem(sys.modules, "krb5", None)
+    monkeypatch.setattr(first_inventory.display, "warning", said.append)
+    found = first_inventory.Found({"EX1": server("EX1")}, {}, "a@contoso.example", "ldap://192.0.2.1")
+    monkeypatch.setattr(first_inventory.ActionModule, "_read", lambda *unused: found)
+    assert run(first_inventory, {"controller": found.uri, "user": found.user, "password": "any"})["changed"]
+    assert len(said) == 1 and "Kerberos' libraries are missing" in said[0] and "pypsrp[kerberos]" in said[0]
 
 
 @pytest.mark.parametrize("named", [{}, {"mailops_exchange_hosts": "mail"}])
