@@ -6,7 +6,7 @@
 
 - name: Put the front-end back into the pool
   ansible.builtin.uri:
-    url: "{{ lab_balancer }}/sets/{{ exchange2003_frontend_set | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
+    url: "{{ lab_balancer }}/sets/{{ load_balancing_pool | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
     method: PUT
     body_format: json
     body: {state: in}

@@ -7,7 +7,7 @@
 
 - name: Take the front-end out of the pool
   ansible.builtin.uri:
-    url: "{{ lab_balancer }}/sets/{{ exchange2003_frontend_set | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
+    url: "{{ lab_balancer }}/sets/{{ load_balancing_pool | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
     method: PUT
     body_format: json
     body: {state: out}
@@ -15,11 +15,11 @@
 
 - name: Wait until its connections have ended
   ansible.builtin.uri:
-    url: "{{ lab_balancer }}/sets/{{ exchange2003_frontend_set | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
+    url: "{{ lab_balancer }}/sets/{{ load_balancing_pool | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
     return_content: true
   register: lab_balancer_answer
   until: lab_balancer_answer.json.state == 'out'
-  retries: "{{ ((exchange2003_frontend_drain_timeout | float) / 15) | round(0, 'ceil') | int }}"
+  retries: "{{ ((load_balancing_drain_timeout | float) / 15) | round(0, 'ceil') | int }}"
   # At speed 0 the lab's time does not wait for anybody.
   delay: "{{ 15 / (mailops_exchange_time_scale | default(1) | float or 1000) }}"
   failed_when: false
@@ -27,7 +27,7 @@
 
 - name: End what is left
   ansible.builtin.uri:
-    url: "{{ lab_balancer }}/sets/{{ exchange2003_frontend_set | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
+    url: "{{ lab_balancer }}/sets/{{ load_balancing_pool | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
     method: PUT
     body_format: json
     body: {state: out, force: true}

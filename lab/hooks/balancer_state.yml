@@ -7,7 +7,7 @@
 
 - name: Ask the balancer
   ansible.builtin.uri:
-    url: "{{ lab_balancer }}/sets/{{ exchange2003_frontend_set | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
+    url: "{{ lab_balancer }}/sets/{{ load_balancing_pool | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
     return_content: true
   register: lab_balancer_answer
   check_mode: false

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: control_file
-  short_description: Full path of a file on the control node that a setting names
+  short_description: "Internal: Full path of a file on the control node that a setting names"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

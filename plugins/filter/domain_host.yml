@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: domain_host
-  short_description: A host whose account can read the directory
+  short_description: "Internal: A host whose account can read the directory"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: finish_parts
-  short_description: The task files that finish a cluster or an availability group
+  short_description: "Internal: The task files that finish a cluster or an availability group"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: inventory_hint
-  short_description: Explains why an inventory has no server for a group
+  short_description: "Internal: Explains why an inventory has no server for a group"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

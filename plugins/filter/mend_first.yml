@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: mend_first
-  short_description: Repairs by hand that a run needs before it can continue
+  short_description: "Internal: Repairs by hand that a run needs before it can continue"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors

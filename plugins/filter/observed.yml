@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: observed
-  short_description: Data of several servers, for the gates
+  short_description: "Internal: Data of several servers, for the gates"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

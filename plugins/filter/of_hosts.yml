@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: of_hosts
-  short_description: One variable of several hosts
+  short_description: "Internal: One variable of several hosts"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: outside
-  short_description: The inventory's data of servers that are not in the run
+  short_description: "Internal: The inventory's data of servers that are not in the run"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: packed
-  short_description: A plan as one text
+  short_description: "Internal: A plan as one text"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

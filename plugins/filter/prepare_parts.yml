@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: prepare_parts
-  short_description: The task files that prepare the servers of a run
+  short_description: "Internal: The task files that prepare the servers of a run"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: progress
-  short_description: Progress of a run, and hosts that have to wait for others
+  short_description: "Internal: Progress of a run, and hosts that have to wait for others"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: recorded
-  short_description: Starts to record the responses of servers
+  short_description: "Internal: Starts to record the responses of servers"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

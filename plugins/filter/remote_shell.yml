@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: remote_shell
-  short_description: Options for the cmdlets of Exchange 2013 and later
+  short_description: "Internal: Options for the cmdlets of Exchange 2013 and later"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.pending_hooks import configured
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import claimed_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import progress as rolling
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
@@ -131,6 +132,14 @@ def mend_first(estate: Mapping[str, Any]) -> str:
     return unhealthy_copies.next_repairs(there, estate.get("dags") or {})
 
 
+def pending_hooks(found: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
+    """Return place -> the hosts on which that hook of a wave or run is pending. ``found``: the data of each host."""
+    return {
+        place: [host for host, each in found.items() if configured(each.get("pending_hooks") or (), [place])]
+        for place in ("after_wave", "after_run", "always")
+    }
+
+
 class FilterModule:
     """Filters of this file, for Ansible."""
 
@@ -138,6 +147,7 @@ class FilterModule:
         """Return the filters by name."""
         own: dict[str, Callable[..., Any]] = {
             "of_hosts": of_hosts,
+            "pending_hooks": pending_hooks,
             "observed": collect_observations,
             "outside": outside,
             "progress": progress,

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: setting
-  short_description: Value of a setting of this collection
+  short_description: "Internal: Value of a setting of this collection"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

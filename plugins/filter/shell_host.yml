@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: shell_host
-  short_description: A host that offers the cmdlets of Exchange
+  short_description: "Internal: A host that offers the cmdlets of Exchange"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: standing_in
-  short_description: Servers, and those that replace them while they are away
+  short_description: "Internal: Servers, and those that replace them while they are away"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: start_check
-  short_description: Checks whether a playbook of this collection may run with the options of the command
+  short_description: "Internal: Checks whether a playbook of this collection may run with the options of the command"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

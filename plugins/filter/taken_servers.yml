@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: taken_servers
-  short_description: Servers that a run has to claim
+  short_description: "Internal: Servers that a run has to claim"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

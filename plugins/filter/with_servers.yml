@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: with_servers
-  short_description: Refuses a run that would have no Exchange server
+  short_description: "Internal: Refuses a run that would have no Exchange server"
   version_added: 1.1.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: with_stated
-  short_description: Configured statements, and those from the command line
+  short_description: "Internal: Configured statements, and those from the command line"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

@@ -27,15 +27,20 @@ class Watch:
     _running: dict[str, str] = field(default_factory=dict)
     _lost: dict[str, str] = field(default_factory=dict)
 
-    def task_started(self, host: str, name: str, ignore_unreachable: Any) -> None:
-        """Save the name of a task that has inherited the keyword. A task that sets it itself means it."""
-        self._running[host] = name if FILTER in str(ignore_unreachable) else ""
+    def task_started(self, host: str, task: Any) -> None:
+        """Save the name of a task that has inherited the keyword. A task or block that sets it itself means it.
 
-    def task_unreachable(self, host: str, result: Mapping[str, Any]) -> None:
+        The inherited value is a template, or its result 1 where Ansible has evaluated it with the include.
+        """
+        inherited = FILTER in str(task.ignore_unreachable) or str(task.ignore_unreachable) == "1"
+        self._running[host] = str(task.name or task.action) if inherited and FILTER in str(task.when) else ""
+
+    def task_unreachable(self, host: str, result: Mapping[str, Any], delegate: Any) -> None:
         """Save the reason if the current task of a host is a custom one."""
         if name := self._running.get(host):
             lost = next((each for each in result.get("results") or () if each.get("unreachable")), result)
-            target = (lost.get("_ansible_delegated_vars") or {}).get("ansible_delegated_host") or host
+            # The delegate of a loop stays a template.
+            target = "its delegate" if "{" in str(delegate) else delegate or host
             self._lost[host] = f"The custom task '{name}' could not reach {target}: {lost.get('msg') or 'see above'}"
 
     def task_failed(self, host: str) -> None:

@@ -7,6 +7,8 @@ argument_specs:
         C(mailops.exchange.maintenance) calls it.
       - The role C(mailops.exchange.exchange_roll) describes the settings for Exchange's cmdlets, the time for a restart and
         the remaining copies of each database.
+      - It uses the load balancer and the hooks of runs, waves and servers, keeps to the maintenance window, and refuses the last
+        Mailbox server that is in service in its Active Directory site.
       - The servers are named by C(--limit), or by the extra variable C(maintenance_server), several with commas.
     options:
       exchange_maintenance_state:

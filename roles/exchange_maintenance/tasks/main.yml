@@ -28,6 +28,21 @@
     quiet: true
     fail_msg: "maintenance is '{{ exchange_maintenance_state }}'; expected restarted, entered or left. Nothing was changed."
 
+- name: Check that the maintenance window is open
+  ansible.builtin.assert:
+    that:
+      - not exchange_maintenance_start or now().timestamp() >= exchange_maintenance_start | mailops.exchange.moment
+      - not exchange_maintenance_stop or now().timestamp() < exchange_maintenance_stop | mailops.exchange.moment
+    quiet: true
+    fail_msg: >-
+      This is outside the maintenance window ({{ exchange_maintenance_start or 'any time' }} to
+      {{ exchange_maintenance_stop or 'any time' }}). Nothing was changed. Rerun in the window, or add
+      -e mailops_exchange_start_after= -e mailops_exchange_stop_after= to ignore it. maintenance=left works at any time.
+  vars:
+    exchange_maintenance_start: "{{ mailops_exchange_start_after | default(none) | mailops.exchange.setting('start_after') }}"
+    exchange_maintenance_stop: "{{ mailops_exchange_stop_after | default(none) | mailops.exchange.setting('stop_after') }}"
+  when: exchange_maintenance_state != 'left' and not ansible_check_mode
+
 # Unreachable servers are left out. If the server itself has a problem, its own tasks report that.
 - name: Read the servers that may have a remote shell
   mailops.exchange.exchange_info:
@@ -66,11 +81,12 @@
 # them has a heartbeat.
 - name: Read which runs are at work
   mailops.exchange.server_claim:
+    state: observed
+    maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
     reach_timeout: 0
   loop: "{{ exchange_maintenance_others + [inventory_hostname] }}"
   delegate_to: "{{ item }}"
   register: exchange_maintenance_seen
-  check_mode: true
   ignore_errors: true # As below.
   ignore_unreachable: true
   when:
@@ -80,6 +96,8 @@
 - name: Claim the servers
   mailops.exchange.server_claim:
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
+    # Custom tasks send no heartbeat.
+    silent: "{{ exchange_maintenance_state != 'left' and exchange_maintenance_customised }}"
     reach_timeout: 0
   # Ending maintenance takes no server away, so that work on the others does not prevent it.
   loop: "{{ [inventory_hostname] if exchange_maintenance_state == 'left' else exchange_maintenance_taken }}"
@@ -100,6 +118,14 @@
         msg: "{{ exchange_maintenance_others_at_work | first }} Nothing was changed."
       when: exchange_maintenance_others_at_work | length > 0
 
+    - name: Check that another Mailbox server serves the site
+      ansible.builtin.include_tasks: site.yml
+      when: exchange_maintenance_state != 'left' and exchange_maintenance_exchange.role | default('') == 'mailbox'
+
+    - name: Run the hooks before maintenance mode, and take the server out of its load balancer's pool
+      ansible.builtin.include_tasks: before.yml
+      when: exchange_maintenance_state != 'left' and exchange_maintenance_customised
+
     - name: Take the server out of service
       mailops.exchange.server_maintenance:
         state: entered
@@ -116,6 +142,18 @@
         state: left
       when: exchange_maintenance_state != 'entered'
 
+    - name: Put the server back into its load balancer's pool
+      ansible.builtin.include_tasks: pool.yml
+      vars:
+        exchange_maintenance_wanted: in
+      when: exchange_maintenance_state != 'entered' and exchange_maintenance_in_pool
+
+    - name: Run the hooks after maintenance mode
+      ansible.builtin.include_tasks: hooks.yml
+      vars:
+        exchange_maintenance_places: [after_turn, after_wave, after_run]
+      when: exchange_maintenance_state != 'entered' and exchange_maintenance_hooks | length > 0
+
     - name: Report how the server stands
       ansible.builtin.debug:
         msg: >-
@@ -130,7 +168,12 @@
   rescue:
     - name: Record what went wrong
       ansible.builtin.set_fact:
-        exchange_maintenance_failure: "{{ ansible_failed_result.msg }} {{ ansible_failed_result.remedy | default('') }}"
+        exchange_maintenance_failure: "{{ exchange_maintenance_failed.msg }} {{ exchange_maintenance_failed.remedy | default('') }}"
+      vars:
+        # In a loop, the item has the message.
+        exchange_maintenance_failed: >-
+          {{ ansible_failed_result.results | default([]) | selectattr('failed', 'defined') | selectattr('failed') | first
+          | default(ansible_failed_result) }}
 
     # The server returns to service first, even after a failed restart. Whether it is healthy was reported, or is
     # checked next.
@@ -143,6 +186,12 @@
           when:
             - exchange_maintenance_state != 'left'
             - exchange_maintenance_entered.changed | default(false)
+
+        - name: Put the server back into its load balancer's pool after the failure
+          ansible.builtin.include_tasks: pool.yml
+          vars:
+            exchange_maintenance_wanted: in
+          when: exchange_maintenance_pool_found | default('out') != 'out' and exchange_maintenance_begun | default(false)
 
       always:
         - name: Report the reason
@@ -162,3 +211,13 @@
       when:
         - not ansible_check_mode
         - exchange_maintenance_done is undefined or exchange_maintenance_state != 'entered'
+
+    # From maintenance=entered to maintenance=left counts as one run.
+    - name: Run the hook always
+      ansible.builtin.include_tasks: hooks.yml
+      vars:
+        exchange_maintenance_places: [always]
+      when:
+        - exchange_maintenance_state == 'left' or exchange_maintenance_begun | default(false)
+        - exchange_maintenance_done is undefined or exchange_maintenance_state != 'entered'
+        - "'always' in exchange_maintenance_hooks"

@@ -24,3 +24,14 @@ exchange_maintenance_alive: "{{ exchange_maintenance_claimed | rejectattr('other
 exchange_maintenance_living: >-
   {{ exchange_maintenance_claimed | selectattr('item', 'in', exchange_maintenance_taken)
   | selectattr('other.run', 'in', exchange_maintenance_alive) | map(attribute='other.words') | map('regex_replace', '$', '.') | list }}
+
+# The site's load balancer and custom tasks
+exchange_maintenance_hooks: "{{ mailops_exchange_hooks | default(none) | mailops.exchange.setting('hooks') }}"
+exchange_maintenance_step_tasks: "{{ mailops_exchange_step_tasks | default(none) | mailops.exchange.setting('step_tasks') }}"
+exchange_maintenance_pool: "{{ mailops_exchange_load_balanced | default(none) | mailops.exchange.setting('load_balanced') | default('', true) }}"
+exchange_maintenance_rotation: "{{ mailops_exchange_rotation | default(none) | mailops.exchange.setting('rotation') }}"
+exchange_maintenance_in_pool: >-
+  {{ exchange_maintenance_pool | length > 0 and exchange_maintenance_rotation != 'none'
+  and exchange_maintenance_exchange.role | default('') != 'tools' }}
+exchange_maintenance_customised: >-
+  {{ exchange_maintenance_in_pool or exchange_maintenance_hooks | length > 0 or exchange_maintenance_step_tasks | length > 0 }}

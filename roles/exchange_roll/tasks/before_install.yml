@@ -37,6 +37,11 @@
     - exchange_roll_one.install_update is defined and exchange_roll_turn.mates | length > 1 and not exchange_roll_under_way
     - exchange_roll_progress.set_failing | length > 0
 
+- name: Save that a hook has to follow the installation, also after an interruption
+  mailops.exchange.hook_state:
+    pending: ["after_installation {{ exchange_roll_one.install_update.object }}"]
+  when: exchange_roll_one.install_update is defined and 'after_installation' in exchange_roll_hooks and not exchange_roll_rehearsal
+
 - name: Run the custom tasks before the installation
   ansible.builtin.include_tasks: hook.yml
   vars:

@@ -16,6 +16,7 @@
           ansible.builtin.include_tasks: hook.yml
           vars:
             exchange_roll_hook: after_wave
+            exchange_roll_saved_on: "{{ exchange_roll_current.waves[exchange_roll_turn.wave | int - 1][:1] + exchange_roll_pending.after_wave }}"
             exchange_roll_wave: "{{ exchange_roll_turn.wave | int - 1 }}"
           when:
             - exchange_roll_turn.wave | int > 0
@@ -54,6 +55,15 @@
       when:
         - hostvars[exchange_roll_progress.wave_first].exchange_roll_wave_begun is undefined
         - not exchange_roll_only_finishes
+
+- name: Save that hooks have to follow this server, also after an interruption
+  mailops.exchange.hook_state:
+    pending: "{{ exchange_roll_following }}"
+  vars:
+    exchange_roll_following: >-
+      {{ (['after_turn'] if 'after_turn' in exchange_roll_hooks else []) + (['after_wave ' ~ exchange_roll_turn.wave]
+      if 'after_wave' in exchange_roll_hooks and inventory_hostname == exchange_roll_progress.wave_first else []) }}
+  when: exchange_roll_following | length > 0 and not exchange_roll_rehearsal
 
 - name: Run the custom tasks before this server
   ansible.builtin.include_tasks: hook.yml

@@ -133,6 +133,7 @@
       ansible.builtin.include_tasks: hook.yml
       vars:
         exchange_roll_hook: after_wave
+        exchange_roll_saved_on: "{{ exchange_roll_current.waves[-1][:1] + exchange_roll_pending.after_wave }}"
         exchange_roll_wave: "{{ exchange_roll_current.waves | length - 1 }}"
       run_once: true
       when:
@@ -144,10 +145,11 @@
       ansible.builtin.include_tasks: hook.yml
       vars:
         exchange_roll_hook: after_run
+        exchange_roll_saved_on: "{{ exchange_roll_first_server + exchange_roll_pending.after_run }}"
       run_once: true
       when:
         - "'after_run' in exchange_roll_hooks"
-        - exchange_roll_current.changes
+        - exchange_roll_current.changes or exchange_roll_pending.after_run | length > 0
         - exchange_roll_blocked_by | length == 0
 
   rescue:

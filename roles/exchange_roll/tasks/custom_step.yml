@@ -16,6 +16,8 @@
     file: "{{ exchange_roll_own_step_file | mailops.exchange.control_file('mailops_exchange_step_tasks') }}"
     apply:
       no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
+      ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
+      when: not inventory_hostname | mailops.exchange.unreachable_task
   vars:
     exchange_roll_own_step_files: "{{ [exchange_roll_step_tasks[exchange_roll_step.step]] | flatten if exchange_roll_steps | length > 0 else [] }}"
     exchange_roll_own_step_file: "{{ exchange_roll_own_step_item[0] }}"
@@ -23,6 +25,12 @@
   loop_control:
     loop_var: exchange_roll_own_step_item
     label: "{{ exchange_roll_step.step }}: {{ exchange_roll_own_step_file }}"
+
+# Ansible would run no rescue for an unreachable host, also if only the task's delegate is.
+- name: Fail if a custom task was unreachable
+  ansible.builtin.fail:
+    msg: "{{ inventory_hostname | mailops.exchange.unreachable_task }}"
+  when: inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy
 
 - name: Check that this run still has the lock
   ansible.builtin.import_tasks: lock_check.yml

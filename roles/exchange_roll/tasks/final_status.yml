@@ -7,7 +7,7 @@
   when: exchange_roll_locked | length > 0
 
 - name: Read the current state of the server
-  mailops.exchange.host_standing:
+  mailops.exchange.host_status:
     set: "{{ exchange_roll_load_balanced }}"
     method: "{{ exchange_roll_rotation_method }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
@@ -32,6 +32,11 @@
     - exchange_roll_progress.begun
     - exchange_roll_shell_once.servers | length > 0
     - not exchange_roll_rehearsal
+
+- name: Run the hook always
+  ansible.builtin.include_tasks: always.yml
+  run_once: true
+  when: hostvars['localhost']['exchange_roll_always_due'] | default(false)
 
 - name: Stop the run with the reason
   ansible.builtin.fail:

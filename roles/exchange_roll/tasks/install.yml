@@ -42,5 +42,7 @@
       ansible.builtin.include_tasks: hook.yml
       vars:
         exchange_roll_hook: after_installation
+        exchange_roll_saved_as: "after_installation {{ exchange_roll_one.completes.object }}"
+        exchange_roll_saved_on: ["{{ inventory_hostname }}"]
         exchange_roll_steps: ["{{ exchange_roll_one.completes }}"]
       when: exchange_roll_one.completes is defined and 'after_installation' in exchange_roll_hooks

@@ -54,9 +54,14 @@
     mail_test: "{{ exchange_roll_mail_test }}"
     rehearsal: "{{ dress_rehearsal | default({}, true) }}"
     rehearsed: "{{ exchange_roll_applies and not exchange_roll_rehearsal and exchange_roll_rehearsed }}"
-    hooks: "{{ exchange_roll_hooks.keys() | list }}"
-    predict: "{{ exchange_roll_applies and exchange_roll_step_tasks | length == 0 }}"
+    hooks: "{{ ([exchange_roll_hooks] + exchange_roll_all_hooks) | map('list') | flatten | unique }}"
+    predict: "{{ exchange_roll_applies and ([exchange_roll_step_tasks] + exchange_roll_all_step_tasks) | select | list | length == 0 }}"
   vars:
+    # Each server may have custom tasks of its own.
+    exchange_roll_all_hooks: >-
+      {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_hooks')).values()
+      | map('mailops.exchange.setting', 'hooks') | list }}
+    exchange_roll_all_step_tasks: "{{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_step_tasks')).values() | list }}"
     # Whether the plan is carried out at once. Only then a dress rehearsal can be required.
     exchange_roll_applies: "{{ exchange_roll_begins | default(false) }}"
     # Plans that the workflow has passed on, or that a job has saved

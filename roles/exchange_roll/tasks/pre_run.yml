@@ -10,6 +10,10 @@
     - exchange_roll_current.changes
     - not exchange_roll_tools_only
 
+- name: Run the hooks that an earlier run has not finished, and save those that end this one
+  ansible.builtin.include_tasks: pending_hooks.yml
+  when: exchange_roll_hooks | length > 0
+
 - name: Run the custom tasks before the run
   ansible.builtin.include_tasks: hook.yml
   vars:

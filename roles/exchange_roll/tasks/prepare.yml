@@ -69,3 +69,10 @@
     - name: Release the lock, because the server is not prepared
       ansible.builtin.include_tasks: lock_release.yml
       when: exchange_roll_prepared is undefined
+
+    - name: Run the hook always, because the run ends here
+      ansible.builtin.include_tasks: always.yml
+      run_once: true
+      when:
+        - hostvars['localhost']['exchange_roll_always_due'] | default(false)
+        - ansible_play_hosts_all | map('extract', hostvars) | selectattr('exchange_roll_prepared', 'defined') | list | length == 0

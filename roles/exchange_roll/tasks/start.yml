@@ -30,3 +30,11 @@
       when:
         - exchange_roll_begun is undefined
         - exchange_roll_locked | length > 0
+
+    # If any server is left, it runs the hook at the end of the playbook.
+    - name: Run the hook always, because the run ends here
+      ansible.builtin.include_tasks: always.yml
+      run_once: true
+      when:
+        - hostvars['localhost']['exchange_roll_always_due'] | default(false)
+        - ansible_play_hosts_all | map('extract', hostvars) | selectattr('exchange_roll_begun', 'defined') | list | length == 0

@@ -75,6 +75,7 @@
   ansible.builtin.include_tasks: hook.yml
   vars:
     exchange_roll_hook: after_turn
+    exchange_roll_saved_on: ["{{ inventory_hostname }}"]
   when: "'after_turn' in exchange_roll_hooks"
 
 - name: Record that this server is done

@@ -9,7 +9,7 @@
     found: "{{ load_balancing_found.state }}"
     said: "{{ mailops_exchange_rotation_state | default('unknown') }}"
     timeout: "{{ load_balancing_drain_timeout }}"
-    step: "{{ item }}"
+    step: "{{ item.step is defined | ternary(item, omit) }}"
   loop: "{{ load_balancing_steps }}"
   loop_control:
     label: "{{ item.object }}"

@@ -17,7 +17,7 @@
         apply:
           check_mode: false
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
-          ignore_unreachable: "{{ inventory_hostname | mailops.exchange.unreachable_task is not none }}"
+          ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
           when: not inventory_hostname | mailops.exchange.unreachable_task
 
     - name: Fail if a task was unreachable, because Ansible would skip the rescue

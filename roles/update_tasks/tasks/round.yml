@@ -32,7 +32,7 @@
         file: "{{ update_tasks_result.next.file }}"
         apply:
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
-          ignore_unreachable: "{{ inventory_hostname | mailops.exchange.unreachable_task is not none }}"
+          ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
           when: not inventory_hostname | mailops.exchange.unreachable_task
 
     - name: Fail if a task was unreachable, because Ansible would skip the rescue

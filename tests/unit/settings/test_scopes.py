@@ -5,14 +5,21 @@
 
 from __future__ import annotations
 
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import stand_ins
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import scopes
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import Given, check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, Setting, settings
 
+ROLES = Path(__file__).resolve().parents[3] / "roles"
 #: Valid values of the settings whose type does not say enough.
 FORMS = {
     **dict.fromkeys(("start_after", "stop_after"), "2026-11-22 04:00"),
@@ -64,3 +71,61 @@ def test_values_are_compared_by_their_meaning_under_any_name() -> None:
     assert refusals(ex1=Given(f"{PREFIX}lanes", "2"), ex2=Given("exchange_roll_lanes", 2)) == []
     assert refusals(ex1=None, ex2=Given(f"{PREFIX}canary", "no")) == []
     assert refusals(ex1=None, ex2=Given("exchange_roll_lanes", 2)) == [f"{PREFIX}lanes is 0 for ex1 and 2 for ex2"]
+
+
+#: Module -> settings of one server that it may read in a task for all servers.
+READ_ONCE = {
+    # It gets these of each server in host_options.
+    "preflight": [
+        *re.findall(r"setting\('(\w+)'\)", (ROLES / "preflight/tasks/look.yml").read_text(encoding="utf-8")),
+        *("verify_package", "setup_password", "connector_method", "connector_command"),
+    ],
+    # That of the server which is asked comes first.
+    **dict.fromkeys(("dag_info", "database_info", "organization_info"), ("cmdlets",)),
+    # It tries one account. The preflight checks use the result only for servers with that account.
+    "directory_info": ("setup_user", "setup_password"),
+    # It reads servers outside of the run.
+    "exchange_info": ("verify_package", "database_timeout"),
+    # The address is only shown, and it gets the custom tasks of all servers.
+    "rolling_plan": ("mail_test", "step_tasks"),
+    # It only sums up what it has found on each server.
+    "connection_doctor": scopes.SERVER,
+}
+
+
+def settings_in(text: str, variables: Mapping[str, Any], seen: set[str]) -> Iterator[str]:
+    """Yield the settings of the current host that a text uses, also through variables of the roles."""
+    for name in set(re.findall(r"(?<![.'\w])(?<!\(mailops_)\w+", text)) - seen:
+        seen.add(name)
+        if name in settings() and re.search(rf"{name} \|", text):
+            yield name.removeprefix(PREFIX)
+        elif name in variables:
+            yield from settings_in(json.dumps(variables[name]), variables, seen)
+
+
+def tasks_run_once(tasks: Sequence[Any], *, once: bool = False) -> Iterator[dict[str, Any]]:
+    for task in tasks:
+        if "block" in task:
+            yield from tasks_run_once(task["block"], once=once or task.get("run_once") is True)
+        elif once or task.get("run_once") is True:
+            yield task
+
+
+def test_a_task_for_all_servers_uses_no_setting_of_one_server() -> None:
+    """Such a task sees the variables of the first server only."""
+    variables: dict[str, Any] = {}
+    for file in (*ROLES.glob("[!a]*/vars/main.yml"), *ROLES.glob("[!a]*/defaults/main.yml")):
+        variables |= yaml.load(file.read_text(encoding="utf-8"), yaml.CSafeLoader) or {}
+    used: dict[str, set[str]] = {}
+    for file in ROLES.glob("[!a]*/tasks/**/*.yml"):
+        for task in tasks_run_once(yaml.load(file.read_text(encoding="utf-8"), yaml.CSafeLoader)):
+            module = next(key for key in task if "." in key)
+            found = set(settings_in(json.dumps({**task, "name": ""}), variables, set()))
+            if module.startswith("mailops.exchange."):
+                defaults = stand_ins(module.rpartition(".")[2])
+                found |= {setting for option, setting in defaults.items() if option not in (task[module] or {})}
+            # The catalogues of all servers are compared, and hooks of the whole run are among its settings.
+            found &= scopes.SERVER - {"catalogue", "hooks", *READ_ONCE.get(module.rpartition(".")[2], ())}
+            if found:
+                used[task["name"]] = found
+    assert used == {}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Compare the schema maps with those from before the upgrade
-  mailops.exchange.connector_maps:
+  mailops.exchange.adc_schema_maps:
     state: compared
     host: "{{ inventory_hostname }}"
     step: "{{ item }}"
@@ -12,5 +12,5 @@
     label: "{{ item.object }}"
 
 - name: Remove the files that the upgrade of Active Directory Connector left behind
-  mailops.exchange.connector_upgrade:
+  mailops.exchange.adc_upgrade:
     state: cleared

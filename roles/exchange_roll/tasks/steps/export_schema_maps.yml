@@ -6,12 +6,12 @@
 # Connector are saved next to the change record.
 
 - name: Copy the customised map files of Active Directory Connector to the server
-  mailops.exchange.connector_upgrade:
+  mailops.exchange.adc_upgrade:
     state: staged
   when: exchange_roll_steps | length > 0 and exchange_roll_connector_maps | length > 0
 
 - name: Save the schema maps of Active Directory Connector
-  mailops.exchange.connector_maps:
+  mailops.exchange.adc_schema_maps:
     state: exported
     host: "{{ inventory_hostname }}"
     begun: "{{ exchange_roll_found.connector.begun | default(false) }}"

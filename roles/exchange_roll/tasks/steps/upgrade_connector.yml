@@ -4,7 +4,7 @@
 ---
 # A service pack does not include Active Directory Connector, which has a setup of its own.
 - name: Upgrade Active Directory Connector from the service pack
-  mailops.exchange.connector_upgrade:
+  mailops.exchange.adc_upgrade:
     updates: "{{ exchange_roll_updates }}"
     maps_stated: "{{ (exchange_roll_connector_check.statement or exchange_roll_connector_check.overridden) is ansible.builtin.truthy }}"
     verify: "{{ exchange_roll_verify_package }}"

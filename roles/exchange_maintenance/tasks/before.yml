@@ -1,0 +1,24 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Record that the run has begun, unless the server is in maintenance mode already
+  ansible.builtin.set_fact:
+    exchange_maintenance_begun: "{{ not (exchange_maintenance_seen.results | last).maintenance.offline | default(false) }}"
+
+- name: Report that no step is replaced here
+  ansible.builtin.debug:
+    msg: mailops_exchange_step_tasks only replaces steps of an update. Its task files do not run in this playbook.
+  when: exchange_maintenance_step_tasks | length > 0
+
+- name: Run the hooks before maintenance mode
+  ansible.builtin.include_tasks: hooks.yml
+  vars:
+    exchange_maintenance_places: [before_run, before_wave, before_turn]
+  when: exchange_maintenance_begun
+
+- name: Take the server out of its load balancer's pool
+  ansible.builtin.include_tasks: pool.yml
+  vars:
+    exchange_maintenance_wanted: out
+  when: exchange_maintenance_in_pool

@@ -1,0 +1,19 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The hooks of exchange_maintenance_places. They see a plan with one wave of this server, and no steps.
+- name: Run the hooks
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: hook
+    rolespec_validate: false
+  loop: "{{ exchange_maintenance_places | select('in', exchange_maintenance_hooks) | list }}"
+  loop_control:
+    loop_var: exchange_maintenance_place
+  vars:
+    exchange_roll_hook: "{{ exchange_maintenance_place }}"
+    exchange_roll_current: "{{ {'changes': true, 'waves': [[inventory_hostname]], 'turns': {inventory_hostname: exchange_roll_empty_turn}} }}"
+    exchange_roll_wave: 0
+    exchange_roll_outcome: "{{ 'stopped' if exchange_maintenance_done is undefined else 'done' }}"
+    exchange_roll_problems: "{{ [exchange_maintenance_failure | default('')] | select | list }}"

@@ -1,0 +1,55 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# As in an update: if an Active Directory site has several Mailbox servers, one of them stays in service. If the cmdlets
+# do not answer, the task that enters maintenance mode reports why.
+
+- name: Check the other Mailbox servers of the site
+  module_defaults:
+    mailops.exchange.organization_info: "{{ exchange_maintenance_shell }}"
+  when: exchange_maintenance_shell.servers | length > 0
+  vars:
+    exchange_maintenance_name: "{{ exchange_maintenance_exchange.computer_name | upper }}"
+    exchange_maintenance_listed: "{{ exchange_maintenance_organization.organization.servers | default({}) }}"
+    exchange_maintenance_site: "{{ exchange_maintenance_listed[exchange_maintenance_name].site | default('', true) }}"
+    exchange_maintenance_dead: "{{ mailops_exchange_dead_members | default(none) | mailops.exchange.setting('dead_members') }}"
+    exchange_maintenance_peers: >-
+      {{ exchange_maintenance_listed | dict2items | selectattr('value.site', 'eq', exchange_maintenance_site)
+      | selectattr('value.roles', 'contains', 'mailbox') | selectattr('value.product') | map(attribute='key')
+      | reject('in', [exchange_maintenance_name] + exchange_maintenance_dead | map('upper') | map('regex_replace', '[.].*', '') | list) | list }}
+  block:
+    - name: Read the sites of the servers
+      mailops.exchange.organization_info:
+        aspects: []
+      register: exchange_maintenance_organization
+      ignore_errors: true
+
+    - name: Read which Mailbox servers of the site are in service
+      mailops.exchange.organization_info:
+        only: "{{ [exchange_maintenance_name] + exchange_maintenance_peers }}"
+        aspects: [components]
+      register: exchange_maintenance_site_servers
+      when: exchange_maintenance_peers | length > 0
+
+    - name: Stop if this is the last of them
+      ansible.builtin.fail:
+        msg: >-
+          {{ inventory_hostname }} is the last Mailbox server in service in the site {{ exchange_maintenance_site }}. The others
+          ({{ exchange_maintenance_peers | join(', ') }}) are in maintenance mode, or do not answer. Nothing was changed. Return one of them to service
+          first, or list those that will not return in mailops_exchange_dead_members.
+      vars:
+        exchange_maintenance_serving: >-
+          {{ exchange_maintenance_site_servers.organization.servers | dict2items | selectattr('value.components', 'mapping')
+          | selectattr('value.components.ServerWideOffline', 'undefined') | map(attribute='key') | list }}
+      when:
+        - exchange_maintenance_peers | length > 0
+        - exchange_maintenance_peers | intersect(exchange_maintenance_serving) | length == 0
+        - exchange_maintenance_site_servers.organization.servers[exchange_maintenance_name].components.ServerWideOffline is undefined
+
+    - name: Report that the site has no other Mailbox server
+      ansible.builtin.debug:
+        msg: >-
+          {{ inventory_hostname }} is the only Mailbox server of the site {{ exchange_maintenance_site }}. While it is in maintenance
+          mode, none serves there.
+      when: exchange_maintenance_site | length > 0 and exchange_maintenance_peers | length == 0

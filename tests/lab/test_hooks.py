@@ -1,0 +1,154 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Hooks after interruptions and failures, and in the playbook maintenance."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.tests.lab.driven import lab_runs
+from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.support import write
+
+STATE_FILE = r"C:\Windows\mailops\roll\hooks.json"
+AROUND = ("before_run", "before_wave", "before_turn", "after_turn", "after_wave", "after_run", "always")
+ENDING = ("after_installation", *AROUND[3:])
+HOOK = [
+    {"ansible.builtin.debug": {"msg": "begun {{ exchange_roll_hook }} {{ exchange_roll_turn.host | default('') }}"}},
+    {"ansible.builtin.fail": {"msg": "Not now."}, "when": "exchange_roll_hook == failing | default('')"},
+    {"ansible.builtin.debug": {"msg": "ended {{ exchange_roll_hook }}"}},
+    {
+        "ansible.builtin.debug": {"msg": "outcome {{ exchange_roll_outcome }} {{ exchange_roll_problems | join }}"},
+        "when": "exchange_roll_hook == 'always'",
+    },
+]
+
+
+def estate(*names: str, **more: Any) -> dict[str, Any]:
+    hosts = {name: {"product": "se"} for name in names} | more
+    return complete({"update": "exchange-2026-10-su", "speed": 0, "weather": "calm", "hosts": hosts})
+
+
+def hooks(folder: Path, *places: str) -> dict[str, Any]:
+    return {"mailops_exchange_hooks": dict.fromkeys(places, str(write(folder, "hook.yml", HOOK)))}
+
+
+def printed(run: Ended, word: str = "ended") -> list[str]:
+    """Return the rest of each line that custom tasks have printed after a word."""
+    return [line.partition(f": {word} ")[2].strip() for line in run.said if f": {word} " in line]
+
+
+def restarts(run: Ended) -> int:
+    return sum(step == "restart_host" and changed for _host, step, _object, changed in run.steps)
+
+
+@pytest.mark.parametrize("place", ENDING)
+def test_a_hook_that_was_killed_runs_again_with_those_after_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, place: str
+) -> None:
+    runs: list[Conductor] = []
+
+    def keep(*arguments: Any, **options: Any) -> Conductor:
+        runs.append(Conductor(*arguments, **options))
+        return runs[-1]
+
+    def between(kill: Callable[[], None]) -> None:
+        if any(f"begun {place}" in line for line in runs[0].said):
+            kill()
+
+    monkeypatch.setattr(lab_runs, "Conductor", keep)
+    with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *ENDING)) as lab:
+        assert lab.run(between=between).killed
+        again = lab.run()
+        assert (again.outcome, printed(again)) == ("done", list(ENDING[ENDING.index(place) :]))
+        assert (printed(again, "outcome"), restarts(again)) == (["done"], 0)
+        assert place != "after_turn" or "after_turn ex1" in printed(again, "begun")
+        assert not lab.world.hosts["ex1"].files.exists(STATE_FILE)
+        report = lab.world.referee.report()
+    assert (report["violations"], report["installations"]) == ([], {"ex1": 1})
+
+
+def test_a_failed_hook_after_an_installation_runs_again_in_maintenance_mode(tmp_path: Path) -> None:
+    with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, "after_installation", "always")) as lab:
+        failed = lab.run(extra={"failing": "after_installation"})
+        assert failed.outcome == "stopped"
+        (outcome,) = printed(failed, "outcome")
+        assert outcome.startswith("stopped ") and outcome.endswith("Not now.")
+        again = lab.run()
+        assert (again.outcome, printed(again), restarts(again)) == ("done", ["after_installation", "always"], 0)
+        assert ("ex1", "begin_maintenance", "ex1", True) in again.steps
+        assert printed(lab.run()) == []
+        assert lab.world.referee.report()["violations"] == []
+
+
+@pytest.mark.parametrize("servers", [["ex1"], ["ex1", "ex2"]])
+def test_always_runs_once_if_the_hook_before_the_run_fails(tmp_path: Path, servers: list[str]) -> None:
+    with bench(estate(*servers), tmp_path, extra=hooks(tmp_path, "before_run", "always")) as lab:
+        run = lab.run(extra={"failing": "before_run"})
+    assert [line.split()[0] for line in printed(run, "outcome")] == ["stopped"]
+    assert "install_update" not in [step[1] for step in run.steps]
+
+
+def maintain(lab: Bench, host: str, state: str, **more: Any) -> Ended:
+    return lab.run("maintenance", limit=[host], extra={"ansible_limit": host, "maintenance": state, **more})
+
+
+def balancer(folder: Path, state: str) -> dict[str, Any]:
+    """Return the settings for a load balancer that has the server in this state at first."""
+    fact = "ansible.builtin.set_fact"
+    files = {"state": [{fact: {"mailops_exchange_rotation_state": "{{ switched | default(at_first) }}"}}]}
+    for name, result in (("leave", "out"), ("join", "in")):
+        told = f"ended {name} {{{{ load_balancing_pool }}}} {{{{ exchange2003_frontend_set }}}}"
+        files[name] = [{fact: {"switched": result}}, {"ansible.builtin.debug": {"msg": told}}]
+    found = {"mailops_exchange_load_balanced": "owa", "mailops_exchange_rotation": "hook", "at_first": state}
+    for name, tasks in files.items():
+        found[f"mailops_exchange_rotation_{name}_tasks"] = str(write(folder, f"{name}.yml", tasks))
+    return found
+
+
+@pytest.mark.integration
+def test_maintenance_uses_hooks_and_load_balancer_and_can_be_entered_twice(tmp_path: Path) -> None:
+    with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *AROUND)) as lab:
+        entered = maintain(lab, "ex1", "entered", **balancer(tmp_path, "in"))
+        assert (entered.outcome, printed(entered)) == ("done", [*AROUND[:3], "leave owa owa"])
+        assert any("is the only Mailbox server of the site" in line for line in entered.said)
+        again = maintain(lab, "ex1", "entered", **balancer(tmp_path, "out"))
+        assert (again.record["problems"], printed(again)) == ([], [])
+        assert [call["call"] for call in again.calls if call["changes"]] == []
+        left = maintain(lab, "ex1", "left", **balancer(tmp_path, "out"))
+        assert (left.outcome, printed(left)) == ("done", ["join owa owa", *AROUND[3:]])
+
+
+def test_maintenance_returns_the_server_to_its_pool_after_a_failure(tmp_path: Path) -> None:
+    extra = hooks(tmp_path, "always") | balancer(tmp_path, "in")
+    write(tmp_path, "leave.yml", [{"ansible.builtin.set_fact": {"switched": "draining"}}])
+    with bench(estate("ex1"), tmp_path, extra=extra) as lab:
+        run = maintain(lab, "ex1", "restarted")
+    assert printed(run) == ["join owa owa", "always"]
+    assert printed(run, "outcome")[0].startswith("stopped ex1 has to be out of")
+
+
+def test_maintenance_refuses_the_last_server_of_a_site(tmp_path: Path) -> None:
+    with bench(estate("ex1", "ex2"), tmp_path) as lab:
+        (organization,) = lab.lab.organizations.values()
+        other = next(server for name, server in organization.servers.items() if name.lower() == "ex2")
+        other.components.setdefault("ServerWideOffline", {})["Maintenance"] = "Inactive"
+        refused = maintain(lab, "ex1", "entered")
+        assert "last Mailbox server" in refused.record["problems"][0]["what"]
+        assert refused.outcome == "refused"
+        assert maintain(lab, "ex1", "entered", mailops_exchange_dead_members="ex2").outcome == "done"
+
+
+@pytest.mark.parametrize(("name", "time"), [("stop_after", "2020-01-01 04:00"), ("start_after", "2999-01-01 22:00")])
+def test_maintenance_begins_only_in_the_window_and_ends_at_any_time(tmp_path: Path, name: str, time: str) -> None:
+    with bench(estate("ex1"), tmp_path, extra={f"mailops_exchange_{name}": time}) as lab:
+        refused = maintain(lab, "ex1", "restarted")
+        assert refused.outcome == "refused" and time in refused.record["problems"][0]["what"]
+        assert maintain(lab, "ex1", "left").record["problems"] == []
