@@ -1,7 +1,9 @@
 ---
 minor_changes:
   - playbooks - the terminal lists only the checks that need attention, and counts the others. ``-v``, jobs of AWX and the
-    HTML pages list all of them. ``apply --check`` repeats the steps of a plan that you have just seen only with ``-v``.
+    HTML pages list all of them.
+  - plan - the terminal shows the waves and the user impact. Every step is in ``plan.html``, and on the terminal with ``-v`` or
+    ``mailops_exchange_show_plan``.
   - doctor - shows one line for each server, each problem once, and how many servers are ready.
   - playbooks - each one ends with the next command. ``plan`` leads to ``dress_rehearsal``, and a failed ``verify`` to ``plan``.
   - playbooks - messages, steps and HTML pages use the usual terms, such as DAG, maintenance mode, switchover and preflight

@@ -184,6 +184,7 @@ reported:
   description: Whether a task with O(report) shows the failure, so that the collection's callbacks do not repeat it.
   returned: with O(judged)
   type: bool
+  sample: false
   version_added: 1.1.0
 checks:
   description: Every step in order.

@@ -354,6 +354,14 @@ options:
         last four hours, according to C(plan.json) next to the change record. A job of AWX always shows it.
     type: bool
     default: true
+  show_steps:
+    description:
+      - Whether the terminal lists every step, as it does with C(-v) and in AWX. Otherwise it shows the waves, and the
+        updates of each server.
+      - By default C(mailops_exchange_show_plan).
+    type: bool
+    default: false
+    version_added: 1.1.0
   predict:
     description:
       - Whether check mode returns in RV(steps) what each step would do. The change record takes it from there, so that

@@ -88,7 +88,7 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
             typed = "--connection-password-file", str(lab.out / "connection-password")
             command = ["ansible-playbook", f"mailops.exchange.{playbook}", *typed, *arguments]
             done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=LIMIT)
-            printed[playbook] = (done.stdout + done.stderr).splitlines()
+            printed[playbook] = (done.stderr + done.stdout).splitlines()
             return done.returncode, " ".join((done.stdout + done.stderr).split())
 
         theirs = yaml.safe_load(lab.inventory.read_text(encoding="utf-8"))["all"]["children"]["exchange_servers"]

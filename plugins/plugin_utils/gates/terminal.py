@@ -41,7 +41,7 @@ def brief(
     """
     width = max(width, 80)
     found = _findings(rows, (WARNING, FAILED) if listed else (), width)
-    last = textwrap.wrap(f"{_verdict(rows, verdict)} Add -v to list all checks.", width)
+    last = textwrap.wrap(f"{_verdict(rows, verdict, advice=listed)} Add -v to list all checks.", width)
     return [*found, ("", ["", *last] if found else last)]
 
 
@@ -128,11 +128,11 @@ def _cells(result: str, gate: str, host: str, texts: Sequence[str], width: int) 
         head = " " * indent
 
 
-def _verdict(rows: Sequence[Mapping[str, Any]], verdict: str) -> str:
+def _verdict(rows: Sequence[Mapping[str, Any]], verdict: str, *, advice: bool = True) -> str:
     counts = Counter(_word(row) for row in rows)
     words = {FAILED: "failed", "overridden": "overridden", WARNING: "with a warning", INFORMATION: "informational"}
     said = ", ".join(f"{counts[key]} {word}" for key, word in {**words, PASSED: "passed"}.items() if counts[key])
     said = f": {said}" if said else ""
     if verdict == PASSED:
         return f"The preflight checks passed{said}."
-    return f"The preflight checks failed{said}. {_OVERRIDE}"
+    return f"The preflight checks failed{said}.{f' {_OVERRIDE}' if advice else ''}"

@@ -90,6 +90,5 @@ def shown_before(folder: Path, plan: Mapping[str, Any], schedule: Mapping[str, A
         return ""
     return (
         f"Plan {plan['digest']}\n  Unchanged since you saw it at {shown.astimezone():%H:%M}:"
-        f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. To read it again, open"
-        f" {folder / 'plan.html'} or add -e mailops_exchange_show_plan=true."
+        f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. See plan.html."
     )

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import pieces, runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import picture
@@ -111,6 +111,13 @@ def test_people_read_it_everywhere(plan: dict[str, Any]) -> None:
     assert "Finishing DAG1" in page and "failover test" not in page
     made = documents(plan, make_schedule(plan, {}), [])
     assert "Finishing DAG1" in made["plan.md"] and "DAG1/Archive" in made["plan.html"]
+
+
+def test_the_short_plan_has_a_line_for_each_server(plan: dict[str, Any]) -> None:
+    text = "\n".join(text for unused, text in pieces(plan, width=200, steps=False))
+    for step in plan["steps"]:
+        assert (step["words"] in text) is (step["step"] == "install_update")
+    assert "User impact" in text and "Wave 3 of 3" in text and "plan.html" in text
 
 
 def test_many_databases_are_shown_together() -> None:

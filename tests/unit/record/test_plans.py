@@ -234,7 +234,7 @@ def test_a_plan_that_was_read_a_moment_ago_is_one_line(tmp_path: Path, write: An
     assert shown_before(tmp_path, plan, schedule, "rossi", stamp(datetime.now(UTC))) == ""
     write(plan)
     line = said()
-    assert line.startswith(f"Plan {plan['digest']}\n") and str(tmp_path / "plan.html") in line
+    assert line.startswith(f"Plan {plan['digest']}\n") and "plan.html" in line
     assert f"{len(plan['steps'])} steps" in line
     # Another user, day or digest, or a single new word.
     assert said(user="bianchi") == said(user="") == said(hours=5) == said(hours=-1) == ""

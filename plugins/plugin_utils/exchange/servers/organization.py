@@ -32,7 +32,7 @@ ASPECTS = ("components", "services", "health", "queues", "certificates", "databa
 # Inactive on every healthy server outside Microsoft's own service [V].
 _ALWAYS_INACTIVE = ("ForwardSyncDaemon", "ProvisioningRps")
 _ACTIVE = "Active"
-_PROGRESS = 5
+_PROGRESS = 10
 """A line of progress is shown after this many servers."""
 WARN_DAYS = 30
 """A certificate is a problem from this number of days before its end, when the new one should be ordered."""
