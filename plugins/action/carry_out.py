@@ -8,7 +8,6 @@ from __future__ import annotations
 import copy
 from contextlib import suppress
 from functools import cache
-from multiprocessing.util import Finalize
 from typing import Any, cast
 
 from ansible.plugins.loader import action_loader
@@ -40,29 +39,19 @@ class ActionModule(ControlAction):
         if wrong:
             # The base class reports the mistakes, without showing options that may be passwords.
             return super().run(task_vars=task_vars)
-        variables = task_vars or {}
-        previous = next((each for each in _kept if getattr(each, "beside", None)), None)
-        self._go_beside(self._variables_of_host(variables), previous)
-        connection: Any = self._connection
         for other in _kept:
-            if other is not connection:
+            if other is not self._connection:
                 other.close()
-        _kept[:] = [connection]
+        _kept[:] = [self._connection]
+        # Ansible would not close a connection beside its own at the end of the loop, so that one ends with each item.
+        self._beside = self._go_beside(self._variables_of_host(task_vars or {})) or self._beside
+        connection: Any = self._connection
         connection.lasting = True
         task = copy.copy(self._task)
         task.action = f"mailops.exchange.{found['module']}"
         task.args = {**self._defaults(task.action), **found["options"]}
         common = (self._connection, self._play_context, self._loader, self._templar, self._shared_loader_obj)
-        # Ansible closes only its own connection at the end of a loop. One beside it ends with each item, unless another
-        # item is known to follow.
-        self._beside = connection if getattr(connection, "beside", None) else None
-        result = cast("dict[str, Any]", _action(found["module"])(task, *common).run(task_vars=task_vars))
-        follows = not (variables.get("ansible_loop") or {}).get("last", True)
-        if self._beside and follows and not (result.get("failed") or result.get("unreachable")):
-            self._beside = None
-            # The remaining items may be skipped.
-            Finalize(None, connection.close, exitpriority=0)
-        return result
+        return cast("dict[str, Any]", _action(found["module"])(task, *common).run(task_vars=task_vars))
 
     def _defaults(self, action: str) -> dict[str, Any]:
         """Return the ``module_defaults`` of a play for the other action. The innermost ones that name it apply."""

@@ -37,6 +37,11 @@ DOCUMENTATION:
       type: list
       elements: str
       default: []
+    host:
+      description: The C(hostvars) of the server whose account it is. Variables of its connection, such as
+        C(ansible_psrp_user), have priority over O(user) and O(password).
+      type: dict
+      version_added: 1.1.0
 
 EXAMPLES: |
   - name: Take the server out of service

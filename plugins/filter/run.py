@@ -11,6 +11,7 @@ from typing import Any
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.pending_hooks import configured
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import claimed_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import progress as rolling
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
@@ -77,13 +78,20 @@ def remote_shell(
     user: Any = None,
     password: Any = None,
     away: Sequence[str] = (),
+    host: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
     """Return the options that actions with Exchange's cmdlets share.
 
     The servers themselves are asked, as the user of the connection. ``servers``: the data of each, or the names that an
     earlier call has returned. ``said``: the operator's own setting, which has priority. ``away``: servers that come
-    last, because their endpoints go down meanwhile.
+    last, because their endpoints go down meanwhile. ``host``: variables of the server whose account it is. Those of
+    its connection, such as ``ansible_psrp_user``, have priority over ``user`` and ``password``.
     """
+    if host is not None:
+        usual = {"ansible_user": user, "ansible_password": password}
+        user, password = (
+            value_for(what, lambda name: usual.get(name) or host.get(name)) for what in ("user", "password")
+        )
     servers = list(servers)
     names = [each for each in servers if isinstance(each, str)]
     today = [each for each in servers if isinstance(each, Mapping) and _has_shell(each)]

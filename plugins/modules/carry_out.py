@@ -14,7 +14,7 @@ version_added: 1.0.0
 description:
   - Each task of Ansible has a new logon, and with Exchange 2013 and later also a new remote shell, which takes seconds.
     The items of a loop over this module share both.
-  - On hosts with Ansible's winrm, psrp or ssh they only do with C(extended) in C(loop_control).
+  - On hosts with Ansible's winrm, psrp or ssh each item has its own.
   - End the loop with the first item that fails (C(break_when)), as consecutive tasks do.
   - The module and its options may differ between items. Each result is that of the item's module.
 options:

@@ -166,11 +166,11 @@ class ControlAction(ActionBase):
         """Return the variables of the host to which the task is delegated, or else the task's own."""
         return (variables.get("ansible_delegated_vars") or {}).get(self._task.delegate_to) or variables
 
-    def _go_beside(self, variables: Mapping[str, Any], own: Any = None) -> Any:
+    def _go_beside(self, variables: Mapping[str, Any]) -> Any:
         """Change to the collection's connection if the host has winrm, psrp or ssh. Return it, or else None."""
         if not is_wanted(self._connection, contacts_host=self._requires_connection):
             return None
-        self._connection = open_beside(self._connection, self._play_context, variables, self._templar, own)
+        self._connection = open_beside(self._connection, self._play_context, variables, self._templar)
         return self._connection
 
     def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:

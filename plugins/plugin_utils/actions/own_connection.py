@@ -47,14 +47,14 @@ def is_wanted(theirs: Any, *, contacts_host: bool) -> bool:
     return name in _THEIRS
 
 
-def open_beside(theirs: Any, play_context: Any, variables: Mapping[str, Any], templar: Any, own: Any = None) -> Any:
+def open_beside(theirs: Any, play_context: Any, variables: Mapping[str, Any], templar: Any) -> Any:
     """Return the collection's connection to the host of ``theirs``. Nothing is sent yet.
 
-    ``variables``: those of that host. ``own``: the connection of the loop's previous item, to be used again.
+    ``variables``: those of that host.
     """
     name = short_name(theirs.transport)
     options, foreign = _THEIRS[name]
-    own = own or connection_loader.get(WINRM, play_context)
+    own: Any = connection_loader.get(WINRM, play_context)
     declared = {each["name"] for option in own.option_definitions.values() for each in option.get("vars") or ()}
     templar = templar.copy_with_new_env(available_variables=variables)
     given: dict[str, Any] = {"_extras": {}}

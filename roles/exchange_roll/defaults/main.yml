@@ -6,7 +6,7 @@ exchange_roll_directory: "{{ mailops_exchange_directory | default(none) | mailop
 exchange_roll_shell: >-
   {{ exchange_roll_shell_servers
   | mailops.exchange.remote_shell(mailops_exchange_shell | default(none), ansible_user | default(none), ansible_password | default(none),
-  exchange_roll_turn.shells | default([])) }}
+  exchange_roll_turn.shells | default([]), host=hostvars[inventory_hostname]) }}
 exchange_roll_verify_package: "{{ mailops_exchange_verify_package | default(none) | mailops.exchange.setting('verify_package') }}"
 exchange_roll_upgrade_method: "{{ mailops_exchange_upgrade_method | default(none) | mailops.exchange.setting('upgrade_method') }}"
 exchange_roll_upgrade_command: "{{ mailops_exchange_upgrade_command | default(none) | mailops.exchange.setting('upgrade_command') | default(omit, true) }}"

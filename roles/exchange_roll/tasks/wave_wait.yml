@@ -5,6 +5,8 @@
   ansible.builtin.wait_for:
     timeout: "{{ exchange_roll_wave_interval | default(5) }}"
   delegate_to: localhost
+  vars:
+    ansible_become: false # The keyword loses against group_vars/all.
   check_mode: false
   when: exchange_roll_progress.wave_pending
 

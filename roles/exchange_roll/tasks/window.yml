@@ -38,3 +38,5 @@
         timeout: "{{ [[exchange_roll_wait | float | round(0, 'ceil') | int, 0] | max, 180] | min }}"
       loop: "{{ range(0, exchange_roll_wait | float | round(0, 'ceil') | int, 180) | list }}"
       delegate_to: localhost
+      vars:
+        ansible_become: false # The keyword loses against group_vars/all.

@@ -7,7 +7,7 @@ preflight_directory: "{{ mailops_exchange_directory | default(none) | mailops.ex
 preflight_shell: >-
   {{ preflight_today
   | mailops.exchange.remote_shell(hostvars[preflight_speaker].mailops_exchange_shell | default(none),
-  hostvars[preflight_speaker].ansible_user | default(none), hostvars[preflight_speaker].ansible_password | default(none))
+  host=hostvars[preflight_speaker] | default(none))
   | combine({'cmdlets': (hostvars[preflight_speaker].mailops_exchange_cmdlets | default(none) or mailops_exchange_cmdlets | default(none))
   | mailops.exchange.setting('cmdlets')}) }}
 preflight_statements: >-

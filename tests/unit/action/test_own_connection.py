@@ -136,16 +136,13 @@ def test_the_account_of_a_linux_machine_is_none_for_windows() -> None:
     assert run("ssh", ACCOUNT, Who)["user"] == "CONTOSO\\exadmin"
 
 
-@pytest.mark.parametrize(("loop", "shared"), [({}, False), ({"last": False}, True)])
-def test_items_of_a_loop_share_a_session_if_its_end_is_known(
-    monkeypatch: pytest.MonkeyPatch, loop: dict[str, bool], shared: bool
-) -> None:
+def test_no_session_outlasts_an_item_of_a_loop(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Ansible closes only its own connection."""
+    opened: list[Any] = []
     monkeypatch.setattr(carry_out, "_action", lambda module: Where)
-    monkeypatch.setattr(carry_out, "_kept", [])
-    for item in (loop, {"last": True}):
-        run("psrp", {**ACCOUNT, "ansible_loop": item}, carry_out.ActionModule, args={"module": "server_check"})
-    assert (Where.sessions[-1] is Where.sessions[-2]) is shared
-    assert not carry_out._kept[0].connected, "the last item has closed it"
+    monkeypatch.setattr(Where, "settle", lambda action, *unused: opened.append(action._connection))
+    run("psrp", ACCOUNT, carry_out.ActionModule, args={"module": "server_check"})
+    assert opened[0].beside and not opened[0].connected
 
 
 @pytest.mark.parametrize("name", ["psrp", "winrm", "ssh", "mailops.exchange.winrm"])

@@ -34,6 +34,8 @@ def test_cmdlets_are_asked_of_the_servers_that_have_them() -> None:
     found.append({**today, "build": "15.2.2562.17", "computer_name": "NEWEST"})
     usual = {"servers": ["newest.contoso.example", "ex1.contoso.example", "ex2"], "user": "me", "password": "secret"}
     assert remote_shell(found, None, "me", "secret") == usual
+    host = {"ansible_connection": "psrp", "ansible_psrp_user": "me", "ansible_password": "secret"}
+    assert remote_shell(found, None, "deploy", host=host) == usual
     assert remote_shell(found, '{"user": "other"}', "me", "secret") == {**usual, "user": "other"}
     away = remote_shell(found, {"servers": ["10.1.2.3", "Ex1", "ex2"]}, "me", "secret", ["ex1.contoso.example"])
     assert away["servers"] == ["10.1.2.3", "ex2", "Ex1"]
