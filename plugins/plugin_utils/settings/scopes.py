@@ -30,7 +30,7 @@ SERVER = frozenset(
     {
         *("catalogue", "verify_package", "copy_medium", "share", "share_user", "share_password"),
         *("setup_user", "setup_password", "setup_trial", "shell", "cmdlets", "snap_in", "hooks", "step_tasks"),
-        *(f"{check}_failure" for check in ("mail", "web", "databases", "copies", "health", "events")),
+        *(f"{check}_failure" for check in ("mail", "web", "databases", "copies", "components", "health", "events")),
         *("mail_test", "mail_port", "web_port", "interfering_services", "keep_services"),
         *("clock_tolerance", "disk_space", "language", "internet_facing", "front_end", "load_balanced"),
         *("rotation", "rotation_state", *(f"rotation_{moment}_tasks" for moment in ("state", "leave", "join"))),

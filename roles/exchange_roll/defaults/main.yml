@@ -35,6 +35,7 @@ exchange_roll_mail_failure: "{{ mailops_exchange_mail_failure | default(none) | 
 exchange_roll_web_failure: "{{ mailops_exchange_web_failure | default(none) | mailops.exchange.setting('web_failure') }}"
 exchange_roll_databases_failure: "{{ mailops_exchange_databases_failure | default(none) | mailops.exchange.setting('databases_failure') }}"
 exchange_roll_copies_failure: "{{ mailops_exchange_copies_failure | default(none) | mailops.exchange.setting('copies_failure') }}"
+exchange_roll_components_failure: "{{ mailops_exchange_components_failure | default(none) | mailops.exchange.setting('components_failure') }}"
 exchange_roll_health_failure: "{{ mailops_exchange_health_failure | default(none) | mailops.exchange.setting('health_failure') }}"
 exchange_roll_events_failure: "{{ mailops_exchange_events_failure | default(none) | mailops.exchange.setting('events_failure') }}"
 exchange_roll_web_port: "{{ mailops_exchange_web_port | default(none) | mailops.exchange.setting('web_port') }}"
