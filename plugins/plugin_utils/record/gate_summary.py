@@ -44,7 +44,7 @@ def verdict_words(verdict: Mapping[str, Any]) -> str:
     """Return the verdict for a sentence."""
     if verdict["verdict"] is None:
         return NOT_JUDGED
-    counts = [f"{verdict['passed']} passed"]
+    counts = [f"{verdict['passed']} OK"]
     counts += [
         f"{len(verdict[key])} {word}"
         for key, word in (("closed", "failed"), ("overridden", "overridden"), ("warnings", "with a warning"))

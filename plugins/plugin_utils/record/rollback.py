@@ -98,7 +98,7 @@ def _where(gates: Sequence[Mapping[str, Any]]) -> list[str]:
             told.setdefault(words, []).append(str(row.get("host") or ""))
         for words, names in told.items():
             on = join_names(sorted(filter(None, names)), "hosts")
-            lines.append(f"Suitable backup, {what}{f', {on}' if on else ''}: {words}.")
+            lines.append(f"Suitable backup, {what}{f', {on}' if on else ''}: {words.rstrip('.')}.")
     if not lines:
         return ["Suitable backups: not checked yet. The playbook mailops.exchange.preflight checks them."]
     return lines

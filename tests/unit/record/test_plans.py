@@ -108,7 +108,7 @@ def test_it_says_who_made_it_and_what_the_gates_said(tmp_path: Path, write: Any)
     for name in ("plan.md", "plan.html"):
         text = (tmp_path / name).read_text()
         assert "rossi on ctl1" in text
-        assert "passed (1 passed, 1 overridden)" in text and "checked 20 November 2026, 09:00 UTC" in text
+        assert "passed (1 OK, 1 overridden)" in text and "checked 20 November 2026, 09:00 UTC" in text
         assert "the driver is known" in text
 
 
@@ -126,7 +126,7 @@ def test_the_plan_has_the_verdict_of_the_preflight_run_before_it(
     callback._asked = ["newest"]
     callback._write_plan({"plan": plan, "schedule": make_schedule(plan, {}), "rollback": rollback_of_plan(plan, [])})
     page = (tmp_path / "plan.html").read_text()
-    assert ["passed (2 passed)" in page, "backed up last night" in page] == [found, found]
+    assert ["passed (2 OK)" in page, "backed up last night" in page] == [found, found]
     assert ["not run yet" in page, "not checked yet" in page] == [not found, not found]
 
 
@@ -139,7 +139,7 @@ def test_an_approved_plan_is_not_written_anew(tmp_path: Path, write: Any) -> Non
     # Without an approval, the plan gets the newest results of the gates.
     write(plan, gates=[gate("n1")])
     assert names(tmp_path) == ["plan.html", "plan.json", "plan.md"]
-    assert "passed (1 passed)" in (tmp_path / "plan.md").read_text()
+    assert "passed (1 OK)" in (tmp_path / "plan.md").read_text()
 
 
 def test_another_plan_leaves_the_earlier_one_under_its_time(tmp_path: Path, write: Any) -> None:
@@ -199,7 +199,7 @@ def test_the_last_judgement_of_these_servers_counts(
 def test_the_verdict_in_words() -> None:
     assert "not run yet" in verdict_words(summarise_gates([], None))
     closed = summarise_gates([gate("n1", "failed"), gate("n2", "warning"), gate("n3")], None)
-    assert verdict_words(closed) == "FAILED (1 passed, 1 failed, 1 with a warning)"
+    assert verdict_words(closed) == "FAILED (1 OK, 1 failed, 1 with a warning)"
 
 
 @pytest.mark.parametrize(("owner", "named", "warned"), [(54321, "", True), (0, "", False), (54321, "here", False)])
