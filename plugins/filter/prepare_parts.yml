@@ -8,8 +8,11 @@ DOCUMENTATION:
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
+  deprecated:
+    removed_in: 2.0.0
+    why: The roles have their procedure in their own tasks.
+    alternative: Import the task file C(prepare) of the role P(mailops.exchange.exchange_roll#role).
   description:
-    - Deprecated, and no longer used by the collection. Import the task file C(prepare) of the role C(mailops.exchange.exchange_roll) instead.
     - Returns the preparations of the plan in their order, each with the task file of the role
       P(mailops.exchange.exchange_roll#role) that carries it out. All servers carry them out together.
   positional: _input, own, pages

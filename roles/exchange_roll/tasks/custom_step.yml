@@ -6,7 +6,7 @@
 # the collection's own file for it. Ansible's own setting decides whether their results are hidden.
 
 - name: Announce that the run will send no heartbeat for a while
-  ansible.builtin.import_tasks: lock_check.yml
+  ansible.builtin.include_tasks: lock_check.yml
   vars:
     exchange_roll_silent: true
 
@@ -33,7 +33,7 @@
   when: inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy
 
 - name: Check that this run still has the lock
-  ansible.builtin.import_tasks: lock_check.yml
+  ansible.builtin.include_tasks: lock_check.yml
 
 # When the role continues, its skipped task overwrites the result.
 - name: Record that the version has been checked

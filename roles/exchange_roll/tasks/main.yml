@@ -35,8 +35,12 @@
 
 - name: Update the server, and restore its service after a failure
   block:
+    # A loop, because ansible-core 2.18 evaluates the name of the file again for each import in it, without the host.
     - name: Update the server, or skip it after a failure elsewhere, a failed preflight check or the end of the window
-      ansible.builtin.include_tasks: "{{ 'skip_server.yml' if exchange_roll_skipped else 'update_server.yml' }}"
+      ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
+      loop: ["{{ 'skip_server.yml' if exchange_roll_skipped else 'update_server.yml' }}"]
+      loop_control:
+        loop_var: exchange_roll_file
       vars:
         exchange_roll_in_turn: true
         # Exchange 2013 and later cannot be updated if the window ended before Active Directory was prepared.

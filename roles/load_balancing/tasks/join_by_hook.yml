@@ -13,4 +13,4 @@
     load_balancing_hook: state
 
 - name: Put the server back into the load-balanced set
-  ansible.builtin.import_tasks: switch_in.yml
+  ansible.builtin.include_tasks: switch_in.yml

@@ -13,4 +13,4 @@
     load_balancing_hook: state
 
 - name: Take the server out of the set when its connections have ended
-  ansible.builtin.import_tasks: switch_out.yml
+  ansible.builtin.include_tasks: switch_out.yml

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
@@ -288,6 +289,17 @@ def test_a_server_counts_as_updated_if_a_step_after_a_custom_one_fails(tmp_path:
 def test_documented_task_files_keep_their_old_names(old: str, new: str) -> None:
     assert [task["ansible.builtin.import_tasks"] for task in read(TASKS / f"{old}.yml")] == [f"{new}.yml"]
     assert read(TASKS / f"{new}.yml")
+
+
+def test_files_that_a_host_chooses_import_nothing() -> None:
+    """For an import, ansible-core 2.18 evaluates the name of the including file again, without the host's variables."""
+    chosen = [TASKS / "custom_step.yml", *TASKS.glob("steps/*.yml")]
+    for path in ROOT.glob("roles/*/tasks/*.yml"):
+        for name in re.findall(
+            r"include_tasks:\s+(?:file: )?(?:>-\s+|\")\{\{(.*?)\}\}", path.read_text("utf-8"), re.DOTALL
+        ):
+            chosen += [path.parent / file for file in re.findall(r"'(\w+\.yml)'", name)]
+    assert [path.name for path in chosen if "import_tasks" in path.read_text("utf-8")] == []
 
 
 def test_the_deprecated_filters_name_files_that_run_the_plan() -> None:
