@@ -83,7 +83,9 @@ class ActionModule(UpdateAction, HostAction):
         boot = session.boot_time()
         if options["again"]:
             _check_progress(update, after, new)
+            self._say(f"{'restarting, then ' if restart else ''}repeating the tasks of {update['id']}")
             following = {**after, "articles": articles, "round": after["round"] + 1, "restart_after": restart and boot}
+            following["restarts"] += restart
             return {"changed": True, "next": following, "msg": f"The tasks of {update['id']} run again."}
         if after["resumed"]:
             # The interrupted tasks could not report what they had installed.
@@ -93,8 +95,8 @@ class ActionModule(UpdateAction, HostAction):
         harms = of_run(self.harmful_updates(options), articles)
         return {
             "changed": True,
-            "before": {"articles": []},
-            "after": {"articles": names(articles)},
+            "before": {"articles": [], "restarts": 0},
+            "after": {"articles": names(articles), "restarts": after["restarts"]},
             "articles": articles,
             "restart_required": restart_due,
             # A restart between two rounds also serves the installers before them.
@@ -122,7 +124,7 @@ def _begin(session: Session, update: Mapping[str, Any], step: Mapping[str, Any])
     incomplete_recovery.reset_health_baseline(session)
     resumed = found["articles"] if found["state"] == BEGUN else []
     begun = {"file": update["tasks"], "step": step, "articles": [], "round": 1, "resumed": resumed, "boot_time": boot}
-    return {"changed": True, "next": begun}
+    return {"changed": True, "next": {**begun, "restarts": 0}}
 
 
 def _check_progress(update: Mapping[str, Any], after: Mapping[str, Any], new: list[dict[str, str]]) -> None:

@@ -112,11 +112,12 @@ before:
   sample:
     articles: []
 after:
-  description: The state after it.
+  description: The state after it, with the number of restarts between the repetitions of the tasks.
   returned: when the step has ended
   type: dict
   sample:
     articles: [KB5066782]
+    restarts: 1
 step:
   description: Keys of O(step) for the change record.
   returned: when the step has ended

@@ -220,7 +220,7 @@ _TASKS = Kind(
     of_exchange=False,
     changes_directory=False,
     removal="{each}; this collection does not do it.",
-    each="What {them} has installed can be removed as far as each KB article or the tool's manual says so",
+    each="{them}: what is installed can be removed as far as each KB article or the tool's manual says so",
 )
 _RESTART = Kind(name="restart", told_by="restart", of_exchange=False, changes_directory=False)
 KINDS = (_SERVICE_PACK, _CUMULATIVE_UPDATE, _SECURITY_UPDATE, _HOTFIX, _WINDOWS_HOTFIX, _TASKS, _RESTART)
