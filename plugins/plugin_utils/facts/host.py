@@ -125,6 +125,7 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
     found = without_leftovers(found, list(wanted.updates.values()), list(saved.obsolete), jobs)
     if found["leftovers"]:
         found["leftovers"]["told"] = obsolete_state.describe(session, saved.obsolete)
+        found["leftovers"]["dag"] = saved.obsolete.get(GROUP, {}).get("dag", "")
     return found
 
 

@@ -34,6 +34,7 @@
     keep_note: true
   module_defaults:
     mailops.exchange.dag_hold: "{{ exchange_roll_shell }}"
+  ignore_errors: true # Each member tries it, and one that cannot still has to report its status.
   when:
     - exchange_roll_blocked_by | length > 0
     - exchange_roll_progress.held | length > 0
@@ -78,20 +79,25 @@
 
     - name: Remove the files that the installations left behind, and check the version of the server (KB 328839)
       mailops.exchange.carry_out:
-        module: "{{ 'update_install' if item.object is defined else 'exchange_info' }}"
+        module: "{{ 'update_install' if item is string else 'exchange_info' }}"
         options: >-
-          {{ {'update': item.object, 'state': 'cleared'} if item.object is defined
+          {{ {'update': item, 'state': 'cleared'} if item is string
           else {'expect': exchange_roll_current.predicted.hosts[inventory_hostname]} }}
       vars:
         exchange_roll_installs: "{{ (exchange_roll_current.turns[inventory_hostname] | default({})).steps | default([]) }}"
+        # An installer that has ended while no run was watching is in no plan
+        exchange_roll_ended: >-
+          {{ exchange_roll_found.installations | default({}) | dict2items | rejectattr('value.phase', 'in', ['none', 'running'])
+          | map(attribute='key') | list if exchange_roll_found.at_work.over | default(true) else [] }}
         # Even without changes, an earlier run may have stopped because of a service that still does not run
         exchange_roll_checks: "{{ exchange_roll_current.changes or (exchange_roll_down | length > 0 and exchange_roll_stopped is undefined) }}"
       # Check mode has left everything unchanged
       loop: >-
-        {{ [] if exchange_roll_rehearsal else exchange_roll_installs | selectattr('step', 'eq', 'install_update') | list
+        {{ [] if exchange_roll_rehearsal
+        else (exchange_roll_installs | selectattr('step', 'eq', 'install_update') | map(attribute='object') | list + exchange_roll_ended) | unique | list
         + ([{}] if exchange_roll_checks else []) }}
       loop_control:
-        label: "{{ item.object | default('version') }}"
+        label: "{{ item if item is string else 'version' }}"
 
     - name: Check the version in the directory (KB 328839)
       mailops.exchange.directory_info:

@@ -43,6 +43,16 @@
     msg: "{{ exchange_roll_stopped }}"
   when: exchange_roll_stopped is defined
 
+- name: List the servers that were left out, because one of them does not respond
+  ansible.builtin.fail:
+    msg: >-
+      {{ exchange_roll_silent_servers | map(attribute='host') | join(', ') }} could not be read, so this run has only finished
+      what an interrupted one had begun. {{ exchange_roll_silent_servers | map(attribute='remedy') | join(' ') }}
+  vars:
+    exchange_roll_silent_servers: "{{ exchange_roll_gates | selectattr('leaves_out', 'defined') | selectattr('id', 'eq', 'channel') | list }}"
+  when: exchange_roll_current.set_aside is defined
+  run_once: true
+
 - name: List the servers left for the next maintenance window
   ansible.builtin.fail:
     msg: >-

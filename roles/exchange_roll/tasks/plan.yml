@@ -122,7 +122,8 @@
     exchange_roll_plan: "{{ exchange_roll_left_to_do }}"
     exchange_roll_front_waves: "{{ exchange_roll_left_to_do.waves[: exchange_roll_left_to_do.front_waves] }}"
     exchange_roll_back_waves: "{{ exchange_roll_left_to_do.waves[exchange_roll_left_to_do.front_waves :] }}"
-    exchange_roll_remaining: "{{ ansible_play_hosts_all if exchange_roll_continues else [] }}"
+    exchange_roll_remaining: >-
+      {{ ansible_play_hosts_all | reject('in', exchange_roll_current.set_aside | default([])) | list if exchange_roll_continues else [] }}
   vars:
     exchange_roll_left_to_do: "{{ exchange_roll_planned.plan if exchange_roll_planned.steps is undefined else {'waves': [], 'front_waves': 0} }}"
   run_once: true

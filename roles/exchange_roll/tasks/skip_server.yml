@@ -24,7 +24,8 @@
         tasks_from: put_back
         rolespec_validate: false
       when: >-
-        exchange_roll_cut_short or (exchange_roll_failed_checks | length > 0
+        exchange_roll_cut_short or (exchange_roll_postponed and exchange_roll_found.maintenance | default(none) is mapping)
+        or (exchange_roll_failed_checks | length > 0
         and inventory_hostname in exchange_roll_gates | selectattr('puts_back', 'defined') | map(attribute='puts_back') | flatten)
 
 - name: Record the preflight checks that have to pass first

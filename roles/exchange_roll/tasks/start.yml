@@ -16,9 +16,19 @@
       when:
         - exchange_roll_current.changes
         - not exchange_roll_rehearsal
+        - not exchange_roll_window_closed or exchange_roll_current.begun | length > 0 or exchange_roll_to_restore | length > 0
+      vars:
+        exchange_roll_to_restore: >-
+          {{ exchange_roll_estate.hosts.values() | selectattr('maintenance', 'mapping') | list
+          + exchange_roll_estate.hosts.values() | selectattr('rotation', 'mapping') | selectattr('rotation.state', 'in', ['out', 'draining']) | list }}
+
+    - name: Delete what interrupted runs have left
+      ansible.builtin.include_tasks: leftovers.yml
+      when: exchange_roll_found.leftovers | default(none) is mapping and not exchange_roll_rehearsal
 
     - name: Do what comes before the first change
       ansible.builtin.import_tasks: pre_run.yml
+      when: inventory_hostname not in exchange_roll_current.set_aside | default([])
 
     - name: Record that the run has begun
       ansible.builtin.set_fact:

@@ -1,12 +1,16 @@
 ---
-# Before the servers are read, because their state at the beginning of the window counts.
+# Before the preflight checks, because the state of the servers at the beginning of the window counts.
+- name: Check the servers before the wait
+  ansible.builtin.include_tasks: before_window.yml
+  vars:
+    exchange_roll_without_mail: >-
+      {{ (exchange_roll_found.maintenance.offline | default(false) or exchange_roll_found.maintenance.leaving | default(false)
+      or exchange_roll_looked.lacking | default([]) | length > 0) and exchange_roll_found.at_work.over | default(true) }}
+  when: exchange_roll_wait | float > 0
+
 - name: Wait for the beginning of the maintenance window
   when: exchange_roll_wait | float > 0
   run_once: true
-  vars:
-    exchange_roll_wait: >-
-      {{ 0 if exchange_roll_rehearsal or not exchange_roll_start_after
-      else exchange_roll_start_after | mailops.exchange.moment - now().timestamp() }}
   block:
     - name: Check that the update can start in its maintenance window
       ansible.builtin.import_role:
@@ -17,8 +21,8 @@
     - name: Report until when nothing happens
       ansible.builtin.debug:
         msg: >-
-          The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then: no server is read or
-          changed before. To call it off, stop this run.
+          The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then: no update is
+          begun before. To call it off, stop this run.
 
     - name: Report what this job blocks in AWX
       ansible.builtin.debug:

@@ -57,6 +57,7 @@ class _Recorder(CallbackModule):
             resolved_action=action,
             _uuid=node["uuid"],
             loop=node.get("loop"),
+            delegate_to=node.get("delegate_to"),
             ignore_unreachable=node.get("ignore_unreachable", False),
         )
         told = SimpleNamespace(host=SimpleNamespace(get_name=lambda: host), task=task, result=result)

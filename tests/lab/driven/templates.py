@@ -30,6 +30,7 @@ from ansible_collections.mailops.exchange.plugins.filter.inventory_hint import F
 from ansible_collections.mailops.exchange.plugins.filter.run import FilterModule as RunFilters
 from ansible_collections.mailops.exchange.plugins.filter.settings import FilterModule as SettingFilters
 from ansible_collections.mailops.exchange.plugins.filter.start_check import FilterModule as StartFilters
+from ansible_collections.mailops.exchange.plugins.filter.window_problem import FilterModule as WindowFilters
 
 
 class Names(Protocol):
@@ -95,7 +96,7 @@ def _environment() -> NativeEnvironment:
     for tests in (CoreTests, FileTests, MathTests):
         found.tests.update(tests().tests())
         found.tests.update({f"ansible.builtin.{name}": call for name, call in tests().tests().items()})
-    for ours in (ControlFileFilters, HintFilters, RunFilters, SettingFilters, StartFilters):
+    for ours in (ControlFileFilters, HintFilters, RunFilters, SettingFilters, StartFilters, WindowFilters):
         found.filters.update({f"mailops.exchange.{name}": call for name, call in ours().filters().items()})
     found.globals.update(lookup=_lookup, query=_lookup, now=_now)
     return found

@@ -27,6 +27,18 @@ def test_texts_of_servers_are_in_quotes() -> None:
     assert not any(ODD in each.replace(SAFE, "") for each in lines)
 
 
+def test_a_member_without_its_state_file_gets_the_same_commands() -> None:
+    names = ("HubTransport", "ServerWideOffline", "HighAvailability")
+    saved = {"components": {name: {} for name in names}, "member": {"policy": "Unrestricted", "paused": False}}
+    lines = end_maintenance_commands("M1", saved)
+    assert [line.split()[0] for line in lines] == [
+        *("Set-ServerComponentState", "Set-ServerComponentState", "Resume-ClusterNode", "Set-MailboxServer"),
+        *("Set-ServerComponentState", "Restart-Service"),
+    ]
+    assert end_maintenance_commands("M1", member=True) == lines
+    assert end_maintenance_commands("M1", requests=[(name, "Maintenance") for name in names], member=True) == lines
+
+
 def test_problems_of_a_server_hold_no_second_command() -> None:
     asked = {"state": "Inactive", "registry": {ODD: "Inactive"}, "directory": {}}
     server: dict[str, Any] = {

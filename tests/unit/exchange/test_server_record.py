@@ -80,6 +80,14 @@ def test_a_killed_run_leaves_the_old_or_the_new_entries(*, last: bool) -> None:
     assert files.listdir(FOLDER) == ([] if last else ["server.json"])
 
 
+@pytest.mark.parametrize("entry", [{GROUP: {"databases": {}}}, {MAINTENANCE: {"member": {"group": "DAG1"}}}])
+def test_a_field_without_a_safe_default_is_named_if_it_is_missing(entry: dict[str, Any]) -> None:
+    session, files = begun()
+    files.write(rf"{FOLDER}\server.json", json.dumps({"format": 2, **entry}).encode())
+    with pytest.raises(Unreadable, match=r"server\.json of mbx1 .* the field (dag|policy) is missing"):
+        read_record(session)
+
+
 @pytest.mark.parametrize("text", ["", "[]", '{"format": 3}', '{"format": 2, "maintenance": []}'])
 def test_a_record_that_this_release_does_not_understand_stops_the_run(text: str) -> None:
     session, files = begun()

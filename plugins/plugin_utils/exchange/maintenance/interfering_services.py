@@ -105,6 +105,9 @@ def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout
         new = [name for name, entry in running.items() if name not in (note or {}) and entry["start_type"] == "auto"]
         noted = _extend_note(note or {}, running, delayed_services(session, new))
         if noted != note:
+            # See ``obsolete_state``.
+            since = {} if session.is_legacy else {"since": session.host_time()}
+            noted = {name: {**entry, **since} for name, entry in noted.items()}
             write_entries(session, {OTHER_SERVICES: noted})
         refused = _stop_each(session, running, timeout)
         if refused:

@@ -39,8 +39,9 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, 
         return {"service": OUT if paused else IN, "by_hand": lines, "databases": {}, "problem": ""}
     stopped = {service: was or {} for service, was in judged.entries.get(OTHER_SERVICES, {}).items()}
     lines = end_maintenance_commands(name, note, services=stopped) if note else []
-    out = note is not None and not (note.get("apart") or judged.ended)
-    found: dict[str, Any] = {"service": OUT if out else UNKNOWN, "by_hand": lines, "databases": {}, "problem": ""}
+    service = IN if judged.ended else OUT if note is not None and not note.get("apart") else UNKNOWN
+    lines = lines if not judged.ended or stopped or (note or {}).get("member") else []
+    found: dict[str, Any] = {"service": service, "by_hand": lines, "databases": {}, "problem": ""}
     if shell is None:
         return found
     try:

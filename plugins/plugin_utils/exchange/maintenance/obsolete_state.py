@@ -17,6 +17,7 @@ from typing import Any
 
 from ...cluster.failover import UP, FailoverCluster
 from ...dag.manual_commands import member_commands, service_commands
+from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable
 from ...hosts.session import Session
 from ..catalogue.builds import load_data
@@ -34,6 +35,7 @@ from ..state_files.server_record import (
 from .components import NOTED, SETUP, TRANSPORT, WIDE
 from .dags import REQUESTER
 from .draining import SERVICE as TRANSPORT_SERVICE
+from .incomplete_recovery import IDLE, IncompleteRecovery
 from .service_snapshot import GIVEN_BACK
 
 REQUEST_KEYS = [rf"{ROLES_KEY}\ServerComponentStates\{component}" for component in NOTED]
@@ -80,20 +82,36 @@ class Judged:
 def judge(session: Session) -> Judged:
     """Read the state file, and compare it with the server. Raises Unreadable if the file is not valid."""
     entries = {} if session.is_legacy else read_record(session)
-    note, gone = entries.get(MAINTENANCE), set[str]()
+    note = entries.get(MAINTENANCE)
     quiet = None if note is None else _seconds_since_end(session, note)
+    if note is not None and quiet is None:
+        return Judged(entries)
+    gone = {name for name, since in _ages(entries).items() if since and session.host_time() - since > FORGOTTEN}
     if quiet is not None and quiet > SAME_NIGHT:
         gone.update(WITH_MAINTENANCE)
     elif note is None and OTHER_SERVICES in entries and not _still_stopped(session, entries[OTHER_SERVICES]):
         gone.add(OTHER_SERVICES)
-    if GROUP in entries and (note is None or quiet is not None):
-        since = entries[GROUP].get("since") or (note or {}).get("since")
-        gone.update([GROUP] if since and session.host_time() - since > FORGOTTEN else [])
     return Judged(
         {name: entry for name, entry in entries.items() if name not in gone},
         {name: entry for name, entry in entries.items() if name in gone},
         ended=quiet is not None and MAINTENANCE not in gone,
     )
+
+
+def _ages(entries: Entries) -> dict[str, float | None]:
+    """Return when the entries were written that expire after ``FORGOTTEN``, or None if that is unknown.
+
+    The health before an update expires only if no run has compared it with the health afterwards.
+    """
+    stopped = [(was or {}).get("since") or 0 for was in entries.get(OTHER_SERVICES, {}).values()]
+    missing = IncompleteRecovery.read(entries.get(MISSING))
+    before = missing.before or {}
+    ages = {
+        GROUP: entries.get(GROUP, {}).get("since") or entries.get(MAINTENANCE, {}).get("since"),
+        OTHER_SERVICES: max(stopped, default=None),
+        MISSING: None if missing.lacks or before.get("last") or before.get(IDLE) else before.get("at"),
+    }
+    return {name: since for name, since in ages.items() if name in entries}
 
 
 def _seconds_since_end(session: Session, note: Mapping[str, Any]) -> float | None:
@@ -106,7 +124,7 @@ def _seconds_since_end(session: Session, note: Mapping[str, Any]) -> float | Non
         services = session.services(load_data("services_today.yml")["never_disabled"]).values()
         if any(each.start_type == "disabled" for each in services):
             return None
-        if note.get("apart") and not _has_joined(session, str(note.get("name"))):
+        if note.get("apart") and not _has_joined(session, note.get("name") or computer_name(session)):
             return None
         return session.host_time() - end
     return None
@@ -160,17 +178,15 @@ def _still_stopped(session: Session, saved: Mapping[str, Any]) -> bool:
 
 def describe(session: Session, obsolete: Entries) -> list[str]:
     """Return sentences on the obsolete entries, with the commands for what is not restored from them."""
-    told = []
-    if (note := obsolete.get(MAINTENANCE)) is not None:
-        saved = {name: was or {} for key in (SERVICES, OTHER_SERVICES) for name, was in obsolete.get(key, {}).items()}
-        now = session.all_services() if saved else {}
-        off = {name: was for name, was in saved.items() if name in now and now[name].start_type == "disabled"}
-        lines = [*service_commands(off), *member_commands(str(note.get("name")), note.get("member") or {})]
+    told, note = [], obsolete.get(MAINTENANCE) or {}
+    saved = {name: was or {} for key in (SERVICES, OTHER_SERVICES) for name, was in obsolete.get(key, {}).items()}
+    now = session.all_services() if saved else {}
+    off = {name: was for name, was in saved.items() if name in now and now[name].start_type == "disabled"}
+    lines = [*service_commands(off), *member_commands(note.get("name") or session.host, note.get("member") or {})]
+    if note or lines:
+        why = "was taken out of maintenance mode by hand after" if note else "has been in service for weeks since"
         rest = f" Unless it was changed on purpose, these commands restore the rest: {'; '.join(lines)}" * bool(lines)
-        told.append(
-            f"{session.host} was taken out of maintenance mode by hand after an interrupted run. Its state file is"
-            f" obsolete, and nothing is restored from it.{rest}"
-        )
+        told.append(f"{session.host} {why} an interrupted run. Nothing is restored from its obsolete state file.{rest}")
     if GROUP in obsolete:
         told.append(
             f"{session.host}: a run on {obsolete[GROUP]['dag']} was not completed for weeks. The databases stay where"

@@ -53,9 +53,9 @@ _FORMS: dict[str, Any] = {
     },
     TASKS: {"*": {"state": _TEXT, "at": _NUMBER, "articles": [{}], "restart_after": _TEXT}},
     GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER, "since": _NUMBER},
-    MISSING: {"services": _NAMES, "databases": _NAMES, "before": {}, "member": _MEMBER},
+    MISSING: {"services": _NAMES, "databases": _NAMES, "before": {"at": _NUMBER}, "member": _MEMBER},
     SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
-    OTHER_SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
+    OTHER_SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT, "since": _NUMBER}},
 }
 """Entry -> its form: a tuple of types, a list with the form of its items, or the forms of fields (``*``: of all)."""
 _REQUIRED = {GROUP: ("dag",), "member": ("group", "policy")}

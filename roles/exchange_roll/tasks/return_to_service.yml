@@ -1,0 +1,75 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Returns a server to service that an interrupted run has left without mail, while this run has yet to wait for its
+# maintenance window. No update is begun. Health checks, hooks and failback follow in the window.
+
+- name: Lock the server
+  mailops.exchange.server_claim:
+  register: exchange_roll_early_lock
+
+- name: Return the server to service
+  when: exchange_roll_early_lock.other is not mapping
+  vars:
+    exchange_roll_in_turn: true
+    exchange_roll_jobs: "{{ exchange_roll_found.installations | dict2items }}"
+    exchange_roll_broken: "{{ exchange_roll_found.exchange.unfinished_setup | length > 0 }}"
+  block:
+    # Exchange does not work until a cumulative update that has broken off is complete.
+    - name: Wait for the installer that is running, or resume the setup that has broken off
+      mailops.exchange.update_install:
+        update: "{{ item }}"
+        verify: "{{ exchange_roll_verify_package }}"
+      loop: >-
+        {{ exchange_roll_jobs | selectattr('value.phase', 'in', ['running'] + (['interrupted', 'finished'] if exchange_roll_broken else []))
+        | rejectattr('value.state', 'defined') | map(attribute='key') | list }}
+      register: exchange_roll_early_install
+      ignore_errors: true # After a rollback the server can return to service, too.
+
+    - name: Read how the installers have ended
+      mailops.exchange.exchange_info:
+        updates: "{{ exchange_roll_updates }}"
+      register: exchange_roll_early_info
+
+    - name: Stop if the server cannot work yet
+      ansible.builtin.fail:
+        msg: "The installer on {{ inventory_hostname }} has not completed, so the server stays in maintenance mode. Fix the problem, then rerun."
+      when: >-
+        exchange_roll_early_info.exchange.unfinished_setup | length > 0
+        or exchange_roll_early_info.installations.values() | selectattr('phase', 'eq', 'running') | list | length > 0
+
+    - name: Restart the server, if its installer has asked for it
+      mailops.exchange.host_restart:
+        reason: interrupted update
+        required: >-
+          {{ exchange_roll_found.maintenance.offline | default(false)
+          and exchange_roll_early_info.installations.values() | selectattr('restart_pending') | list | length > 0 }}
+
+    - name: Take the server out of maintenance mode
+      mailops.exchange.server_maintenance:
+        state: left
+        databases: false
+        tell_only: [databases, copies]
+        step: "{{ exchange_roll_put_back | combine({'step': 'end_maintenance', 'object': inventory_hostname, 'reason': exchange_roll_reason}) }}"
+      module_defaults:
+        mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
+      vars:
+        exchange_roll_reason: An interrupted run has left it without mail.
+
+    - name: Start antivirus and backup agents again
+      mailops.exchange.interfering_services:
+        state: restored
+
+    - name: Put the server back into its load balancer's pool
+      ansible.builtin.include_tasks: steps/join_rotation.yml
+      vars:
+        exchange_roll_steps: [{before: {rotation: out}}]
+      when: exchange_roll_rotation.state | default('in') in ['out', 'draining']
+
+  always:
+    - name: Release the lock
+      mailops.exchange.server_claim:
+        state: released
+      ignore_errors: true # The lock expires after a while.
+      ignore_unreachable: true
