@@ -13,6 +13,7 @@ import os
 import subprocess
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
@@ -135,9 +136,11 @@ def test_it_serves_a_playbook_of_ansible_windows(site: Site) -> None:
 def test_it_serves_apply_with_ansible_windows_in_a_hook(site: Site) -> None:
     write(site.folder, "hook.yml", TASKS)
     hooks = {"mailops_exchange_hooks": {"after_installation": str(site.folder / "hook.yml")}}
-    status, said = site.play("mailops.exchange.apply", "-e", json.dumps(hooks))
+    # The wait for the window runs a module on the control node, where become of group_vars/all must not count.
+    window = {"mailops_exchange_start_after": f"{datetime.now():%Y-%m-%d %H:%M}", "exchange_roll_wait": 1}
+    status, said = site.play("mailops.exchange.apply", "-e", json.dumps(hooks | window))
     assert status == 0, said[-5000:]
-    assert said.count("All assertions passed") == 2
+    assert said.count("All assertions passed") == 2 and "ok: [ex1 -> localhost] => (item=0)" in said
     referee = site.lab.world.referee.report()
     assert (referee["violations"], referee["installations"]) == ([], {"ex1": 1, "ex2": 1})
 
