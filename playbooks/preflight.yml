@@ -38,8 +38,8 @@
 
     - name: Check the maintenance window of a workflow in AWX
       ansible.builtin.import_role:
-        name: mailops.exchange.preflight
-        tasks_from: window
+        name: mailops.exchange.exchange_roll
+        tasks_from: window_check
         rolespec_validate: false
       when: awx_workflow_job_id is defined or tower_workflow_job_id is defined
 

@@ -10,7 +10,6 @@ from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import DATED
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import dates, statement_text
 
 
@@ -22,7 +21,7 @@ def window_problem(
     if stop and dates.window(stop) <= now:
         return f"The maintenance window ended at {dates.with_zone(stop)}. Specify a later end."
     confirmed = statement_text.read(str(stated), datetime.now(UTC))
-    backups = [each["gate"] for each in confirmed if each["gate"] in DATED]
+    backups = [each["gate"] for each in confirmed if each["gate"] in statement_text.DATED]
     expires = float(stated_at or now) + float(backup_age) * 3600
     if not (backups and start and dates.window(start) > max(now, expires)):
         return ""

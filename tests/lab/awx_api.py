@@ -151,9 +151,8 @@ class Awx:
         awx/main/models/jobs.py: JobLaunchConfig.has_unprompted].
         """
         asked = {question["variable"] for question in self.survey(template).get("spec", [])}
-        return self.may(team, "execute", template) and (
-            template.get("ask_variables_on_launch") or {*variables} <= asked
-        )
+        prompted = bool(template.get("ask_variables_on_launch")) or {*variables} <= asked
+        return prompted and self.may(team, "execute", template)
 
     def survey(self, template: dict[str, Any]) -> dict[str, Any]:
         """Return the survey of a template, if it is enabled."""

@@ -12,7 +12,7 @@ from typing import Any
 
 from ..hosts.errors import Refused
 from ..settings import dates
-from ..settings.statement_text import is_placeholder
+from ..settings.statement_text import DATED, is_placeholder
 from ..settings.suggestions import nearest
 from ..settings.update_keys import means
 from ..updates.kinds import kind_of
@@ -20,8 +20,6 @@ from ..updates.security import FOLDER, NEWEST
 from .model import Finding, Gate, gates, join_names
 
 STATEMENTS, OVERRIDES = "mailops_exchange_statements", "mailops_exchange_overrides"
-DATED = frozenset({"backup_databases", "backup_system_state", "backup_controllers"})
-"""Gates whose statements expire like a backup."""
 _ZONES = 14.0
 """Hours by which a time without a zone may be off."""
 _CLOCKS = 3600.0

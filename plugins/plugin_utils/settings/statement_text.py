@@ -12,6 +12,8 @@ from datetime import datetime
 FORM = "NAME: GATE GATE"
 PLACEHOLDER = "YOUR NAME"
 """Stands for the name in every text that is offered for copying."""
+DATED = frozenset({"backup_databases", "backup_system_state", "backup_controllers"})
+"""Gates whose statements expire like a backup."""
 QUESTION = "Completed prerequisites"
 """The question in surveys of AWX."""
 

@@ -13,10 +13,7 @@
   run_once: true
   block:
     - name: Check that the update can start in its maintenance window
-      ansible.builtin.import_role:
-        name: mailops.exchange.preflight
-        tasks_from: window
-        rolespec_validate: false
+      ansible.builtin.import_tasks: window_check.yml
 
     - name: Report until when nothing happens
       ansible.builtin.debug:

@@ -1,0 +1,12 @@
+---
+# Fails now, so that nobody approves or waits for an update that would be refused in its maintenance window.
+- name: Check that the update can start in its maintenance window
+  ansible.builtin.assert:
+    that: exchange_roll_problem | length == 0
+    quiet: true
+    fail_msg: "{{ exchange_roll_problem }}"
+  vars:
+    exchange_roll_problem: >-
+      {{ stated | default('', true) | mailops.exchange.window_problem(exchange_roll_start_after, exchange_roll_stop_after,
+      mailops_exchange_backup_age | default(none) | mailops.exchange.setting('backup_age'), stated_at | default(0)) }}
+  run_once: true
