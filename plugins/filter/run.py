@@ -9,9 +9,9 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account, account_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.pending_hooks import configured
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import claimed_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import progress as rolling
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
@@ -88,10 +88,7 @@ def remote_shell(
     its connection, such as ``ansible_psrp_user``, have priority over ``user`` and ``password``.
     """
     if host is not None:
-        usual = {"ansible_user": user, "ansible_password": password}
-        user, password = (
-            value_for(what, lambda name: usual.get(name) or host.get(name)) for what in ("user", "password")
-        )
+        user, password = account_of(host, Account(user, password))
     servers = list(servers)
     names = [each for each in servers if isinstance(each, str)]
     today = [each for each in servers if isinstance(each, Mapping) and _has_shell(each)]

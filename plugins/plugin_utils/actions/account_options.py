@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from ..hosts.accounts import WITH_DOMAIN, domain_of, same_account
 from ..hosts.errors import Refused
+from ..hosts.winrm.ansible_winrm_options import value_for
 
 
 class Account(NamedTuple):
@@ -33,6 +34,12 @@ class Logon(NamedTuple):
 NOBODY = Account(None, None)
 SHELL = READER = Logon("user", "password")
 SETUP = Logon("account", "password")
+
+
+def account_of(host: Mapping[str, Any], usual: Account) -> Account:
+    """Return the account in a host's variables. ``usual``: its ``ansible_user`` and ``ansible_password`` in a task."""
+    given = {"ansible_user": usual.user, "ansible_password": usual.password}
+    return Account(*(value_for(what, lambda name: given.get(name) or host.get(name)) for what in Account._fields))
 
 
 def fill_from_connection(given: Account, own: Account) -> Account:

@@ -390,9 +390,11 @@ class HostAction(ControlAction):
         if starting is not None:
             return read_when_reachable(session, read, seconds, starting=starting)
         starting = session.mutated or changed_lately(self._address)
-        return read_when_reachable(session, read, seconds, starting=starting, accepted=partial(self._accepted, session))
+        return read_when_reachable(
+            session, read, seconds, starting=starting, accepted=partial(self._is_accepted, session)
+        )
 
-    def _accepted(self, session: Session) -> bool:
+    def _is_accepted(self, session: Session) -> bool:
         """Return whether the connection's password has worked in this run, or there is none that could be mistyped."""
         user, password = self.own_account()
         return self._in_turn or session.mutated or not (user and password) or is_accepted(user, password, session.host)
