@@ -123,6 +123,9 @@ def test_the_rest_of_a_plan_names_the_servers_that_an_earlier_run_has_finished()
     assert planned(world, **approved)["due"] == []
     for step in first["plan"]["turns"]["mbx1"]["steps"]:
         world.do(step)
+        if step["step"] == "install_update":
+            resumed = planned(world, **approved)
+            assert "mbx1" in resumed["plan"]["turns"] and resumed["due"] == []
     world.hosts["mbx1"]["backup_due"] = {"update": "exchange2003-sp2", "noted": True}
     assert "has updated mbx1: send a message through it" in planned(world, **approved)["due"][-1]
     # The role passes an empty address if none is set.
