@@ -16,12 +16,6 @@ from .unread_facts import LOOK, unread
 MEGABYTE = 1024 * 1024
 _HOLDS = {"system": "Windows", "exchange": "Exchange", "packages": "the packages", "queue": "the mail queue"}
 """The purposes of a drive, in the words of the report."""
-_PRESSURE, _PRESSURE_2013 = 89, 96
-"""Per cent of a drive from which transport refuses mail from outside (back pressure).
-
-The drives are those of the queue and of content conversion, which is Exchange's own [V, Microsoft's "Understanding back
-pressure"; for 2013 its formula]. Published diagnostics show one per cent more, and a site can change the limits.
-"""
 _KEPT = 500
 """Megabytes that an update is assumed to leave on a drive, besides its package."""
 _MAKE_ROOM = "Make room on the drive (old packages, logs of backed-up transactions, temporary files)."
@@ -58,10 +52,14 @@ def disk_space(view: View) -> Iterator[Finding]:
 
 
 def _back_pressure(view: View, host: str, drives: Mapping[str, Mapping[str, Any]]) -> Iterator[Finding]:
-    """Yield drives so full that transport refuses mail. Only a drive that the update may fill so far fails."""
+    """Yield drives so full that transport refuses mail. Only a drive that the update may fill so far fails.
+
+    If it is fuller already, the site has raised the limit, or the update makes nothing worse.
+    """
     if not any("queue" in entry["for"] for entry in drives.values()) or view.has_only_tools(host):
         return
-    limit = _PRESSURE_2013 if view.product(host) == "2013" else _PRESSURE
+    limits: Mapping[str, int] = read_data("setup.yml")["back_pressure"]
+    limit = limits.get(view.product(host), limits["default"])
     for drive, entry in sorted(drives.items()):
         size, free = entry.get("size"), entry.get("free")
         if not size or free is None or {"queue", "exchange"}.isdisjoint(entry["for"]):

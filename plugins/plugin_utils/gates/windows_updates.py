@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ..updates.kinds import kind_of
 from ..updates.levels import later_hotfixes
 from .model import FAILED, WARNING, Finding, View, join_names
 
@@ -46,4 +47,6 @@ def maybe_superseded(view: View) -> Iterator[Finding]:
 
 
 def _due(view: View, host: str) -> list[Mapping[str, Any]]:
-    return [each for each in view.chain(host) if each["kind"] == "windows_hotfix"] if view.is_modern(host) else []
+    """Return the packages of Windows that a server with Exchange 2013 or later still gets."""
+    due = view.chain(host) if view.is_modern(host) else []
+    return [each for each in due if kind_of(each).packaged and not kind_of(each).of_exchange]

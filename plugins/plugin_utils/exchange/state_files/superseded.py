@@ -16,7 +16,7 @@ NOTE = "superseded.json"
 """KB article -> the Windows updates that the server had when it was declined."""
 
 
-def declined(session: Session) -> list[str]:
+def declined_articles(session: Session) -> list[str]:
     """Return the KB articles that were declined at their last attempt."""
     return list(read_json(session, NOTE) or {})
 

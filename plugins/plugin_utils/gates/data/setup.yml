@@ -117,6 +117,11 @@ open_files:
 #   queue      [V, the same]
 space: {exchange: 2150, system: 1700, queue: 500}
 
+# Per cent of a drive from which transport refuses mail from outside, by product. The drives are those of the queue and of
+# content conversion, which is Exchange's own [V, Microsoft's "Understanding back pressure"; for 2013: I, from its formula].
+# Published diagnostics show one per cent more, and a site can change the limits.
+back_pressure: {default: 89, "2013": 96}
+
 # Windows that each product runs on [V, Microsoft's supportability matrix; Server 2022 and 2025: R].
 windows:
   "2013": [server2012r2]
