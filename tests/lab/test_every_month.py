@@ -178,6 +178,21 @@ def test_tasks_run_again_where_they_were_interrupted_and_on_no_finished_server(t
         assert list(lab.run("plan").plan["turns"]) == ["ex1", "ex2"]
 
 
+def test_a_run_that_was_given_up_keeps_no_server_from_next_months_updates(tmp_path: Path) -> None:
+    tasks = [SAY, fact(update_tasks_restart=False)]
+    with bench(estate([], ex1={}, ex2={}), tmp_path, extra=site_tool(tmp_path, tasks)) as lab:
+
+        def at_the_second_server() -> bool:
+            out = [bool(lab.world.referee.today.final(host)["components"]) for host in lab.world.hosts.values()]
+            return out == [False, True]
+
+        assert lab.run(between=kill_when(at_the_second_server)).killed
+        assert list(lab.run("plan").plan["turns"]) == ["ex2"]
+        with lab.world.clock.lock:
+            lab.world.clock.sleep(8 * 86400)
+        assert sorted(lab.run("plan").plan["turns"]) == ["ex1", "ex2"]
+
+
 def test_a_check_leaves_a_server_alone_and_tasks_can_do_without_a_restart(tmp_path: Path) -> None:
     check = [fact(update_tasks_needed="{{ inventory_hostname == 'ex2' }}", update_tasks_articles=[5126655])]
     extra = site_tool(tmp_path, [SAY, fact(update_tasks_restart=False)], check)

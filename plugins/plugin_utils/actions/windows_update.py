@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the update windows-updates needs: the collection ansible.windows, and a connection that its modules can use."""
+"""The needs of the update windows-updates: the collection ansible.windows, and a connection for its modules."""
 
 from __future__ import annotations
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What is left after a plan: follow-up tasks of its updates, and newer updates. No digest covers it."""
+"""The follow-up tasks of the updates in a plan, and newer updates. No digest covers them."""
 
 from __future__ import annotations
 

@@ -20,12 +20,9 @@
       when: update_tasks_result.next.restart_after | default('', true) | length > 0
 
     - name: Announce that the run will send no heartbeat for a while
-      ansible.builtin.include_role:
-        name: mailops.exchange.exchange_roll
-        tasks_from: lock_check
-        rolespec_validate: false
-      vars:
-        exchange_roll_silent: true
+      mailops.exchange.server_claim:
+        silent: true
+      when: inventory_hostname in exchange_roll_locked
 
     - name: Run the tasks of the update
       ansible.builtin.include_tasks:
@@ -45,11 +42,9 @@
       ansible.builtin.set_fact:
         update_tasks_problem: "{{ update_tasks_failure }}"
 
-- name: Check that no other run has taken over the server
-  ansible.builtin.include_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: lock_check
-    rolespec_validate: false
+- name: Check that this run still has the lock
+  mailops.exchange.server_claim:
+  when: inventory_hostname in exchange_roll_locked and update_tasks_problem | length == 0
 
 - name: Save the result of the tasks
   mailops.exchange.update_tasks:

@@ -17,9 +17,11 @@ update_tasks_windows_failed: "{{ update_tasks_windows_found | selectattr('failur
 # While Windows Update waits for a restart, the module neither downloads nor installs, and fails if there is anything
 # to do [V, its source]
 update_tasks_windows_waits: "{{ update_tasks_windows.reboot_required | default(false) and update_tasks_windows_failed | length == 0 }}"
+update_tasks_windows_reasons: >-
+  {{ update_tasks_windows_failed | map(attribute='title') | zip(update_tasks_windows_failed | map(attribute='failure_msg', default=''))
+  | map('join', ': ') | join('; ') }}
 update_tasks_windows_problem: >-
-  {{ (update_tasks_windows_failed | map(attribute='title') | zip(update_tasks_windows_failed | map(attribute='failure_msg', default=''))
-  | map('join', ': ') | join('; ') or update_tasks_windows.msg | default('no reason is given'))
+  {{ (update_tasks_windows_reasons or update_tasks_windows.msg | default('no reason is given'))
   if update_tasks_windows.failed | default(false) or update_tasks_windows.unreachable | default(false) else '' }}
 
 update_tasks_failure: "{{ ansible_failed_result.msg | default('', true) | string or 'see the failed task above' }}"

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""How far a run has come with the updates that are task files. No server can show that by itself.
+"""The progress of the updates that are task files, which no server can show by itself.
 
 The entry stays until the whole run is complete, so that a rerun leaves out the servers that are finished.
 """
