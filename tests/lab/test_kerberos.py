@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.remote_sh
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.forest import Forest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.ldap_errors import DirectoryError
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreachable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import NoCredential, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import kerberos_file
 
@@ -144,6 +144,17 @@ def test_a_host_takes_the_ticket_too(realm: kdc.Realm) -> None:
         way = {"user": "exadmin@CONTOSO.EXAMPLE", "password": PASSWORD, "auth": "kerberos", "kerberos_hostname": MBX1}
         with WinrmSession(Endpoint(host.address, host.port, **way)) as session:
             assert session.run("hostname", changes=False).stdout.strip().lower() == "mbx1"
+
+
+def test_negotiate_over_tls_tries_a_wrong_password_once(realm: kdc.Realm) -> None:
+    """This is the default of Ansible's psrp. NTLM would count towards a lockout, too."""
+    with make() as lab:
+        way = {"user": "exadmin@CONTOSO.EXAMPLE", "auth": "negotiate", "kerberos_hostname": MBX1}
+        tls = partial(Endpoint, lab.world.hosts["mbx1"].address, lab.https_port, "https", cert_validation=False, **way)
+        with WinrmSession(tls(password=PASSWORD)) as session:
+            assert session.run("hostname", changes=False).stdout.strip().lower() == "mbx1"
+        with WinrmSession(tls(password="wrong-1")) as session, pytest.raises(NoCredential, match="password is wrong"):
+            session.run("hostname", changes=False)
 
 
 def test_the_directory_gets_a_ticket_or_no_logon(realm: kdc.Realm) -> None:

@@ -225,7 +225,7 @@ class ControlAction(ActionBase):
         if not found.get("uri"):
             return found
 
-        hosts = [partial(self._variable, self._inventory)]
+        hosts: list[Callable[[str], Any]] = [partial(self._variable, self._inventory)]
         if self._host_name in LOCALHOST or not str(getattr(self._connection, "transport", "")).startswith(TRANSPORTS):
             hosts += [partial(self._variable, self._task_variables), *map(self._reader_of, self._servers())]
         return {**found, "kerberos_only": is_kerberos_chosen(*hosts)}

@@ -27,7 +27,7 @@ _SSH_ARGUMENTS = ("ssh_args", "ssh_common_args", "ssh_extra_args")
 _JUMP = re.compile(r"(?i:Proxy(?:Jump|Command)[\s=]+(?!none\b)[^\s=])|(?:^|\s)-J")
 """Arguments by which ssh reaches a host through another one [V, ssh(1), ssh_config(5)]."""
 # ansible-core 2.18 has no such error.
-_OMITTED = getattr(errors, "AnsibleValueOmittedError", ())
+_OMITTED: Any = getattr(errors, "AnsibleValueOmittedError", ())
 
 
 def can_go_beside(name: Any) -> bool:

@@ -122,6 +122,11 @@ def test_variables_of_psrp_are_adopted(psrp: dict[str, Any], means: dict[str, An
     assert {name: getattr(found, name) for name in means} == means
 
 
+def test_the_own_port_is_not_used_with_the_protocol_of_another() -> None:
+    assert endpoint({"mailops_exchange_port": 80}, port=5986).url == "http://ex1:80/wsman"
+    assert endpoint({"mailops_exchange_port": 5986}, protocol="http").url == "https://ex1:5986/wsman"
+
+
 def test_a_variable_of_winrm_does_not_weaken_one_of_psrp() -> None:
     assert endpoint({"_extras": {"ansible_winrm_transport": "kerberos"}}, auth="ntlm").auth == "kerberos"
     with pytest.raises(Refused, match=r"ansible_winrm_transport contradicts .* kerberos"):

@@ -196,7 +196,7 @@ def _logon(value: Any, given: Mapping[str, Any]) -> str:
 
 
 def _encryption(value: Any, given: Mapping[str, Any]) -> str:
-    word = _one_of("auto", "always", "never")(value, given)
+    word: str = _one_of("auto", "always", "never")(value, given)
     if word == "never":
         # Without TLS the messages are always encrypted by the logon's keys.
         raise _NoEffect
