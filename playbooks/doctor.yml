@@ -16,7 +16,7 @@
     - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: servers
+        tasks_from: check_inventory
         rolespec_validate: false
 
 # With -e capture=FILE, the responses of the servers are also saved, for somebody who has no such servers.

@@ -18,7 +18,7 @@
     - name: Check that the inventory names Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: servers
+        tasks_from: check_inventory
         rolespec_validate: false
 
 # The other servers are asked, too, so the password would be tried on all of them. No other mistake keeps a server out

@@ -16,7 +16,7 @@
     - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: servers
+        tasks_from: check_inventory
         rolespec_validate: false
 
 - name: Verify the updates
@@ -40,7 +40,7 @@
     - name: Read each server
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
-        tasks_from: look
+        tasks_from: facts
         rolespec_validate: false
 
     - name: Check each server

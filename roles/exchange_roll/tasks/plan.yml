@@ -1,9 +1,6 @@
 ---
-- name: Read the directory, unless the preflight checks have
-  ansible.builtin.import_tasks: directory.yml
-
-- name: Read the DAGs, unless the preflight checks have
-  ansible.builtin.import_tasks: dags.yml
+- name: Read Active Directory and the DAGs, unless the preflight checks have
+  ansible.builtin.import_tasks: organization.yml
 
 # Back-ends may only get the update if the front-ends have it, and the directory does not show hotfixes. For a front-end
 # that cannot be read, only the directory and the operator's settings count.

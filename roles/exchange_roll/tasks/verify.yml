@@ -7,8 +7,8 @@
   register: exchange_roll_patches
   run_once: true
 
-- name: Read the DAGs
-  ansible.builtin.import_tasks: dags.yml
+- name: Read Active Directory and the DAGs
+  ansible.builtin.import_tasks: organization.yml
 
 # Otherwise the result would recommend a run that the preflight checks refuse.
 - name: Check that no copy of a database has been unhealthy since the update of its member

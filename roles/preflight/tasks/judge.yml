@@ -1,21 +1,13 @@
 ---
 # All gates are judged and shown as a table, followed by one verdict.
 
-- name: Read Active Directory
+- name: Read Active Directory and the DAGs
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: directory
+    tasks_from: organization
     rolespec_validate: false
   vars:
-    exchange_roll_judges: true
-
-- name: Read the DAGs
-  ansible.builtin.import_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: dags
-    rolespec_validate: false
-  vars:
-    exchange_roll_judges: true
+    exchange_roll_for_preflight: true
 
 - name: Read the domain controllers that --limit excludes
   ansible.builtin.import_tasks: controllers_elsewhere.yml
@@ -55,13 +47,11 @@
   register: preflight_judged
   run_once: true
 
+# For all servers at once. Otherwise each of them would have a copy of all results.
 - name: Pass the results on to the plan
-  ansible.builtin.import_role:
-    name: mailops.exchange.exchange_roll
-    tasks_from: gates
-    rolespec_validate: false
-  vars:
-    exchange_roll_judged: "{{ preflight_judged.gates }}"
+  ansible.builtin.set_fact:
+    exchange_roll_gates: "{{ preflight_judged.gates }}" # noqa: var-naming[no-role-prefix]
+  run_once: true
 
 # A separate task, so that the last lines on the terminal are the problems, and not the whole table. It fails for each
 # server, because AWX restarts a job on the hosts that failed.

@@ -5,7 +5,7 @@
 - name: Read the server
   ansible.builtin.import_role:
     name: mailops.exchange.exchange_roll
-    tasks_from: look
+    tasks_from: facts
     rolespec_validate: false
   vars:
     exchange_roll_lookback: "{{ preflight_lookback }}"
