@@ -1,10 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a killed or failed run leaves behind misleads neither the operator nor the next run."""
+"""The leftovers of a killed or failed run mislead neither the operator nor the next run."""
 
 from __future__ import annotations
 
+import json
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -53,6 +54,36 @@ def test_an_installer_that_has_ended_unobserved_leaves_no_task_and_no_job(
         lab.run("preflight")
         assert "has left the scheduled task mailops-" in " ".join(capsys.readouterr().out.split())
         assert (lab.run().outcome, left_behind(lab)) == ("done", [])
+
+
+@pytest.mark.parametrize("earlier_release", [False, True])
+def test_the_hook_of_an_installer_that_has_ended_unobserved_runs(tmp_path: Path, *, earlier_release: bool) -> None:
+    hook = tmp_path / "hook.yml"
+    hook.write_text("- {name: Hook, ansible.builtin.debug: {msg: hook has run}}")
+    hooks = {"mailops_exchange_hooks": {"after_installation": str(hook)}}
+    with lab_of(tmp_path) as lab:
+        after(lab, "installer_started", 100)
+        assert lab.run(extra=hooks).killed
+        lab.settle()
+        if earlier_release:
+            files = lab.world.hosts["post"].files
+            saved = json.loads(files.read(STATE_FILE))
+            del saved["maintenance"]["tracks_hooks"]
+            files.write(STATE_FILE, json.dumps(saved).encode())
+            files.delete(STATE_FILE.replace("server.json", "hooks.json"))
+        run = lab.run(extra=hooks)
+        assert (run.outcome, run.said.count("post: hook has run"), left_behind(lab)) == ("done", 1, [])
+
+
+def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
+    with lab_of(tmp_path) as lab:
+        after(lab, "installer_started", 100)
+        assert lab.run().killed
+        # From another control node, a run counts as alive as long as its heartbeat is recent.
+        lab.processes.another_system()
+        run = lab.run("plan")
+        assert "is at work" in run.plan["setup_at_work"][0]
+        assert "wait for that run" in last_lines(run) and "mailops.exchange.apply" not in last_lines(run)
 
 
 def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> None:

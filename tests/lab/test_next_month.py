@@ -22,7 +22,8 @@ from ansible_collections.mailops.exchange.tests.lab.driven import administrator
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import MONTH, organization, server
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 
-OCTOBER, NOVEMBER = "exchange-2026-10-su", "exchange-2026-11-su"
+OCTOBER, NOVEMBER = "exchangese-rtm-kb5128895", "exchangese-rtm-kb5133453"
+PACKAGES = {NOVEMBER: {"kind": "security_update", "product": "se", "build": "15.2.2562.57"}}
 SERVER = {"product": "se", "services": {"SNMP": "running"}, "start_types": {"MSExchangeImap4": "automatic"}}
 MEMBERS = ["m1", "m2", "m3"]
 ESTATES: dict[str, dict[str, Any]] = {
@@ -80,6 +81,8 @@ def next_month(lab: Bench, seed: int) -> tuple[dict[str, Any], int]:
         (name, service.name): (service.start_type, service.state)
         for name, host in lab.world.hosts.items()
         for service in host.services.values()
+        # Windows creates the others for each logon.
+        if "_" not in service.name
     }
     dags = organization(lab).dags.values() if "m1" in lab.world.hosts else ()
     found["dags"] = {dag.name: (dag.moves_home_every, dag.databases[0].server) for dag in dags}
@@ -90,7 +93,9 @@ def next_month(lab: Bench, seed: int) -> tuple[dict[str, Any], int]:
 @pytest.mark.parametrize(("name", "seed"), CASES)
 @pytest.mark.rehearsals(4)
 def test_a_killed_run_leaves_nothing_that_changes_the_next_month(tmp_path: Path, name: str, seed: int) -> None:
-    estate = complete({"speed": 0, "weather": "calm", "update": [OCTOBER, NOVEMBER], **ESTATES[name]})
+    estate = complete(
+        {"speed": 0, "weather": "calm", "update": [OCTOBER, NOVEMBER], "packages": PACKAGES, **ESTATES[name]}
+    )
     with bench(estate, tmp_path / "untouched") as lab:
         expected, changes = next_month(lab, seed)
     outcomes = [expected[run]["outcome"] for run in ("without backups", "in the window")]

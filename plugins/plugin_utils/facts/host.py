@@ -24,7 +24,7 @@ from ..exchange.servers.exchange_info import read_exchange
 from ..exchange.servers.other_roles import other_work
 from ..exchange.state_files import backups_due, pending_hooks, run_claim
 from ..exchange.state_files.note_files import question
-from ..exchange.state_files.server_record import GROUP, MISSING, OTHER_SERVICES, questions
+from ..exchange.state_files.server_record import GROUP, MAINTENANCE, MISSING, OTHER_SERVICES, TRACKS_HOOKS, questions
 from ..hosts.console import machine
 from ..hosts.errors import HostError, Refused, Unreachable, Unreadable
 from ..hosts.session import Session
@@ -122,6 +122,10 @@ def look(session: Session, wanted: Wanted, reach: Reach[Any]) -> dict[str, Any]:
     jobs = found.pop("ended_jobs")
     if not modern:
         return {**found, "in_service": False, "leftovers": None}
+    if (saved.maintenance or {}).get("offline") and not saved.entries[MAINTENANCE].get(TRACKS_HOOKS):
+        # Nothing shows whether these have run.
+        begun = [key for key, row in found["installations"].items() if row["phase"] in ("running", "finished")]
+        found["pending_hooks"] = [*found["pending_hooks"], *(f"after_installation {key}" for key in begun)]
     found = without_leftovers(found, list(wanted.updates.values()), list(saved.obsolete), jobs)
     if found["leftovers"]:
         found["leftovers"]["told"] = obsolete_state.describe(session, saved.obsolete)

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What earlier runs have left on a server with Exchange 2013 or later, and which part of it no longer counts."""
+"""Leftovers of earlier runs on a server with Exchange 2013 or later, which no longer count for checks and plans."""
 
 from __future__ import annotations
 

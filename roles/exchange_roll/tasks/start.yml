@@ -24,7 +24,9 @@
 
     - name: Delete what interrupted runs have left
       ansible.builtin.include_tasks: leftovers.yml
-      when: exchange_roll_found.leftovers | default(none) is mapping and not exchange_roll_rehearsal
+      when:
+        - exchange_roll_found.leftovers | default(none) is mapping and not exchange_roll_rehearsal
+        - not exchange_roll_window_closed or exchange_roll_locked | length > 0
 
     - name: Do what comes before the first change
       ansible.builtin.import_tasks: pre_run.yml

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What an administrator does to the lab's servers between two runs."""
+"""Manual work of an administrator on the lab's servers between two runs."""
 
 from __future__ import annotations
 

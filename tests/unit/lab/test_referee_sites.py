@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import mak
 SITES = {"rome1": "Rome", "rome2": "Rome", "milan": "Milan", "turin": "Turin", "bari": "Bari"}
 
 
-def judged(leaving: str, at_once: int | str = 1, outer: str = "", **estate: Any) -> list[str]:
+def judged(leaving: str, at_once: int | str = 1, outer: str = "", dead: str = "", **estate: Any) -> list[str]:
     """Return the violations when these servers leave one after the other. One with a minus sign returns."""
     hosts = {
         name: {"product": "2019", "site": site, "internet_facing": name in outer.split()}
@@ -27,6 +27,8 @@ def judged(leaving: str, at_once: int | str = 1, outer: str = "", **estate: Any)
     world = make_world(complete(written))
     (organization,) = organizations(world).values()
     world.referee.today.begin([organization])
+    for name in dead.split():
+        world.hosts[name].crash(comes_back=False)
     for name in leaving.split():
         call = world.begin_call("rome2", "shell", "a cmdlet")
         state = "Active" if name.startswith("-") else "Draining"
@@ -54,6 +56,7 @@ def judged(leaving: str, at_once: int | str = 1, outer: str = "", **estate: Any)
         ),
         ("milan turin", "most", {"hub_sites": ["Milan", "Turin"]}, ["the hub sites"]),
         ("milan turin", "most", {"hub_sites": ["Milan", "Rome"]}, []),
+        ("milan turin", "most", {"hub_sites": ["Milan", "Turin", "Bari"], "dead": "bari"}, ["the hub sites"]),
         ("milan turin", "most", {"send_connectors": {"Fax": ["milan", "turin"]}}, ["the Send connector Fax"]),
         ("milan turin", "most", {"send_connectors": {"Fax": ["milan"]}}, []),
         ("milan turin", "most", {"outer": "milan turin"}, ["the sites that are reached from the internet"]),

@@ -26,7 +26,7 @@ _KEY = re.compile(r"[\w.-]+", re.ASCII)
 
 @dataclass(frozen=True)
 class EndedJobs:
-    """What is left on a server."""
+    """Jobs and tasks that are left on a server."""
 
     updates: tuple[str, ...] = ()
     """Keys of the updates whose job has files, and does not run."""

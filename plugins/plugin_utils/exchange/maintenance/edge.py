@@ -18,7 +18,15 @@ from ...hosts.console import services
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import EDGE, ROLES_KEY
-from ..state_files.server_record import MAINTENANCE, MISSING, SERVICES, read_entry, read_record, write_entries
+from ..state_files.server_record import (
+    MAINTENANCE,
+    MISSING,
+    SERVICES,
+    TRACKS_HOOKS,
+    read_entry,
+    read_record,
+    write_entries,
+)
 from . import configuration_backup, default_start_types, service_snapshot
 from .deferred_errors import DeferredErrors
 from .incomplete_recovery import IncompleteRecovery
@@ -84,7 +92,7 @@ class EdgeMaintenance:
                 # paused.
                 state = self._state()
             note = {"name": self.name, "role": EDGE, "transport": state == RUNNING, "offline": False}
-            note["since"] = self.session.host_time()
+            note |= {"since": self.session.host_time(), TRACKS_HOOKS: True}
             write_entries(self.session, {MAINTENANCE: note, SERVICES: services_before})
         changed = state == RUNNING and services.pause(self.session, SERVICE, self.timeout)
         left = self._empty() if changed or not note.get("offline") else 0

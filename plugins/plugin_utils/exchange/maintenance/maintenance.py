@@ -19,7 +19,7 @@ from ...dag.manual_commands import end_maintenance_commands
 from ...dag.names import quote
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import Refused
-from ..state_files.server_record import MAINTENANCE, SERVICES, read_entry, write_entries
+from ..state_files.server_record import MAINTENANCE, SERVICES, TRACKS_HOOKS, read_entry, write_entries
 from . import maintenance_end, service_snapshot, standalone_databases
 from .components import (
     CALLS,
@@ -110,6 +110,7 @@ class Maintenance(MaintenanceBase):
                 "mounted": mounted,
                 "saving": saving,
                 "since": self.session.host_time(),
+                TRACKS_HOOKS: True,
             }
             write_entries(self.session, {MAINTENANCE: note, SERVICES: services})
         for component in (TRANSPORT, CALLS):

@@ -98,7 +98,7 @@ class MaintenanceEnd:
         for component in lifted:
             self.server.components.ask(states, component, SETUP, ACTIVE)
         away = (note or {}).get("member") or self._still_member(before.member)
-        if not away:
+        if note is None and not away:
             self._check_unsaved_member(wrong)
         member = self._noted_member(away)
         joined = note is None or self._give_back(note, states, member, wrong)

@@ -35,6 +35,8 @@ FIRST_FORMAT = {
 ``group``: the original places of databases. ``rotation``: settings of Network Load Balancing.
 """
 MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP, ROTATION = FIRST_FORMAT
+TRACKS_HOOKS = "tracks_hooks"
+"""Field of ``maintenance``. Release 1.0.0 has neither this nor a file with the pending hooks."""
 TASKS = "tasks"
 """Entry with the progress of updates that are task files. Format 1 does not have it."""
 
@@ -116,17 +118,17 @@ def _read(session: Session) -> tuple[Entries, list[str]]:
     older = dict(zip(FIRST_FORMAT.values(), texts, strict=True))
     files = [file for file, found in older.items() if found is not None or has_earlier(session, file)]
     if text is None:
-        return _checked(session, _read_first_format(session, older)), files
+        return _check_entries(session, _read_first_format(session, older)), files
     record = parse_json(session, NOTE, text) or {}
     if record.pop("format", None) != FORMAT or not all(isinstance(entry, dict) for entry in record.values()):
         raise Unreadable(
             f"{path_of(session, NOTE)} of {session.host} is not in the format of this release",
             remedy="If a newer release has written it, use that one. If not, delete it if nothing in it is needed",
         )
-    return _checked(session, record), files
+    return _check_entries(session, record), files
 
 
-def _checked(session: Session, record: Entries) -> Entries:
+def _check_entries(session: Session, record: Entries) -> Entries:
     """Return the entries. Raises Unreadable for one that has a wrong form, or lacks a required field."""
     by_hand = "restore by hand what this entry describes"
     for name, entry in record.items():
