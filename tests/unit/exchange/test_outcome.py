@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.outcome import (
+    exit_code_text,
     files_in_use,
     has_update,
     judge,
@@ -211,3 +212,8 @@ def test_a_hotfix_of_windows_is_seen_by_its_number() -> None:
     assert has_update(fix, host(hotfixes=("KB831464",)))
     outcome = judge(fix, 0, [], host(), host(hotfixes=("KB831464",)))
     assert (outcome.success, outcome.restart_required) == (True, True)
+
+
+@pytest.mark.parametrize(("code", "text"), [(1603, "1603"), (-2147023838, "0x80070422"), (2149842967, "0x80240017")])
+def test_an_hresult_is_printed_in_hexadecimal(code: int, text: str) -> None:
+    assert exit_code_text(code) == text

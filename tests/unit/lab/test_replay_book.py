@@ -100,3 +100,8 @@ def test_packages_that_the_site_had() -> None:
     called = {"asked": "file", "of": "C:\\WINNT\\mailops\\exchange55-kb894689\\Name1.Name2.exe", "answer": None}
     found = book({"program": sized}, called, {"program": f'dir "{other}"'})
     assert found.packages == {update: name, "exchange55-kb894689": "Name1.Name2.exe"}
+
+
+def test_a_capture_of_an_earlier_release_lacks_the_size_of_volumes() -> None:
+    found = book({"wmi": "SELECT DeviceID, FreeSpace FROM Win32_Volume", "namespace": "root/cimv2", "instances": []})
+    assert found.wmi("ex1", "root/cimv2", "SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume", {}) is not None
