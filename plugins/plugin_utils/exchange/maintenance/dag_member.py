@@ -306,7 +306,7 @@ class Membership:
         """Let the Replication service read the DAG's own rebalancing interval. Return a warning if that fails."""
         try:
             RebalancingHold(self.session, self.shell, self.group).reload(self.timeout)
-        except (CmdletFailed, CommandFailed, Unreadable, WaitTimeout) as error:
+        except (CmdletFailed, CommandFailed, Refused, Unreadable, WaitTimeout) as error:
             what = f"{self.name} may not rebalance databases until its service {REPLICATION} is restarted after the run"
             return [f"{what}: {error.message}"]
         return []
