@@ -108,6 +108,24 @@ def test_a_dag_gets_a_month_and_a_security_update_with_one_restart_through_a_kil
         assert seen.violations() == []
 
 
+@pytest.mark.parametrize("moment", ["download", "security update", "restart", "last round"])
+def test_a_kill_costs_no_second_restart_and_no_second_search(tmp_path: Path, moment: str) -> None:
+    with bench(estate([SU, "windows-updates"], ex1={}), tmp_path) as lab:
+        seen, host = Seen(lab), lab.world.hosts["ex1"]
+        build = host.exchange_build
+        moments: dict[str, Callable[[], object]] = {
+            "download": lambda: len(seen.calls) == 2,
+            "security update": lambda: host.exchange_build != build,
+            "restart": lambda: seen.restarts,
+            "last round": lambda: len(seen.calls) == 4,
+        }
+        assert lab.run(between=kill_when(moments[moment])).killed
+        run = done(lab.run())
+        assert [each["kb"] for each in run.record["hosts"]["ex1"]["articles"]] == MONTH
+        assert (seen.installed("ex1"), seen.restarts, seen.violations()) == (MONTH, ["ex1"], [])
+        assert {state for _host, state, _new, out in seen.calls if out} == {"installed"}
+
+
 @pytest.mark.integration
 def test_windows_updates_are_repeated_until_nothing_is_left(tmp_path: Path) -> None:
     offers = [{"kb": "KB9900101", "replaces": "KB9900001"}, {"kb": "KB9900102", "after": "KB9900101"}]

@@ -72,7 +72,7 @@ def load(
             entry = merge(entry, file.entries[key])
         # The hash in a file is a demand on the package, which the hash of a folder's package does not replace.
         hashed = [file for file in written if _hash_in(file.entries.get(key, {}))]
-        if hashed and isinstance(entry["package"], Mapping):
+        if hashed and isinstance(entry["package"], dict):
             entry["package"]["sha256"] = _hash_in(hashed[-1].entries[key])
         try:
             update = _complete(key, apply_site_choices(complete_new_entry(key, entry), answers), known)
