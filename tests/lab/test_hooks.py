@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven import lab_runs
+from ansible_collections.mailops.exchange.tests.lab.driven import lab_runs, topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.support import write
@@ -86,6 +86,25 @@ def test_a_failed_hook_after_an_installation_runs_again_in_maintenance_mode(tmp_
         assert ("ex1", "begin_maintenance", "ex1", True) in again.steps
         assert printed(lab.run()) == []
         assert lab.world.referee.report()["violations"] == []
+
+
+@pytest.mark.parametrize("topology", ["2003 cluster", "2003 front ends", "5.5 server"])
+def test_a_failed_hook_causes_no_second_installation(tmp_path: Path, topology: str) -> None:
+    settings = topologies.extra(topology) | hooks(tmp_path, "after_installation")
+    with bench(complete({"speed": 0, **topologies.ESTATES[topology]}), tmp_path, extra=settings) as lab:
+        failed = lab.run(extra={"failing": "after_installation"})
+        again = lab.run()
+        assert (failed.outcome, again.outcome) == ("stopped", "done"), again.record["problems"]
+        assert set(printed(failed, "begun")) <= set(printed(again, "begun"))
+        assert not any(host.files.exists(STATE_FILE) for host in lab.world.hosts.values())
+        report = lab.world.referee.report()
+    assert (report["violations"], set(report["installations"].values())) == ([], {1})
+
+
+def test_always_also_ends_a_run_that_only_catches_up_on_a_hook(tmp_path: Path) -> None:
+    with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, "after_turn", "always")) as lab:
+        assert printed(lab.run(extra={"failing": "after_turn"})) == ["always"]
+        assert printed(lab.run()) == ["after_turn", "always"]
 
 
 @pytest.mark.parametrize("servers", [["ex1"], ["ex1", "ex2"]])

@@ -18,7 +18,9 @@
   delegate_to: localhost
   delegate_facts: true
   run_once: true
-  when: "'always' in exchange_roll_hooks and (exchange_roll_current.changes or exchange_roll_pending.always | length > 0)"
+  when:
+    - "'always' in exchange_roll_hooks"
+    - exchange_roll_current.changes or exchange_roll_estate.hosts.values() | map(attribute='pending_hooks', default=[]) | flatten | length > 0
 
 - name: Catch up on the hooks of a server that is updated
   when: inventory_hostname not in exchange_roll_current.turns

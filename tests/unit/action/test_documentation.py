@@ -206,3 +206,8 @@ def test_rules_name_known_options(name: str) -> None:
         for group in groups:
             names = [group[0], *group[2]] if kind == "required_if" else group
             assert set(names) <= set(action.spec), (kind, group)
+
+
+def test_all_filters_are_internal() -> None:
+    for file in (ROOT / "plugins/filter").glob("*.yml"):
+        assert 'short_description: "Internal: ' in file.read_text(encoding="utf-8"), file.name
