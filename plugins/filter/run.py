@@ -11,7 +11,6 @@ from typing import Any
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account, account_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.pending_hooks import configured
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import claimed_servers
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import progress as rolling
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
@@ -139,10 +138,8 @@ def mend_first(estate: Mapping[str, Any]) -> str:
 
 def pending_hooks(found: Mapping[str, Mapping[str, Any]]) -> dict[str, list[str]]:
     """Return place -> the hosts on which that hook of a wave or run is pending. ``found``: the data of each host."""
-    return {
-        place: [host for host, each in found.items() if configured(each.get("pending_hooks") or (), [place])]
-        for place in ("after_wave", "after_run", "always")
-    }
+    places = {host: {name.split()[0] for name in each.get("pending_hooks") or ()} for host, each in found.items()}
+    return {place: [host for host in found if place in places[host]] for place in ("after_wave", "after_run", "always")}
 
 
 class FilterModule:

@@ -29,7 +29,7 @@ def read(session: Session) -> list[str]:
     return pending
 
 
-def configured(pending: Collection[str], places: Collection[str]) -> list[str]:
+def keep_places(pending: Collection[str], places: Collection[str]) -> list[str]:
     """Return those of the pending hooks for whose places the site still has task files."""
     return [each for each in pending if each.partition(" ")[0] in places]
 
