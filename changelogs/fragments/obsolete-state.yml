@@ -11,6 +11,7 @@ bugfixes:
     The same goes for the task of a local shell after a crash.
   - apply - a server that does not respond no longer keeps others in maintenance mode, nor does a full drive with
     ``mailops_exchange_cmdlets=local`` while remote PowerShell works.
+  - apply - a run with ``--limit`` no longer ends before its first step if a server that it leaves out is unreachable.
   - apply - a run that begins after the end of the maintenance window takes no lock unless it has a server to finish.
   - plan - with ``mailops_exchange_sites_at_once``, a server outside of the run no longer counts as serving unless its DAG
     reports it. Such plans may have one more wave, and then another digest.

@@ -38,11 +38,6 @@
   run_once: true
   when: hostvars['localhost']['exchange_roll_always_due'] | default(false)
 
-- name: Stop the run with the reason
-  ansible.builtin.fail:
-    msg: "{{ exchange_roll_stopped }}"
-  when: exchange_roll_stopped is defined
-
 - name: List the servers that were left out, because one of them does not respond
   ansible.builtin.fail:
     msg: >-
@@ -52,6 +47,11 @@
     exchange_roll_silent_servers: "{{ exchange_roll_gates | selectattr('leaves_out', 'defined') | selectattr('id', 'eq', 'channel') | list }}"
   when: exchange_roll_current.set_aside is defined
   run_once: true
+
+- name: Stop the run with the reason
+  ansible.builtin.fail:
+    msg: "{{ exchange_roll_stopped }}"
+  when: exchange_roll_stopped is defined
 
 - name: List the servers left for the next maintenance window
   ansible.builtin.fail:

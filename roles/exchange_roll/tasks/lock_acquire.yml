@@ -48,7 +48,17 @@
   vars: *exchange_roll_to_lock
   delegate_to: "{{ item }}"
   register: exchange_roll_locks
+  ignore_errors: true # With run_once, an unreachable server would otherwise fail all hosts, despite ignore_unreachable.
   ignore_unreachable: true
+  run_once: true
+
+- name: Stop if a server that responds cannot be locked
+  ansible.builtin.fail:
+    msg: "{{ exchange_roll_failed_locks[0].item }}: {{ exchange_roll_failed_locks[0].msg }} {{ exchange_roll_failed_locks[0].remedy | default('') }}"
+  vars:
+    exchange_roll_failed_locks: >-
+      {{ exchange_roll_locks.results | selectattr('failed', 'defined') | selectattr('failed') | rejectattr('unreachable', 'defined') | list }}
+  when: exchange_roll_failed_locks | length > 0
   run_once: true
 
 - name: Leave the servers to the run that was there first
@@ -59,6 +69,7 @@
         state: released
       loop: "{{ exchange_roll_locked }}"
       delegate_to: "{{ item }}"
+      ignore_errors: true # The lock expires after a while.
       ignore_unreachable: true
       run_once: true
 

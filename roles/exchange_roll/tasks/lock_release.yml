@@ -10,7 +10,7 @@
     state: released
   loop: >-
     {{ exchange_roll_locked | intersect([inventory_hostname] + (exchange_roll_locked | difference(ansible_play_hosts)
-    if inventory_hostname == ansible_play_hosts | first else [])) }}
+    if inventory_hostname == ansible_play_hosts | first | default('') else [])) }}
   delegate_to: "{{ item }}"
   register: exchange_roll_released
   ignore_errors: true # The lock expires after a while.
