@@ -83,10 +83,10 @@ rehearse: .venv/legacy.ready ## Rehearse an update on the lab (ESTATE=file CHECK
 lab: .venv/legacy.ready ## Only the lab, in the foreground; OUT/inventory.yml leads to it (ESTATE=file FAULTS=file OUT=dir)
 	@exec $(PY) -m lab serve $${FAULTS:+--faults "$$FAULTS"} $${OUT:+--out "$$OUT"} $${ESTATE:+"$$ESTATE"}
 
-# Ends above the table of the gates: what a reader of the README wants to see.
+# Ends below the timeline: what a reader of the README wants to see.
 picture: .venv/legacy.ready ## The README's picture of a change record, from a rehearsal (needs chromium)
-	@$(PY) -m lab rehearse --out build/picture lab/estates/exchange_se.yml
-	@chromium --headless --no-sandbox --disable-gpu --hide-scrollbars --window-size=940,1225 \
+	@$(PY) -m lab rehearse --out build/picture lab/estates/demo.yml
+	@chromium --headless --no-sandbox --disable-gpu --hide-scrollbars --window-size=940,1590 \
 		--screenshot=docs/change-record.png "file://$$ROOT/build/picture/record.html" 2>/dev/null
 
 # --- Tests and gates ---------------------------------------------------------------------------------------------

@@ -4,7 +4,6 @@
 ---
 # Two single Mailbox servers of today get the security update of October 2026: one name, and for each server its package.
 speed: 0
-# This is the first command of the README, which ends the same for everybody.
 weather: calm
 update: exchange-2026-10-su
 hosts:
