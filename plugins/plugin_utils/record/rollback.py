@@ -70,7 +70,7 @@ def receivers(plan: Mapping[str, Any], steps: Iterable[Mapping[str, Any]] | None
             key = (plan.get("virtual_servers") or {}).get(step["cluster"])
             if steps is None:
                 # At the end, any node of the cluster may own the virtual server.
-                hosts = {host for host, name in plan["clusters"].items() if name == step["cluster"]}
+                hosts = {host for host, name in (plan.get("clusters") or {}).items() if name == step["cluster"]}
         if key:
             found.setdefault(str(key), set()).update(hosts)
     return found

@@ -88,7 +88,7 @@ class RebalancingHold:
             self.session.progress(f"using the values noted before: {error.message}")
             due = every is not None
         if due:
-            self._set(float(every))
+            self._set(every)
         if not keep:
             write_entries(self.session, {GROUP: None})
         return due or not keep
