@@ -383,6 +383,6 @@ def test_the_weather_is_said(
     request = request_for(f"speed: 0\nhosts: {{mbx1: }}\n{estate}", faults, weather=asked)
     assert rehearse(request, say) == 0
     assert json.loads((request.out / "referee.json").read_text())["weather"] == {"number": number, "befell": {}}
-    told = "Weather: calm" if number is None else f"Weather {number}: nothing befell anybody"
+    told = "Weather: calm" if number is None else f"Weather {number}: no effects"
     assert told in lines
     assert bool(number) == any(f"noise: weather {number} " in line for line in lines)
