@@ -21,14 +21,10 @@ def turn_parts(plan: Mapping[str, Any], name: str, found: Any, now: Mapping[str,
 
 
 def prepare_parts(plan: Mapping[str, Any], own: Collection[str], pages: bool) -> list[dict[str, Any]]:
-    """Return a part for each kind of preparation in the plan."""
+    """Return a part for each kind of preparation in the plan. Its file pages the operator itself."""
     planned = {step["step"] for steps in plan["prepare"].values() for step in steps}
-    parts = []
-    for word in filter(planned.__contains__, _PREPARATIONS.split()):
-        if pages and word == "prepare_directory" and word not in own:
-            parts.append({"file": "notify_operator.yml", "word": word, "label": "Page the operator for it"})
-        parts.append({"file": _file(word, own), "word": word, "label": title(word)})
-    return parts
+    words = filter(planned.__contains__, _PREPARATIONS.split())
+    return [{"file": _file(word, own), "word": word, "label": title(word)} for word in words]
 
 
 def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list[dict[str, Any]]:

@@ -38,7 +38,7 @@ def test_the_plan_with_the_role_of_a_topology(tmp_path: Path) -> None:
 
 def test_five_modules_without_a_plan(tmp_path: Path) -> None:
     lab_shell = write(tmp_path, "shell.yml", {"exchange_shell": "{{ lab_exchange_shell }}"})
-    unused, referee = run(tmp_path, MODULES_ALONE, "-e", f"@{lab_shell}")
+    _done, referee = run(tmp_path, MODULES_ALONE, "-e", f"@{lab_shell}")
     assert (referee["installations"], referee["violations"]) == ({"ex1": 1, "ex2": 1}, [])
 
 

@@ -12,7 +12,10 @@
     dag: "{{ exchange_roll_turn.cluster }}"
   module_defaults:
     mailops.exchange.dag_hold: "{{ exchange_roll_shell }}"
-  when: exchange_roll_todo.begins is defined and exchange_roll_found.dag_note | default(none) is ansible.builtin.truthy and not exchange_roll_rehearsal
+  when:
+    - exchange_roll_todo.begins is defined
+    - exchange_roll_found.dag_note | default(none) is ansible.builtin.truthy
+    - not exchange_roll_rehearsal
 
 # Move-ActiveMailboxDatabase, to the copies that the plan has chosen. Users lose their mailbox for some seconds.
 - name: Switch the active databases over to other members

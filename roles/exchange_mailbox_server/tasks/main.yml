@@ -71,7 +71,10 @@
     state: left
   module_defaults:
     mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
-  when: exchange_roll_todo.ends is defined and exchange_roll_tools_only and not exchange_roll_rehearsal
+  when:
+    - exchange_roll_todo.ends is defined
+    - exchange_roll_tools_only
+    - not exchange_roll_rehearsal
 
 - name: Start antivirus and backup agents again
   mailops.exchange.interfering_services:

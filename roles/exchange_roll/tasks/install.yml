@@ -24,7 +24,9 @@
         at_once: "{{ exchange_roll_turn.at_once | default([]) }}"
       module_defaults:
         mailops.exchange.server_maintenance: "{{ exchange_roll_shell }}"
-      when: exchange_roll_one.needs_maintenance_mode is defined and not exchange_roll_rehearsal
+      when:
+        - exchange_roll_one.needs_maintenance_mode is defined
+        - not exchange_roll_rehearsal
 
     - name: Run Setup, and wait for its end (update_install)
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
@@ -45,4 +47,6 @@
         exchange_roll_saved_as: "after_installation {{ exchange_roll_one.completes.object }}"
         exchange_roll_saved_on: ["{{ inventory_hostname }}"]
         exchange_roll_steps: ["{{ exchange_roll_one.completes }}"]
-      when: exchange_roll_one.completes is defined and 'after_installation' in exchange_roll_hooks
+      when:
+        - exchange_roll_one.completes is defined
+        - "'after_installation' in exchange_roll_hooks"

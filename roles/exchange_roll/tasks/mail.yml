@@ -12,4 +12,7 @@
     queues: "{{ exchange_roll_servers.keys() | mailops.exchange.of_hosts(exchange_roll_servers, 'queues', []) }}"
     closed: "{{ exchange_roll_progress.mail_closed }}"
     shell: "{{ exchange_roll_shell if exchange_roll_shell.servers else omit }}"
-  when: exchange_roll_mail_test | length > 0 and not exchange_roll_tools_only and not exchange_roll_rehearsal
+  when:
+    - exchange_roll_mail_test | length > 0
+    - not exchange_roll_tools_only
+    - not exchange_roll_rehearsal

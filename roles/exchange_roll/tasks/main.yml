@@ -48,7 +48,9 @@
           {{ exchange_roll_progress.blockers | length > 0 or exchange_roll_failed_checks | length > 0 or exchange_roll_postponed
           or (exchange_roll_parallel and exchange_roll_progress.set_left)
           or (exchange_roll_turn.shells is defined and hostvars['localhost']['exchange_roll_directory_left'] is defined) }}
-      when: not exchange_roll_taken_over and exchange_roll_turn | length > 0
+      when:
+        - not exchange_roll_taken_over
+        - exchange_roll_turn | length > 0
 
   # The host fails at the end of the playbook (final_status.yml): if all hosts of a wave failed here, Ansible would end
   # the run at once, without a report.
@@ -71,7 +73,9 @@
 
     # The role of a front-end has done this already, before its pool decided who returns.
     - name: Restore what was stopped for this server's update
-      when: not exchange_roll_parallel and not exchange_roll_taken_over
+      when:
+        - not exchange_roll_parallel
+        - not exchange_roll_taken_over
       block:
         - name: Restore what was stopped for this server's update
           ansible.builtin.include_role:
@@ -87,4 +91,6 @@
       ansible.builtin.include_tasks: failback_steps.yml
       vars:
         exchange_roll_retry_later: "{{ exchange_roll_dag | length > 0 }}"
-      when: exchange_roll_progress.finishes and not exchange_roll_window_closed
+      when:
+        - exchange_roll_progress.finishes
+        - not exchange_roll_window_closed

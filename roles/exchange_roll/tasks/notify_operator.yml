@@ -31,3 +31,9 @@
     - name: Continue without the page
       ansible.builtin.debug:
         msg: "The tasks of the hook attention failed on {{ inventory_hostname }}. The run waits for the person all the same."
+
+- name: Continue to wait for the installer
+  ansible.builtin.include_tasks: steps/install_update.yml
+  vars:
+    exchange_roll_pages: false
+  when: exchange_roll_already_called is defined and exchange_roll_installed.call is defined

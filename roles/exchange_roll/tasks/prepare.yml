@@ -6,6 +6,13 @@
 # Active Directory is prepared. A copy can outlast the maintenance window. After its end, a server is only prepared if
 # its interrupted update has to be finished, and Active Directory is never prepared.
 
+# These do not change during a run. As facts they are not computed again for every task.
+- name: Record what the plan has for the server, and whether it may be updated
+  ansible.builtin.set_fact:
+    exchange_roll_turn: "{{ exchange_roll_turn }}"
+    exchange_roll_failed_checks: "{{ exchange_roll_failed_checks }}"
+    exchange_roll_in_progress: "{{ exchange_roll_in_progress }}"
+
 - name: Prepare the server
   vars:
     # A server with failed preflight checks only saves where its databases or virtual servers are.
@@ -16,26 +23,23 @@
       {{ [] if exchange_roll_prepare | length == 0 or (exchange_roll_preparation in ['prepare_directory', 'stage_package']
       and exchange_roll_failed_checks | length > 0) else exchange_roll_prepare }}
   block:
-    - name: Page the operator, if Active Directory is prepared by hand
-      ansible.builtin.include_tasks: notify_operator.yml
-      vars: &exchange_roll_directory_step
-        exchange_roll_preparation: prepare_directory
-      when:
-        - exchange_roll_steps | length > 0 and not exchange_roll_window_closed
-        - exchange_roll_pages and 'prepare_directory' not in exchange_roll_step_tasks
-
     - name: Record that Active Directory stays unprepared, because the maintenance window has ended
       ansible.builtin.set_fact:
         exchange_roll_directory_left: true
-      vars: *exchange_roll_directory_step
+      vars: &exchange_roll_directory_step
+        exchange_roll_preparation: prepare_directory
       delegate_to: localhost
       delegate_facts: true
-      when: exchange_roll_steps | length > 0 and exchange_roll_window_closed
+      when:
+        - exchange_roll_steps | length > 0
+        - exchange_roll_window_closed
 
     - name: Prepare Active Directory for a cumulative update (directory_preparation)
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"
       vars: *exchange_roll_directory_step
-      when: exchange_roll_steps | length > 0 and hostvars['localhost']['exchange_roll_directory_left'] is undefined
+      when:
+        - exchange_roll_steps | length > 0
+        - hostvars['localhost']['exchange_roll_directory_left'] is undefined
 
     - name: Copy the packages (update_package)
       ansible.builtin.include_tasks: "{{ exchange_roll_step_file }}"

@@ -17,7 +17,9 @@
   module_defaults: &exchange_roll_check
     mailops.exchange.server_check: "{{ exchange_roll_shell }}"
   register: exchange_roll_health
-  when: exchange_roll_turn.install and not (exchange_roll_under_way or exchange_roll_tools_only or exchange_roll_rehearsal)
+  when:
+    - exchange_roll_turn.install
+    - not (exchange_roll_under_way or exchange_roll_tools_only or exchange_roll_rehearsal)
 
 - name: Run the role of the topology
   ansible.builtin.import_tasks: update.yml
@@ -48,35 +50,9 @@
     - (exchange_roll_turn.install and not exchange_roll_tools_only) or exchange_roll_saved_health | length > 0
     - not exchange_roll_rehearsal
 
-- name: Send a test message through the server
-  ansible.builtin.import_tasks: mail.yml
-
-# Any difference from the plan stops the run before a second server of the kind is changed.
-- name: Check that the first server of its kind is as planned
-  mailops.exchange.exchange_info:
-    updates: "{{ exchange_roll_updates }}"
-    expect: "{{ exchange_roll_expected | first }}"
-  vars:
-    exchange_roll_expected: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'verify_host') | map(attribute='after') | list }}"
-  when: exchange_roll_turn.canary and not exchange_roll_rehearsal and exchange_roll_expected | length > 0
-
-- name: Check that every group of its cluster is as planned
-  mailops.exchange.cluster_info:
-    expect:
-      group: "{{ item.key }}"
-      owner: "{{ item.value.owner }}"
-      state: "{{ item.value.state }}"
-  loop: "{{ exchange_roll_turn.leads_to | default({}) | dict2items }}"
-  loop_control:
-    label: "{{ item.key }}"
-  when: exchange_roll_turn.canary and not exchange_roll_rehearsal
-
-- name: Run the custom tasks after this server
-  ansible.builtin.include_tasks: hook.yml
-  vars:
-    exchange_roll_hook: after_turn
-    exchange_roll_saved_on: ["{{ inventory_hostname }}"]
-  when: "'after_turn' in exchange_roll_hooks"
+- name: Send a test message, compare the first server of its kind with the plan, and run the custom tasks
+  ansible.builtin.include_tasks: after_server.yml
+  when: exchange_roll_mail_test | length > 0 or exchange_roll_turn.canary or 'after_turn' in exchange_roll_hooks
 
 - name: Record that this server is done
   ansible.builtin.set_fact:
@@ -88,4 +64,6 @@
   ansible.builtin.include_tasks: failback_steps.yml
   vars:
     exchange_roll_retry_later: "{{ exchange_roll_dag | length > 0 }}"
-  when: exchange_roll_progress.finishes and not exchange_roll_window_closed
+  when:
+    - exchange_roll_progress.finishes
+    - not exchange_roll_window_closed

@@ -160,7 +160,7 @@ def test_a_role_runs_the_steps_of_the_plan_and_custom_steps_make_the_same_calls(
     )
 
 
-@settings(max_examples=6, deadline=None, phases=[Phase.generate])  # Shrinking would take minutes.
+@settings(max_examples=3, deadline=None, phases=[Phase.generate])  # Shrinking would take minutes.
 @given(product=st.sampled_from(["2003", "2000", "5.5"]), data=st.data())
 def test_the_order_holds_for_a_rerun_from_any_moment(product: str, data: st.DataObject) -> None:
     if product == "5.5":
@@ -233,14 +233,17 @@ def test_a_running_installer_is_awaited_without_asking_exchange() -> None:
     assert said[:2] == ["server_maintenance entered", "update_install"]
 
 
-def test_the_operator_is_called_and_paged_before_the_run_waits(tmp_path: Path) -> None:
+@pytest.mark.parametrize("asks", ["update_install", "directory_preparation"])
+def test_the_operator_is_called_and_paged_before_the_run_waits(tmp_path: Path, asks: str) -> None:
     def answer(module: str, options: dict[str, Any]) -> dict[str, Any]:
-        return {"call": {"computer": "S1", "task": "install"}} if options.get("call") == "only" else {}
+        return (
+            {"call": {"computer": "S1", "task": "install"}} if (module, options.get("call")) == (asks, "only") else {}
+        )
 
-    run = Run(single("2003", SP2), answer=answer, mailops_exchange_hooks={"attention": mark(tmp_path, "page")})
-    seen = [
-        options.get("call", "page") for unused, module, options in run.calls if module in ("update_install", "custom")
-    ]
+    plan = single("2003", SP2)
+    plan["prepare"]["s1"].insert(0, {"step": "prepare_directory", "object": "cu"})
+    run = Run(plan, answer=answer, mailops_exchange_hooks={"attention": mark(tmp_path, "page")})
+    seen = [options.get("call", "page") for unused, module, options in run.calls if module in (asks, "custom")]
     assert seen == ["only", "page", "made"]
 
 

@@ -20,20 +20,18 @@
   register: exchange_roll_installed
   when: exchange_roll_step.tasks is undefined
 
-- name: Page somebody, because the server does not respond
+- name: Page somebody if the server does not respond, and continue to wait
   ansible.builtin.include_tasks: notify_operator.yml
   vars:
     exchange_roll_already_called: true
-  when: exchange_roll_installed.call is defined and exchange_roll_call != 'only'
-
-- name: Continue to wait for the installer
-  ansible.builtin.include_tasks: steps/install_update.yml
-  vars:
-    exchange_roll_pages: false
-  when: exchange_roll_installed.call is defined and exchange_roll_call != 'only'
+  when:
+    - exchange_roll_installed.call is defined
+    - exchange_roll_call != 'only'
 
 - name: Run the tasks of an update that has no installer
   ansible.builtin.include_role:
     name: mailops.exchange.update_tasks
     rolespec_validate: false
-  when: exchange_roll_step.tasks is defined and exchange_roll_call != 'only'
+  when:
+    - exchange_roll_step.tasks is defined
+    - exchange_roll_call != 'only'

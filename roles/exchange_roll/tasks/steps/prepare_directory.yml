@@ -2,6 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Page the operator, if Active Directory is prepared by hand
+  ansible.builtin.include_tasks: notify_operator.yml
+  when: exchange_roll_steps | length > 0 and exchange_roll_pages and exchange_roll_call != 'only'
+
 # A cumulative update needs a prepared schema, organisation and domains. One server of the run prepares them for all.
 - name: Prepare Active Directory, and wait until every domain controller shows it
   mailops.exchange.directory_preparation:

@@ -1,0 +1,33 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Send a test message through the server
+  ansible.builtin.import_tasks: mail.yml
+
+# Any difference from the plan stops the run before a second server of the kind is changed.
+- name: Check that the first server of its kind is as planned
+  mailops.exchange.exchange_info:
+    updates: "{{ exchange_roll_updates }}"
+    expect: "{{ exchange_roll_expected | first }}"
+  vars:
+    exchange_roll_expected: "{{ exchange_roll_turn.steps | selectattr('step', 'eq', 'verify_host') | map(attribute='after') | list }}"
+  when: exchange_roll_turn.canary and not exchange_roll_rehearsal and exchange_roll_expected | length > 0
+
+- name: Check that every group of its cluster is as planned
+  mailops.exchange.cluster_info:
+    expect:
+      group: "{{ item.key }}"
+      owner: "{{ item.value.owner }}"
+      state: "{{ item.value.state }}"
+  loop: "{{ exchange_roll_turn.leads_to | default({}) | dict2items }}"
+  loop_control:
+    label: "{{ item.key }}"
+  when: exchange_roll_turn.canary and not exchange_roll_rehearsal
+
+- name: Run the custom tasks after this server
+  ansible.builtin.include_tasks: hook.yml
+  vars:
+    exchange_roll_hook: after_turn
+    exchange_roll_saved_on: ["{{ inventory_hostname }}"]
+  when: "'after_turn' in exchange_roll_hooks"
