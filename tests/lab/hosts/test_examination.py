@@ -21,9 +21,9 @@ KITS = "reg, sc, wmic, schtasks, tasklist"
 @pytest.mark.parametrize(
     ("kind", "language", "there", "foreign"),
     [
-        ("nt4", "de", "there: cluster, wlbs; not there: certutil, fciv;", f"not part of this Windows: {KITS}, nlb;"),
-        ("2000", "it", "there: cluster, wlbs; not there: certutil, fciv;", f"not part of this Windows: {KITS}, nlb;"),
-        ("server2003", "en", f"there: {KITS}, cluster, certutil, nlb, wlbs; not there: fciv;", ""),
+        ("nt4", "de", "found: cluster, wlbs; missing: certutil, fciv;", f"not part of this Windows: {KITS}, nlb;"),
+        ("2000", "it", "found: cluster, wlbs; missing: certutil, fciv;", f"not part of this Windows: {KITS}, nlb;"),
+        ("server2003", "en", f"found: {KITS}, cluster, certutil, nlb, wlbs; missing: fciv;", ""),
     ],
 )
 def test_the_programs_of_each_windows(tmp_path: Path, kind: str, language: str, there: str, foreign: str) -> None:
@@ -57,5 +57,5 @@ def test_a_program_that_windows_has_and_that_is_gone() -> None:
     session.registry_values = lambda key: {"CurrentVersion": ("REG_SZ", "5.2")}  # type: ignore[method-assign]
     session.services = lambda names: {}  # type: ignore[method-assign]
     found = host_checks.tools(session)
-    assert (found.result, "not there: sc" in found.seen) == ("failed", True)
+    assert (found.result, "missing: sc" in found.seen) == ("failed", True)
     assert "Restore these Windows programs" in found.remedy

@@ -139,7 +139,7 @@ def test_all_is_well(lab: Lab) -> None:
     assert checks["directory"]["result"] == "skipped"
     assert "WS-Management over HTTP" in checks["dialect"]["seen"]
     assert "Exchange 2003" in checks["exchange"]["seen"]
-    assert "there: reg" in checks["tools"]["seen"]
+    assert "found: reg" in checks["tools"]["seen"]
     changing = [each["call"] for each in lab.world.journal.entries if each["changes"]]
     assert all(call.startswith("net use") for call in changing), "the share's connection, and its end"
     assert lab.password("updshare") not in str(result)
