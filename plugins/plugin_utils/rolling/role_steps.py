@@ -124,7 +124,7 @@ def _precedes(step: Step, others: Sequence[Step]) -> bool:
 
 def _add(todo: Todo, turn: Turn, step: Step) -> None:
     """Add a step under its name. One that has two places in a procedure gets another name for one of them."""
-    name = SAME.get(step["step"], step["step"])
+    name = str(SAME.get(step["step"], step["step"]))
     server = next((each for each in turn.get("virtual_servers") or () if step in each["steps"]), None)
     if server:
         servers, first = todo.setdefault("virtual_servers", []), server["steps"][0]["index"]
