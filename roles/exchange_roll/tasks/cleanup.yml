@@ -34,6 +34,7 @@
     keep_note: true
   module_defaults:
     mailops.exchange.dag_hold: "{{ exchange_roll_shell }}"
+  register: exchange_roll_ignored
   ignore_errors: true # Each member tries it, and one that cannot still has to report its status.
   when:
     - exchange_roll_blocked_by | length > 0

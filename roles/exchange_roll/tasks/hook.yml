@@ -41,5 +41,6 @@
     finished: ["{{ exchange_roll_saved_as | default(exchange_roll_hook) }}"]
   loop: "{{ [] if exchange_roll_rehearsal or exchange_roll_saved_on is undefined else exchange_roll_saved_on | unique }}"
   delegate_to: "{{ item }}"
+  register: exchange_roll_ignored
   ignore_errors: true # The next run runs the hook once more.
   ignore_unreachable: true

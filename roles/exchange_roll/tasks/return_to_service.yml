@@ -71,5 +71,6 @@
     - name: Release the lock
       mailops.exchange.server_claim:
         state: released
+      register: exchange_roll_ignored
       ignore_errors: true # The lock expires after a while.
       ignore_unreachable: true
