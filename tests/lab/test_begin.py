@@ -209,7 +209,7 @@ def test_a_person_learns_what_the_directory_has_for_an_address(tmp_path: Path) -
     assert status == 0, said
     text = (folder / "inventory.yml").read_text(encoding="utf-8")
     assert yaml.safe_load(text)["exchange_servers"]["hosts"] == {"ex1": {}, "ex2": {}}
-    remark = "as the address of ex1, which is no name in DNS. It is reached as ex1: where DNS does not know that, write"
+    remark = "as the address of ex1, which is not a DNS name. It is reached as ex1: if DNS cannot resolve that, set"
     assert remark in " ".join(said.split()) and remark in " ".join(text.replace("#", "").split())
     assert "{{" not in text + said
 

@@ -67,7 +67,7 @@ def for_a_person(run: Ended) -> bool:
     if any(each.get("rule") == "newer-node" and "/moveto:" in each["remedy"] for each in run.record["problems"]):
         return run.outcome == "refused"
     closed = [gate for gate in run.record["gates"] if gate["result"] == "failed"]
-    return [gate["id"] for gate in closed] == ["version_path"] and "setup once more by hand" in closed[0]["remedy"]
+    return [gate["id"] for gate in closed] == ["version_path"] and "setup manually" in closed[0]["remedy"]
 
 
 @pytest.mark.rehearsals(4)

@@ -150,8 +150,8 @@ def test_bad_input_is_refused_before_anything_is_judged(tmp_path: Path) -> None:
     ) as lab:
         run = lab.run("preflight")
     (problem,) = run.record["problems"]
-    assert "there is no gate 'all'" in problem["what"]
-    assert problem["remedy"].startswith("The gates are computer_names, channel,")
+    assert "there is no preflight check 'all'" in problem["what"]
+    assert problem["remedy"].startswith("The checks are computer_names, channel,")
     assert (run.outcome, run.record["gates"], changes(run)) == ("refused", [], [])
 
 

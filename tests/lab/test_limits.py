@@ -43,7 +43,7 @@ def hotfix(*there: str) -> dict[str, Any]:
     [
         (estate(), ["mbx1"], {}, {"relay", "fe1", "fe2"}, "does not have exchange2003-sp2"),
         (estate(), ["mbx1", "relay", "dc1"], {}, {"fe1", "fe2"}, "every front-end is updated before any back-end"),
-        (estate(), ["fe1", "relay"], {}, {"fe2"}, "members of a set are updated together"),
+        (estate(), ["fe1", "relay"], {}, {"fe2"}, "members of a pool are updated together"),
         (two_organizations(), ["bmbx"], {}, {"bfe"}, "every front-end is updated before any back-end"),
         (hotfix(), ["mbx1"], {}, {"relay"}, "does not have exchange2003-kb912442"),
         # The front-end's own state takes precedence over the operator's setting.

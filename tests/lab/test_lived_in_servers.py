@@ -36,4 +36,4 @@ def test_agents_of_today_are_named_and_the_night_goes_on_beside_them(tmp_path: P
     assert run.outcome == "done", run.record["problems"]
     ((result, words),) = told(run, "interfering_services")
     assert result == "information"
-    assert "started again afterwards: GxCVD(Instance001); keeps running" in words and "CrowdStrike Falcon" in words
+    assert "restarted afterwards: GxCVD(Instance001); keeps running" in words and "CrowdStrike Falcon" in words

@@ -44,7 +44,7 @@ def test_a_person_is_asked_for_it_first(tmp_path: Path) -> None:
         check, run = lab.run(check=True), lab.run()
         assert (check.outcome, run.outcome) == ("planned", "done"), run.record["problems"]
         assert check.steps == run.steps and run.steps[0] == PREPARED
-        assert "the run asks a person for it first" in gate(run)["observed"]
+        assert "the run first asks you to do it" in gate(run)["observed"]
         assert (preparations(lab), judged(lab)) == (1, [])
 
 

@@ -65,7 +65,7 @@ def _activation_block(dag: Dag, database: str, member: str, *, named: bool) -> O
     if copy.lag:
         return "it is a lagged copy", remedies.add_copy(dag, found)
     if server.move_now:
-        return f"{member} is set to give its databases away", remedies.may_keep(server)
+        return f"{member} is set to move its active databases away", remedies.may_keep(server)
     if named:
         return None
     if copy.activation_suspended:
@@ -74,7 +74,7 @@ def _activation_block(dag: Dag, database: str, member: str, *, named: bool) -> O
         return f"{member} is blocked for activation", remedies.allow_activation(server)
     here = dag.members.get(found.active or "")
     if server.policy == "IntrasiteOnly" and here and here.site != server.site:
-        return f"{member} takes over from its own site only", remedies.allow_activation(server)
+        return f"{member} activates databases from its own site only", remedies.allow_activation(server)
     return None
 
 
@@ -102,9 +102,9 @@ def lacking(copy: Copy, database: str, member: str) -> Obstacle | None:
     if copy.status not in (HEALTHY, MOUNTED):
         return _ill(copy, database, member)
     if copy.copy_queue >= COPY_QUEUE:
-        return f"{copy.copy_queue} logs are still to be copied to it", remedies.wait_for_copy(database, member)
+        return f"its copy queue has {copy.copy_queue} logs", remedies.wait_for_copy(database, member)
     if copy.replay_queue >= REPLAY_QUEUE:
-        return f"{copy.replay_queue} logs are still to be replayed there", remedies.wait_for_copy(database, member)
+        return f"its replay queue has {copy.replay_queue} logs", remedies.wait_for_copy(database, member)
     return None
 
 

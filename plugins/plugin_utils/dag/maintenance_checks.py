@@ -112,7 +112,7 @@ def missing_member_advice(dag: Dag, member: str) -> str:
     """Return what to do about a member that is out of service, also if it will never return."""
     found = dag.members[member]
     if dag.at_work:
-        return f"Wait until that is over: {dag.at_work}."
+        return f"Wait until that has finished: {dag.at_work}."
     if found.is_lost:
         return member_removal_advice([member], dag.name)
     remedy = remedies.back_in_service(found)
@@ -121,7 +121,7 @@ def missing_member_advice(dag: Dag, member: str) -> str:
     without = dag.change_member(member, dead=True)
     # Declaring the member dead only helps if the cluster can then do without each of the others.
     if all(keeps_majority(without, other.name) for other in without.members.values() if not other.is_lost):
-        return f"{remedy} If it never comes back, say so (mailops_exchange_dead_members: [{member}])."
+        return f"{remedy} If it never comes back, declare it dead (mailops_exchange_dead_members: [{member}])."
     return f"{remedy} If it never comes back: {member_removal_advice([member], dag.name)}"
 
 
@@ -142,7 +142,7 @@ def no_majority(dag: Dag, member: str, *beside: str) -> list[Objection]:
         remedy = remedies.VOTES
     elif dag.witness is None:
         remedy = (
-            f"Configure a witness server for {dag.name}, outside the group and always online "
+            f"Configure a witness server for {dag.name}, outside the DAG and always online "
             f"(Set-DatabaseAvailabilityGroup {quote(dag.name)} -WitnessServer ...)."
         )
     else:
@@ -150,7 +150,7 @@ def no_majority(dag: Dag, member: str, *beside: str) -> list[Objection]:
             f"Repair the witness server {dag.witness}: every member must be able to reach its share "
             "(Test-ReplicationHealth, FileShareQuorum)."
         )
-    what = f"Without {member} the cluster of {dag.name} loses its majority, and every database is dismounted."
+    what = f"Without {member} the cluster of {dag.name} loses quorum, and every database is dismounted."
     return [Objection(what, remedy, "quorum")]
 
 
@@ -173,8 +173,8 @@ def member_removal_advice(gone: Sequence[str], dag: str = "") -> str:
         ]
     nodes = "; ".join(f"Remove-ClusterNode {quote(name)}" for name in gone)
     return (
-        f"Remove {', '.join(gone)} from the group ({'; '.join(lines)}). Where Get-ClusterNode still shows one"
-        f" afterwards: {nodes}."
+        f"Remove {', '.join(gone)} from the DAG ({'; '.join(lines)}). If Get-ClusterNode still shows one afterwards: "
+        f"{nodes}."
     )
 
 
@@ -191,11 +191,11 @@ def _database(
         at_once = ("it is updated at the same time", "Update fewer members at once (mailops_exchange_members_at_once).")
         against = {other: at_once for other in others if other in beside} | against
         reasons = "; ".join(f"{other}: {why}" for other, (why, unused_remedy) in against.items())
-        kept = f"{len(able)} of the {needed} copies that have to be left" if able else "no copy that can serve"
+        kept = f"{len(able)} of the {needed} required copies" if able else "no copy that can be activated"
         what = f"{database.name} would keep {kept}{f' ({reasons})' if reasons else ''}."
         return [Objection(what, _more_copies(dag, database, against, len(able)), "last-copy")]
     if database.active == member and not set(targets(dag, database.name)) - set(beside):
-        what = f"{database.name} is active on {member}, and {', '.join(able)} may have no more active databases."
+        what = f"{database.name} is active on {member}, and {', '.join(able)} cannot take more active databases."
         return [Objection(what, remedies.raise_database_limit(dag, able), "limit")]
     return []
 
@@ -203,7 +203,7 @@ def _database(
 def _more_copies(dag: Dag, database: Database, against: Mapping[str, Obstacle], able: int) -> str:
     """Return what to do about too few usable copies. ``against``: the obstacle of each other copy."""
     if dag.at_work:
-        return f"Wait until that is over: {dag.at_work}."
+        return f"Wait until that has finished: {dag.at_work}."
     told = []
     for member, (unused_why, remedy) in against.items():
         # A copy on a lost member never becomes usable: either it is removed, or it needs a substitute.
@@ -226,7 +226,7 @@ def _alone(dag: Dag, database: Database, member: str) -> Objection:
 
     Microsoft's own maintenance script also refuses such a member, unless the database has no mailboxes [V].
     """
-    what = f"{database.name} has no copy but that on {member}: its users have no mail while {member} is away."
+    what = f"{database.name} has its only copy on {member}: its users have no mail while {member} is down."
     ways = [
         "Accept that, as with a single server (mailops_exchange_copies_left: 0); all other databases keep a copy.",
         remedies.add_copy(dag, database),

@@ -30,14 +30,19 @@ def back_in_service(member: Member) -> str:
     requests = [(component, "Maintenance") for component in sorted(member.held)]
     lines = end_maintenance_commands(member.name, requests=requests, member=True)
     if member.node == "paused" and not member.held:
-        return f"Ask who works on {member.name}; if nobody does, resume it on any member (Resume-ClusterNode {name})."
+        return (
+            f"Ask who is working on {member.name}; if nobody is, resume it from any member (Resume-ClusterNode {name})."
+        )
     if member.node not in ("up", "paused") and member.quarantined_until:
-        return f"Find out why it has left its cluster so often, and end that ({end_quarantine_command(member.name)})."
+        return (
+            "Find out why it has left its cluster so often, and clear the quarantine "
+            f"({end_quarantine_command(member.name)})."
+        )
     if member.node not in ("up", "paused"):
         return f"Start {member.name} and its Cluster service (Invoke-Command {name} {{ Start-Service ClusSvc }})."
     if not member.up:
         return _replicating(member.name)
-    return f"Ask who works on {member.name}; maintenance that was forgotten ends with ({'; '.join(lines)})."
+    return f"Ask who is working on {member.name}; if nobody is, take it out of maintenance mode ({'; '.join(lines)})."
 
 
 def end_quarantine_command(member: str) -> str:
@@ -96,13 +101,13 @@ def repair_copy(database: str, member: str, status: str) -> str:
     """Return the advice for a copy that is not healthy, depending on its status."""
     copy = copy_name(database, member)
     if status == SUSPENDED:
-        return f"Resume the copy, unless somebody works on it (Resume-MailboxDatabaseCopy {copy})."
+        return f"Resume the copy, unless somebody is working on it (Resume-MailboxDatabaseCopy {copy})."
     if status == FAILED_AND_SUSPENDED:
         return f"Reseed the copy (Update-MailboxDatabaseCopy {copy} -DeleteExistingFiles)."
     if status == FAILED:
         return (
-            f"See what is wrong with the copy (Get-MailboxDatabaseCopyStatus {copy} | Format-List *Error*); if nothing "
-            f"else helps, reseed it (Suspend-MailboxDatabaseCopy {copy} -Confirm:$false; "
+            f"Check what is wrong with the copy (Get-MailboxDatabaseCopyStatus {copy} | Format-List *Error*); if "
+            f"nothing else helps, reseed it (Suspend-MailboxDatabaseCopy {copy} -Confirm:$false; "
             f"Update-MailboxDatabaseCopy {copy} -DeleteExistingFiles)."
         )
     if status == SILENT:
@@ -119,7 +124,7 @@ def mount_databases(databases: Sequence[str]) -> str:
 def resume_activation(database: str, member: str) -> str:
     """Return the advice for a copy whose activation is suspended."""
     copy = copy_name(database, member)
-    return f"Allow the copy to take over, unless it is suspended on purpose (Resume-MailboxDatabaseCopy {copy})."
+    return f"Allow activation of the copy, unless it is suspended on purpose (Resume-MailboxDatabaseCopy {copy})."
 
 
 def wait_for_copy(database: str, member: str) -> str:

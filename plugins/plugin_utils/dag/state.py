@@ -99,13 +99,16 @@ class Member:
     def away(self) -> str | None:
         """The reason why the member is out of service, or None if it is in service."""
         if self.node != "up" and self.quarantined_until:
-            return f"its cluster keeps it in quarantine until {self.quarantined_until}"
+            return f"its cluster has quarantined it until {self.quarantined_until}"
         if self.node != "up":
             return f"its cluster node is {self.node}"
         if not self.up:
-            return "its replication service does not answer"
+            return "its replication service does not respond"
         if self.held:
-            return f"it is in maintenance ({', '.join(f'{name} {state}' for name, state in sorted(self.held.items()))})"
+            return (
+                "it is in maintenance mode "
+                f"({', '.join((f'{name} {state}' for name, state in sorted(self.held.items())))})"
+            )
         return None
 
 

@@ -18,7 +18,7 @@ from .names import quote, short
 from .remedies import FAILED, FAILED_AND_SUSPENDED, SUSPENDED, start_services_command
 from .state import Dag
 
-_THEN = "Only then start mailops.exchange.apply."
+_THEN = "Only then run mailops.exchange.apply."
 
 
 def find_unhealthy_copies(dag: Dag, members: Mapping[str, Mapping[str, Any]]) -> tuple[str, str]:
@@ -39,7 +39,7 @@ def find_unhealthy_copies(dag: Dag, members: Mapping[str, Mapping[str, Any]]) ->
             # A lagged copy deliberately replays its logs later.
             if not (ill := lacking(replace(copy, replay_queue=0) if copy.lag else copy, name, member)):
                 continue
-            said.append(f"the copy of {name} on {member} has not been well since its update: {ill[0]}")
+            said.append(f"the copy of {name} on {member} has been unhealthy since its update: {ill[0]}")
             starts.append(start)
             # A copy that only waits for a service recovers when that service runs.
             if not start or copy.status in (FAILED, FAILED_AND_SUSPENDED):

@@ -77,7 +77,7 @@ def _mounted_volumes(session: Session) -> dict[str, Mounted]:
     except Unreachable:
         raise
     except HostError as error:
-        session.trace(f"only drives are told, and no folders in which volumes are mounted: {error}")
+        session.trace(f"only drives are reported, not volume mount points: {error}")
         return {}
 
 

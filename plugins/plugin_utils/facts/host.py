@@ -39,8 +39,8 @@ from .facts import read_facts, read_restart_reasons
 from .leftovers import without_leftovers
 from .shared_reads import read_backup_due, read_interfering, read_updates
 
-NOT_SAID = "It is a node of a cluster of Exchange 2000 or 2003, and the inventory does not say so."
-SAY_IT = "Name an update for it in mailops_exchange_update, or put it into the group exchange_2003."
+NOT_SAID = "It is a node of an Exchange 2000 or 2003 cluster, but the inventory does not say so."
+SAY_IT = "Specify an update for it in mailops_exchange_update, or put it into the group exchange_2003."
 _MEMBERSHIP = ("nodes", "without_vote", "majority", "quarantined_until")
 _FILES = ("check", "prepare", "tasks", "client")
 T = TypeVar("T")

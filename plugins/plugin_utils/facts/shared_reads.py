@@ -112,8 +112,8 @@ def left_connector(host: str, connector: Mapping[str, Any], known: Mapping[str, 
     """Return what remains to be done if Active Directory Connector is not upgraded. ``known``: the catalogue."""
     title = known[connector["update"]]["title"] if connector["update"] else "the service pack"
     return (
-        f"{host}: Active Directory Connector {connector['version'] or '(unknown version)'} was left as it is; {title}"
-        " brings a newer one, with a setup of its own in its folder ADC\\I386."
+        f"{host}: Active Directory Connector {connector['version'] or '(unknown version)'} was left as it is; "
+        f"{title} includes a newer one, with its own setup in its folder ADC\\I386."
     )
 
 

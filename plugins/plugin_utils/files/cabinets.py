@@ -18,7 +18,7 @@ from typing import BinaryIO
 MAGIC, IMAGE = b"MSCF", b"MSWI"
 """First bytes of a file. The second is an image (MSWIM), the format of updates since Windows Server 2025 [V, DISM's
 help]."""
-UNSIGNED = "is an image, of which Microsoft signs the parts and not the whole"
+UNSIGNED = "is an image; Microsoft signs the files in it, not the image"
 """Reason why such an image cannot be checked by itself."""
 _HEAD = struct.Struct("<4sIIIIIBBHHHHH")
 _FILE = struct.Struct("<IIHHHH")
@@ -61,7 +61,7 @@ def read(path: str | Path) -> Cabinet:
                 begin, size = struct.unpack("<II", file.read(8))
             return Cabinet(tuple(_names(file, files, count)), begin, size)
         except struct.error as error:
-            raise ValueError(f"a cabinet that is cut off: {error}") from error
+            raise ValueError(f"a truncated cabinet: {error}") from error
 
 
 def _names(file: BinaryIO, place: int, count: int) -> Iterator[str]:
@@ -72,6 +72,6 @@ def _names(file: BinaryIO, place: int, count: int) -> Iterator[str]:
         _FILE.unpack_from(entries, at)
         name, end, _rest = entries[at + _FILE.size :].partition(b"\0")
         if not end:
-            raise ValueError("a cabinet whose names are cut off")
+            raise ValueError("a cabinet with truncated names")
         yield name.decode("utf-8", "replace")
         at += _FILE.size + len(name) + 1

@@ -29,7 +29,7 @@ def read_hash(text: str, wanted: tuple[int, ...] = (64,), file: str = "") -> str
     if len(found) == 1:
         return found[0]
     if found:
-        raise ValueError(f"{len(found)} hashes are in it, and none of them with the name {file or 'of the file'}")
+        raise ValueError(f"it contains {len(found)} hashes, but none with the name {file or 'of the file'}")
     expected = " or ".join(f"{number} hexadecimal digits ({NAMES[number]})" for number in wanted)
     if not re.fullmatch("[0-9A-Fa-f]+", digits):
         raise ValueError(f"{expected} are expected")

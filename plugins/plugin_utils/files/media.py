@@ -74,7 +74,7 @@ def _as_damaged() -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        raise ValueError(f"is no image that can be read: {error}") from None
+        raise ValueError(f"is not a readable image: {error}") from None
 
 
 @contextmanager

@@ -47,8 +47,8 @@ def find(path: str, setting: str, folders: Folders) -> str:
     # //srv/a.yml may also come from a template that joins a folder with a trailing slash and a path.
     if is_of_windows(given) and not Path(given).exists():
         raise Refused(
-            f"{setting} names {given}, a path of Windows, where a file of the control node is expected",
-            remedy="Copy the file to the machine that runs ansible-playbook, and write its path there.",
+            f"{setting} is set to the Windows path {given}, but a file on the control node is expected",
+            remedy="Copy the file to the machine that runs ansible-playbook, and specify its path there.",
         )
     # As Ansible does it: Path.expanduser fails for an unknown user.
     given = os.path.expanduser(os.path.expandvars(given))  # noqa: PTH111
@@ -58,7 +58,7 @@ def find(path: str, setting: str, folders: Folders) -> str:
     return str(found)
 
 
-_REMEDY = "Put the file there, or write its full path on the machine that runs ansible-playbook."
+_REMEDY = "Put the file there, or specify its full path on the machine that runs ansible-playbook."
 
 
 def exists(path: str, folders: Folders) -> bool:
@@ -80,8 +80,8 @@ def server_path(path: str, setting: str) -> str:
     if is_of_windows(text):
         return text
     raise Refused(
-        f"{setting} names {text}, which is no path of a Windows server; the control node's paths mean nothing there",
-        remedy=r"Write a path of the server ('D:\updates\...') or of a share ('\\server\share\...').",
+        f"{setting} names {text}, which is not a path on a Windows server; control node paths do not work there",
+        remedy="Specify a path on the server ('D:\\updates\\...') or on a share ('\\\\server\\share\\...').",
     )
 
 
@@ -114,11 +114,11 @@ def _plain(given: str, setting: str) -> str:
     if len(text) > 1 and text[0] == text[-1] and text[0] in "\"'":
         text = text[1:-1].strip(_BLANKS)
     if not text:
-        raise Refused(f"{setting} names an empty path", remedy="Leave it out, or write the path of a file.")
+        raise Refused(f"{setting} names an empty path", remedy="Omit it, or specify the path of a file.")
     if _CONTROL.search(text):
         raise Refused(
-            f"{setting} names {text!r}, which holds a control character",
-            remedy="Write the path in single quotes: in double quotes YAML takes a backslash for something else.",
+            f"{setting} names {text!r}, which contains a control character",
+            remedy="Write the path in single quotes: YAML treats a backslash in double quotes as an escape character.",
         )
     return text
 
@@ -152,15 +152,15 @@ def _candidates(given: str, folders: Folders) -> Iterator[Path]:
 def _nowhere(given: str, folders: Folders) -> str:
     """Return a phrase with the folders that were searched."""
     if Path(given).is_absolute():
-        return "is not there"
+        return "does not exist"
     beside, working = (" and ".join(each) for each in (folders.inventory, folders.working))
     if folders.named_in and folders.named_in not in (*folders.inventory, *folders.working):
         return f"is not in {' or '.join((*folders.inventory, *folders.working, folders.named_in))}"
     if beside and {*folders.inventory} >= {*folders.working}:
-        return f"is not in {beside}, where the inventory lies and the run was started"
+        return f"is not in {beside}, where the inventory is and the run was started"
     if beside:
         return f"is neither beside the inventory ({beside}) nor in the working folder ({working})"
-    return f"is not in the working folder ({working}); the inventory is no file beside which it could lie"
+    return f"is not in the working folder ({working}); the inventory is not a file, so it has no folder to search"
 
 
 __all__ = ["Folders", "exists", "find", "is_of_windows", "normalise_path", "server_path"]

@@ -96,7 +96,7 @@ def _signatures(path: str | Path) -> Iterator[Any]:
             raise ValueError("its signature is too large")
         content = cms.ContentInfo.load(data)
         if content["content_type"].native != "signed_data":
-            raise ValueError("its signature is none")
+            raise ValueError("its signature is malformed")
         signed = content["content"]
         yield signed
         for signer in signed["signer_infos"]:
@@ -134,7 +134,7 @@ def _of_program(path: str | Path) -> bytes:
             file.seek(place.VirtualAddress)
             table = file.read(min(place.Size, _LARGEST) + 1)
     if len(table) != place.Size:
-        raise ValueError("its table of certificates is not the end of it")
+        raise ValueError("its certificate table is not at the end of the file")
     return _signature_only(table[8:])
 
 
@@ -146,7 +146,7 @@ def _signature_only(data: bytes) -> bytes:
     """
     size = parser.peek(data)
     if data[size:].strip(b"\0"):
-        raise ValueError("something stands behind its signature")
+        raise ValueError("it has data after its signature")
     return data[:size]
 
 
@@ -168,7 +168,7 @@ def _wrong(path: str | Path, signed: Any) -> str:
     if subject not in MICROSOFT:
         return f"is signed by {subject or 'somebody'}, and not by Microsoft"
     if not _is_for_programs(own):
-        return "is signed by a certificate of Microsoft's that is not for programs"
+        return "is signed with a Microsoft certificate that is not for code signing"
     # The chain with the strongest hashes counts.
     weak = next((each for each in ((), ("sha1",), ("sha1", "md5")) if _is_vouched_for(own, certificates, each)), None)
     if weak is None:

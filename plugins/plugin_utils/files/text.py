@@ -56,8 +56,8 @@ def unknown(character: str) -> str:
     byte = ord(character) - 0xDC00
     maybe = bytes([byte]).decode("cp1252", "replace")
     return (
-        f"this is written in an old code page, which the file does not name, and not in UTF-8: {maybe} (the byte"
-        f" {byte:02X}) may mean another character"
+        f"this is not UTF-8, but an unspecified legacy code page: {maybe} (the byte {byte:02X}) may mean another "
+        "character"
     )
 
 

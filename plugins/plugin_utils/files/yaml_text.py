@@ -18,7 +18,7 @@ import yaml
 from .limits import DEPTH, TOO_DEEP, YAML_PARTS
 from .text import SAVE_AS_UTF8, UNKNOWN, unknown
 
-_BACKSLASH = "a backslash in double quotes means another character to YAML: write the path in single quotes:"
+_BACKSLASH = "YAML treats a backslash in double quotes as an escape character: write the path in single quotes:"
 _WIDTHS = (2, 4, 8)
 """Columns that a tab may stand for."""
 _LONGEST_NUMBER = 18
@@ -94,7 +94,7 @@ def _whatever_tabs_mean(text: str) -> Content:
         raise problems[0]
     if any(other.data != found[0].data for other in found):
         line = next(number for number, each in enumerate(text.split("\n"), 1) if re.match(r"\s*\t", each))
-        raise YamlMistake(line, "", "this line is indented with a tab, which may stand for any depth: use blanks")
+        raise YamlMistake(line, "", "this line is indented with a tab, whose depth is ambiguous: use spaces")
     return found[0]
 
 
@@ -141,7 +141,7 @@ class LimitedLoader(yaml.SafeLoader):
             parts, levels = 1 + len(getattr(event, "value", "")) // _PART, 0
         self._parts, self._deepest = before + parts, self._level + levels
         if self._parts > YAML_PARTS:
-            problem = f"there are more than {YAML_PARTS:,} keys and values, with all that aliases stand for"
+            problem = f"there are more than {YAML_PARTS:,} keys and values, with aliases expanded"
             raise _OverLimit(problem=f"{problem}, the limit for YAML", problem_mark=event.start_mark)
         if self._deepest > DEPTH:
             raise _OverLimit(problem=f"this is {TOO_DEEP}", problem_mark=event.start_mark)
@@ -173,7 +173,7 @@ class _Loader(LimitedLoader):
         try:
             return self.construct_yaml_timestamp(node)
         except ValueError as error:
-            raise YamlMistake(node.start_mark.line + 1, "", f"{node.value} is no date: {error}") from None
+            raise YamlMistake(node.start_mark.line + 1, "", f"{node.value} is not a date: {error}") from None
 
 
 _Loader.add_constructor("tag:yaml.org,2002:int", _Loader.long_number)
@@ -225,7 +225,7 @@ def _walk(node: yaml.Node, place: str, text: str, content: Content, above: tuple
             here = f"{place}.{name}" if place else name
             _check_text(key, here, text)
             if name in seen:
-                raise YamlMistake(where, here, f"the key {name} stands here twice, first in line {seen[name]}")
+                raise YamlMistake(where, here, f"the key {name} appears twice, first in line {seen[name]}")
             seen[name] = where
             content.lines[plain_name(here)] = where
             _walk(value, here, text, content, above)
@@ -244,7 +244,7 @@ def _check_text(node: yaml.ScalarNode, place: str, text: str) -> None:
         marked = _TYPOGRAPHIC.fullmatch(value)
         if marked:
             shown = _single(marked[1] or marked[2] or "")
-            raise YamlMistake(line, place, f"typographic quotation marks mean nothing here: write {shown}")
+            raise YamlMistake(line, place, f"typographic quotation marks do not work here: write {shown}")
         if "\\" in value and (rest := _REST_OF_PATH.match(text, node.end_mark.index)):
             shown = _single(value + rest[0])
             raise YamlMistake(line, place, f"a comment begins at the #: write the path in single quotes: {shown}")
@@ -260,7 +260,7 @@ def _describe_error(error: yaml.YAMLError, text: str) -> YamlMistake:
     if not isinstance(error, yaml.MarkedYAMLError):
         position = getattr(error, "position", None)
         line = text.count("\n", 0, position) + 1 if isinstance(position, int) else None
-        return YamlMistake(line, "", f"this is no text that YAML can hold: {getattr(error, 'reason', error)}")
+        return YamlMistake(line, "", f"this is not valid YAML text: {getattr(error, 'reason', error)}")
     mark = error.problem_mark or error.context_mark
     begun = error.context_mark if error.context and "quoted scalar" in error.context else None
     line = (begun or mark).line if mark else 0
@@ -276,15 +276,15 @@ def _remedy(error: yaml.MarkedYAMLError, written: str, *, quoted: bool) -> str:
     if quoted and value and "\\" in value[1]:
         return f"{_BACKSLASH} {_single(value[1])}"
     if any(mark in written for mark in _MARKS):
-        return "typographic quotation marks mean nothing here: write ' instead"
+        return "typographic quotation marks do not work here: write ' instead"
     if quoted:
         return "the quotation mark that opens here is not closed"
     if written.startswith("```"):
         return "this line belongs to a Markdown page and not to the file: delete it"
     if "'\\t'" in problem:
-        return "there is a tab, where YAML wants blanks"
+        return "there is a tab, where YAML requires spaces"
     if "mapping values" in problem:
-        return "a text with a colon and a blank in it has to stand in single quotes"
+        return "text that contains a colon and a space must be in single quotes"
     return f"YAML is expected: {problem}"
 
 

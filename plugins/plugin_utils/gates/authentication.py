@@ -47,7 +47,7 @@ def auth_certificate(view: View) -> Iterator[Finding]:
     }
     lacking = [name for name in servers if name not in holders]
     if not holders and any(server.get("unread_certificates") for server in servers.values()):
-        yield Finding("", WARNING, f"whether the certificate for {USE} is there could not be read", _RENEW)
+        yield Finding("", WARNING, f"could not check for the certificate for {USE}", _RENEW)
         return
     if not holders:
         yield Finding("", FAILED, f"the certificate for {USE}, {told}, is on none of the servers", _RENEW)

@@ -17,32 +17,32 @@ from . import backup_evidence
 from .model import FAILED, INFORMATION, NO_SYSTEM_STATE, PASSED, WARNING, Finding, View, hours, join_names
 
 _STATE = (
-    "Back up Windows including the system state (ntbackup backup systemstate ...) and look at its report; or, where "
-    "another program does that, state it: who, when, what (mailops_exchange_statements)."
+    "Back up Windows including the system state (ntbackup backup systemstate ...) and check the report. If another "
+    "program does that, confirm it: who, when, what (mailops_exchange_statements)."
 )
 _REGISTRY = (
-    "Save the drive of Windows together with the registry (ntbackup backup C: /b /t normal), renew the emergency "
-    "repair disk (rdisk /s), and state it: who, when, what (mailops_exchange_statements)."
+    "Back up the Windows drive with the registry (ntbackup backup C: /b /t normal), update the emergency repair disk "
+    "(rdisk /s), and confirm it: who, when, what (mailops_exchange_statements)."
 )
 """The substitute for the system state on NT 4.0. ``/b`` saves the local registry [V, Q152313]. ``rdisk /s`` includes
 the accounts and the security settings, ``rdisk`` alone does not [V, itprotoday].
 """
 _STATE_MODERN = (
     "Back up Windows with its system state (Windows Server Backup: wbadmin start systemstatebackup -backupTarget:E:, "
-    "or the site's own program), look at its report, and state it: who, when, what (mailops_exchange_statements)."
+    "or your backup software), check the report, and confirm it: who, when, what (mailops_exchange_statements)."
 )
 _STORE_MODERN = (
-    "Make a full backup of the databases (Windows Server Backup with VSS full backup, or the site's own program) and "
-    "look at its report; or, where Exchange does not know of it, state it: who, when, what "
+    "Make a full backup of the databases (Windows Server Backup with VSS full backup, or your backup software) and "
+    "check the report. If Exchange does not record the backup, confirm it: who, when, what "
     "(mailops_exchange_statements)."
 )
 _STORE = (
-    "Make a full backup of every database (not an incremental one) and look at its report; or, where the event log "
-    "cannot show it, state it: who, when, what (mailops_exchange_statements)."
+    "Make a full backup of every database (not an incremental one) and check the report. If the event log cannot "
+    "show the backup, confirm it: who, when, what (mailops_exchange_statements)."
 )
 _STORE_AND_DIRECTORY = (
     "Make a full backup of the directory and of the information store (ntbackup backup DS \\\\SERVER IS \\\\SERVER "
-    "/t normal) and look at its report; or, where the event log cannot show it, state it: who, when, what "
+    "/t normal) and check the report. If the event log cannot show the backup, confirm it: who, when, what "
     "(mailops_exchange_statements)."
 )
 # An Exchange 5.5 server has a directory of its own and at least one of the two stores [R].
@@ -71,7 +71,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
         computer = str(view.readable_hosts[host]["exchange"].get("computer_name") or host).upper()
         yield _databases(view, host, (host,), [computer])
     for host in set(view.unread_cluster_nodes) - set(modern):
-        yield Finding(host, WARNING, "not judged: without the state of its cluster, its databases are unknown")
+        yield Finding(host, WARNING, "not checked: its databases are unknown without the cluster state")
 
 
 def backup_system_state(view: View) -> Iterator[Finding]:
@@ -127,9 +127,9 @@ def _domains_left_out(view: View, *, begun: bool) -> Iterator[Finding]:
             yield Finding(
                 domain,
                 _failure(begun),
-                f"the run knows no domain controller of this domain, in which {join_names(hosts)} is",
-                f"Add one to the group exchange_controllers. {_STATE_MODERN if view.is_modern(hosts[0]) else _STATE}"
-                f" Where {domain} is a suffix in DNS and no domain, state that.",
+                f"the run knows no domain controller in this domain, which contains {join_names(hosts)}",
+                f"Add one to the group exchange_controllers. {_STATE_MODERN if view.is_modern(hosts[0]) else _STATE} "
+                f"If {domain} is only a DNS suffix, confirm that.",
             )
 
 
@@ -176,8 +176,8 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
     if databases is None:
         if view.organization is None:
             # The cause has a gate of its own.
-            what = "the last backups of its databases are not known, because Exchange's cmdlets do not respond"
-            yield Finding(host, WARNING, what, "See the gate remote_shell first.")
+            what = "the last database backups are unknown, because Exchange's cmdlets do not respond"
+            yield Finding(host, WARNING, what, "Fix the check remote_shell first.")
         else:
             yield Finding(host, failure, "the last backups of its databases could not be read", _STORE_MODERN)
         return
@@ -186,7 +186,7 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
     }
     idle = {name: why for name, each in here.items() if (why := _idle(each))}
     if idle:
-        words = f"no backup is asked of {join_names([f'{name} ({why})' for name, why in idle.items()])}"
+        words = f"no backup is required for {join_names([f'{name} ({why})' for name, why in idle.items()])}"
         yield Finding(host, INFORMATION, words, certain=True)
     ages = {
         name: (view.now - datetime.fromisoformat(each["last_full_backup"]).timestamp()) / 3600
@@ -247,14 +247,16 @@ def _system_state(view: View, name: str, facts: Mapping[str, Any], *, begun: boo
         text = "Windows NT 4.0 has no system state, and no event shows that the registry was backed up"
         return Finding(name, _failure(begun), text, _REGISTRY)
     if facts.get("server_backup"):
-        return Finding(name, _failure(begun), "nobody has stated that its system state was backed up", _STATE_MODERN)
+        return Finding(name, _failure(begun), "nobody has confirmed that its system state was backed up", _STATE_MODERN)
     backup = facts.get("backup") or {}
     age = backup.get("system_state")
     if age is None:
         said = f" ({backup['problem']})" if backup.get("problem") else ""
         return Finding(name, _failure(begun), f"the event log shows no backup of the system state{said}", _STATE)
     if age > view.limits.backup_age:
-        text = f"the newest backup of the system state is {hours(age)} old, {hours(view.limits.backup_age)} are allowed"
+        text = (
+            f"the newest backup of the system state is {hours(age)} old; the limit is {hours(view.limits.backup_age)}"
+        )
         return Finding(name, _failure(begun), text, _STATE)
     return Finding(name, PASSED, f"system state backed up {hours(age)} ago")
 

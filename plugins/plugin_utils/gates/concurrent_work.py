@@ -24,7 +24,7 @@ MODERN_INSTALLERS = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
 because it keeps running for a while after its work.
 """
 UNSURE_INSTALLERS = {
-    "setup.exe": "without the programs of Exchange's setup: browsers update themselves by one of that name",
+    "setup.exe": "no Exchange Setup process runs with it, and browser updaters use the same name",
     "tiworker.exe": "Windows is installing updates or features of its own, and may restart the server",
     "trustedinstaller.exe": "Windows is installing updates or features of its own, and may restart the server",
 }
@@ -33,7 +33,7 @@ sources]. Windows installs updates with TrustedInstaller and its worker [V, Micr
 """
 BACKUPS = ("ntbackup.exe", "wbengine.exe")
 """Backup programs that are not services of a backup agent: NTBackup, the engine of Windows Server Backup [R]."""
-LEFT_OVER = "old files, or files of other programs, wait for the next start"
+LEFT_OVER = "old files, or files of other programs, are waiting for the next restart"
 """Reason for a pending restart that does not disturb such an update, as no file of Windows or Exchange is replaced."""
 
 
@@ -50,27 +50,29 @@ def other_runs(view: View) -> Iterator[Finding]:
         found = min(told.values(), key=lambda each: (each["over"], each["quiet"]))
         hosts = [host for host in told if host in view.open]
         if found["over"]:
-            what = f"{found['words']} ({join_names(hosts)}), and gives no sign of life any more: this run takes over"
+            what = f"{found['words']} ({join_names(hosts)}), and is no longer active: this run takes over"
             yield Finding("", INFORMATION, what)
             continue
-        heard = "" if found["out"] else f"; last sign of life {hours(found['quiet'] / 3600)} ago"
+        heard = "" if found["out"] else f"; last activity {hours(found['quiet'] / 3600)} ago"
         if found.get("silent"):
-            heard += f", the next within {hours(found['silent'] / 3600)}: it copies files, or runs custom tasks"
+            heard += (
+                f", next expected within {hours(found['silent'] / 3600)}: it is copying files or running custom tasks"
+            )
         what = f"{found['words']} ({join_names(hosts)}){heard}"
         yield Finding("", FAILED if view.begins else WARNING, what, _wait_for(found))
     if not seen:
-        yield Finding("", PASSED, "no other run is at work on the servers")
+        yield Finding("", PASSED, "no other run is in progress on the servers")
 
 
 def _wait_for(found: Mapping[str, Any]) -> str:
     if found["out"]:
         return (
-            "Ask whether the work is done. Then return the server to service, and start again: ansible-playbook"
-            f" mailops.exchange.maintenance --limit {quote(found['out'])} -e maintenance=left"
+            "Ask whether the work is done. Then take the server out of maintenance mode, and rerun: ansible-playbook "
+            f"mailops.exchange.maintenance --limit {quote(found['out'])} -e maintenance=left"
         )
     return (
-        "Wait until that run has ended, and start again. If you know that it is dead, take over:"
-        f" -e mailops_exchange_take_over={quote(found['run'])}"
+        "Wait until that run has finished, and rerun. If you know that it is dead, take over: -e "
+        f"mailops_exchange_take_over={quote(found['run'])}"
     )
 
 
@@ -79,13 +81,15 @@ def pending_restart(view: View) -> Iterator[Finding]:
     for host in view.open:
         pending = view.facts(host).get("pending_restart")
         if pending is None:
-            yield unread(view, host, "pending_restart", "whether a restart is pending could not be read")
+            yield unread(view, host, "pending_restart", "could not check for a pending restart")
         elif not pending:
             yield Finding(host, PASSED, "no restart is pending")
         elif any(kind_of(update).only_restarts for update in view.chain(host)):
-            yield Finding(host, PASSED, f"a restart is pending ({join_names(list(pending))}); the run makes it first")
+            yield Finding(
+                host, PASSED, f"a restart is pending ({join_names(list(pending))}); the run restarts the server first"
+            )
         elif _ours(view.readable_hosts[host]):
-            yield Finding(host, INFORMATION, "a restart is pending that this update has asked for; the run makes it")
+            yield Finding(host, INFORMATION, "a restart is pending for this update; the run restarts the server")
         elif list(pending) == [LEFT_OVER] and not _blocked_by_files(view, host):
             yield Finding(host, INFORMATION, f"{LEFT_OVER}{_waiting(view, host)}. That does not affect the update")
         else:
@@ -93,11 +97,10 @@ def pending_restart(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"a restart is pending ({join_names(list(pending))}){_waiting(view, host)}",
-                f"Restart the server, and start again. A run with mailops_exchange_update: {PENDING_RESTART} does that "
-                "in maintenance mode. If a restart is still pending after that, repair the program that asks for it."
+                f"Restart the server, and rerun. A run with mailops_exchange_update: {PENDING_RESTART} does that in "
+                "maintenance mode. If a restart is still pending after that, repair the program that asks for it."
                 if view.is_modern(host)
-                else "Restart the server at a time when its users can do without it (on a cluster after its groups were"
-                " moved away), and start again.",
+                else "Restart the server when downtime is acceptable (in a cluster, move its groups first), and rerun.",
             )
 
 
@@ -129,20 +132,24 @@ def setup_running(view: View) -> Iterator[Finding]:
         unsure = running(processes, UNSURE_INSTALLERS) if view.is_modern(host) else []
         if unsure and not busy and not view.state(host).installing:
             why = dict.fromkeys(UNSURE_INSTALLERS[image.casefold()] for image in unsure)
-            remedy = "It usually ends after some minutes. Its page Windows Update shows what Windows installs."
+            remedy = (
+                "It usually finishes within minutes. The server's Windows Update page shows what is being installed."
+            )
             yield Finding(host, WARNING, f"{join_names(unsure)} is running: {'; '.join(why)}", remedy)
         elif not busy:
             what = "other setup" if view.is_modern(host) else "Setup, Update or Xcopy"
             yield Finding(host, PASSED, f"no {what} is running")
         elif view.state(host).installing:
-            yield Finding(host, INFORMATION, f"{join_names(busy)} runs: the installation that this run goes on with")
+            yield Finding(
+                host, INFORMATION, f"{join_names(busy)} is running: it is the installation that this run resumes"
+            )
         else:
             yield Finding(
                 host,
                 FAILED,
                 f"{join_names(busy)} is running",
-                "Wait until it has ended, and start again. Where it seems to hang, ask who started it: a setup that is"
-                " killed leaves half an installation.",
+                "Wait until it has finished, and rerun. If it seems to hang, ask who started it: killing Setup "
+                "leaves a partial installation.",
             )
 
 
@@ -156,13 +163,13 @@ def backup_running(view: View) -> Iterator[Finding]:
         databases = _backed_up_now(view, host)
         if databases:
             result = WARNING if view.under_way(host) else FAILED
-            remedy = "Wait until the backup has ended well, and start again. Get-MailboxDatabase -Status shows it"
+            remedy = "Wait until the backup has completed, and rerun. Get-MailboxDatabase -Status shows it"
             yield Finding(
                 host, result, f"a backup of {join_names(databases)} is running", f"{remedy} (BackupInProgress)."
             )
         elif busy or groups:
             what = join_names(busy) if busy else f"a backup of {join_names([name or 'the store' for name in groups])}"
-            yield Finding(host, FAILED, f"{what} is running", "Wait until the backup has ended well, and start again.")
+            yield Finding(host, FAILED, f"{what} is running", "Wait until the backup has completed, and rerun.")
         elif processes is None:
             yield unread(view, host, "processes", "the processes could not be read")
         else:
@@ -203,11 +210,11 @@ def interfering_services(view: View) -> Iterator[Finding]:
             yield Finding(
                 host,
                 FAILED,
-                f"runs without a service that could be stopped: {what}",
-                "Ask the user to close it, and start again. A session that was left open can be signed out.",
+                f"running, but not as a service that could be stopped: {what}",
+                "Ask the user to close it, and rerun. A session that was left open can be signed out.",
             )
         elif held or stopped:
-            said = [f"stopped for the turn, started again afterwards: {join_names(stopped)}"] if stopped else []
+            said = [f"stopped during the update, restarted afterwards: {join_names(stopped)}"] if stopped else []
             products = {name: about(name, str((services.get(name) or {}).get("display_name"))) for name in held}
             named = {name: f"{each['product']}: " if "product" in each else "" for name, each in products.items()}
             kept = ", ".join(f"{name} ({named[name]}{why})" for name, why in held.items())
@@ -221,7 +228,7 @@ def interfering_services(view: View) -> Iterator[Finding]:
 def _advice(products: Iterable[Mapping[str, str]]) -> str:
     """Return what vendors recommend for services that cannot be stopped, or "" if nothing is known."""
     told = [f"{each['product']}: {each['advice']}" for each in products if "advice" in each]
-    return f"Their vendors recommend, once for all updates: {'; '.join(dict.fromkeys(told))}." if told else ""
+    return f"Their vendors recommend this one-time setup: {'; '.join(dict.fromkeys(told))}." if told else ""
 
 
 def _left_stopped(view: View) -> Iterator[Finding]:
@@ -232,10 +239,10 @@ def _left_stopped(view: View) -> Iterator[Finding]:
             yield Finding(
                 host,
                 WARNING,
-                f"stopped by an interrupted run, and not started again: {join_names(names)}; the next run "
-                "starts them at the end of the host's turn",
-                "Let a run complete. If you give up the update, restore their start types and start them "
-                "(both are noted on the host, in mailops\\roll in the folder of Windows).",
+                f"stopped by an interrupted run, and not started again: {join_names(names)}; the next run starts "
+                "them after the server's update",
+                "Let a run complete. If you abandon the update, restore their start types and start them (the state "
+                "files in mailops\\roll in the host's Windows folder list both).",
             )
 
 

@@ -23,7 +23,7 @@ from ..dag.unhealthy_copies import find_unhealthy_copies
 from ..updates.rules import Name
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names
 
-_GOES_ON = "an earlier run was there, and this one goes on with it"
+_GOES_ON = "an earlier run started on it, and this run resumes"
 _REBUILD_INDEX = (
     "Rebuild the index of the active copy, unless it is crawling already; a reseed would only copy it. Stop"
     " MSExchangeFastSearch and HostControllerService, delete the index folder next to the database, and start them."
@@ -71,7 +71,7 @@ def dag_members(view: View) -> Iterator[Finding]:
     """Check that all members are in service, so that they can take over databases while one of them is away."""
     if view.dags_error and view.organization is not None:
         # If Exchange does not respond at all, the gate `remote_shell` reports it.
-        yield Finding("", FAILED, f"the availability groups could not be read: {view.dags_error}", view.dags_remedy)
+        yield Finding("", FAILED, f"the DAGs could not be read: {view.dags_error}", view.dags_remedy)
     for group in _open_groups(view):
         bad: dict[str, str] = {}
         for name in sorted(group.dag.members):
@@ -85,13 +85,13 @@ def dag_members(view: View) -> Iterator[Finding]:
         if bad:
             yield _row(view, group, "; ".join(bad), " ".join(dict.fromkeys(bad.values())))
         elif gone:
-            words = f"{join_names(gone)} declared dead: the group has fewer members to fall back on"
+            words = f"{join_names(gone)} declared dead: the DAG has fewer members to fall back on"
             remedy = f"{member_removal_advice(gone, group.dag.name)} Or reinstall it with setup's /Mode:RecoverServer."
             yield Finding(group.dag.name, WARNING, words, remedy, group.members)
         elif outside:
-            words = f"{join_names(outside)} not part of this run: the group has two versions afterwards"
+            words = f"{join_names(outside)} not part of this run: the DAG has two versions afterwards"
             yield Finding(
-                group.dag.name, WARNING, words, "Update the rest of the group in the next days.", group.members
+                group.dag.name, WARNING, words, "Update the rest of the DAG within a few days.", group.members
             )
         else:
             words = f"all {len(group.dag.members)} members are in service"
@@ -107,11 +107,11 @@ def dag_majority(view: View) -> Iterator[Finding]:
     def check(group: _Group, member: str) -> list[Objection]:
         found = no_majority(group.dag, member)
         if not found and len(group.dag.members) > 1 and view.hosts[group.hosts[member]].get("majority") is False:
-            what = f"The cluster of {group.dag.name} says that it loses its majority without {member}."
+            what = f"The cluster of {group.dag.name} reports that it would lose quorum without {member}."
             found = [Objection(what, VOTES, "quorum")]
         return found
 
-    yield from _each(view, check, "the cluster keeps its majority without any one member")
+    yield from _each(view, check, "the cluster keeps quorum without any one member")
 
 
 def dag_copies(view: View) -> Iterator[Finding]:
@@ -126,7 +126,9 @@ def dag_copies(view: View) -> Iterator[Finding]:
 
     for group in _open_groups(view):
         if idle := group.dag.recovery_databases:
-            yield Finding(group.dag.name, INFORMATION, f"left alone, as nobody uses them: {idle}", "", group.members)
+            yield Finding(
+                group.dag.name, INFORMATION, f"skipped, because they have no users: {idle}", "", group.members
+            )
         if down := group.dag.dismounted_databases:
             words = f"dismounted, so that their users have no mail: {join_names(down)}"
             yield Finding(group.dag.name, WARNING, words, mount_databases(down), group.members)
@@ -134,7 +136,7 @@ def dag_copies(view: View) -> Iterator[Finding]:
         yield from since_update
         if not since_update and not any(check(group, member) for member in group.due):
             yield from _tolerated_problems(group)
-    yield from _each(view, check, "each database can be served without any one member")
+    yield from _each(view, check, "every database stays available without any one member")
 
 
 def _tolerated_problems(group: _Group) -> Iterator[Finding]:
@@ -175,7 +177,7 @@ def _unhealthy_since_update(view: View, group: _Group) -> Iterator[Finding]:
     if words:
         result = WARNING if out.intersection(others) else FAILED
         yield Finding(
-            group.dag.name, result, f"{words}. No other member leaves before they are healthy", remedy, group.members
+            group.dag.name, result, f"{words}. No other member is updated until they are healthy", remedy, group.members
         )
 
 

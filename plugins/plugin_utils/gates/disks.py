@@ -18,7 +18,7 @@ _HOLDS = {"system": "Windows", "exchange": "Exchange", "packages": "the packages
 """The purposes of a drive, in the words of the report."""
 _KEPT = 500
 """Megabytes that an update is assumed to leave on a drive, besides its package."""
-_MAKE_ROOM = "Make room on the drive (old packages, logs of backed-up transactions, temporary files)."
+_MAKE_ROOM = "Free up space on the drive (old packages, logs of backed-up transactions, temporary files)."
 
 
 def disk_space(view: View) -> Iterator[Finding]:
@@ -35,7 +35,7 @@ def disk_space(view: View) -> Iterator[Finding]:
             if free is None:
                 untold.append(drive)
             elif free < wanted:
-                room = f"{drive} has {free // MEGABYTE} MB, {-(-wanted // MEGABYTE)} MB are needed"
+                room = f"{drive} has {free // MEGABYTE} MB free, {-(-wanted // MEGABYTE)} MB are needed"
                 short.append(
                     f"{room} for {join_names([_HOLDS[purpose] for purpose in entry['for'] if purpose in _HOLDS])}"
                 )
@@ -70,8 +70,8 @@ def _back_pressure(view: View, host: str, drives: Mapping[str, Mapping[str, Any]
             yield Finding(
                 host,
                 FAILED if used < limit + 1 else WARNING,
-                f"{drive} is {used:.1f} % full, and the update needs more. By default transport refuses mail from"
-                f" outside from {limit} % on (back pressure, 452 4.3.1): {-(-lacks // MEGABYTE)} MB are missing",
+                f"{drive} is {used:.1f} % full, and the update needs more. By default transport refuses mail from "
+                f"outside at {limit} % (back pressure, 452 4.3.1): {-(-lacks // MEGABYTE)} MB are missing",
                 f"{_MAKE_ROOM} Get-ExchangeDiagnosticInfo -Process EdgeTransport -Component ResourceThrottling shows"
                 " the server's limits; if you have raised them, override this check.",
             )

@@ -15,9 +15,9 @@ TRANSPORT = "MSExchangeTransport"
 MEDIUM = 6500 * 2**20
 """Size of an unpacked medium in bytes: that of Exchange 2019 CU12 has 6,267,277,312 [V]."""
 FULL_RIGHTS = (
-    "Log on as the server's own Administrator, or set LocalAccountTokenFilterPolicy to 1 (a DWORD below "
-    r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System): without it Windows takes the rights of an "
-    "administrator from every other local account that connects remotely."
+    "Log on as the built-in local Administrator, or set LocalAccountTokenFilterPolicy to 1 (a DWORD under "
+    "HKLM\\SOFTWARE\\Microsoft\\Windows\\CurrentVersion\\Policies\\System). Otherwise Windows removes administrator "
+    "rights from other local accounts that connect remotely."
 )
 """The remedy for missing rights [V, Microsoft's documents on WinRM and on User Account Control]."""
 
@@ -32,13 +32,13 @@ def in_service(view: View) -> Iterator[Finding]:
         if view.state(host).maintained:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
         elif state == "paused":
-            remedy = f"Ask who works on it. To end a forgotten pause: sc continue {TRANSPORT}"
-            yield Finding(host, FAILED, "its transport is paused, by no run of this collection", remedy)
+            remedy = f"Ask who is working on it. If it was left paused by mistake: sc continue {TRANSPORT}"
+            yield Finding(host, FAILED, "its transport service was paused outside this collection", remedy)
         elif state == "running":
-            yield Finding(host, PASSED, "the server takes mail")
+            yield Finding(host, PASSED, "the server accepts mail")
         else:
             yield Finding(
-                host, WARNING, f"its transport is {state or 'missing'}, and is left so", f"Look at {TRANSPORT}."
+                host, WARNING, f"its transport is {state or 'missing'}, and stays that way", f"Check {TRANSPORT}."
             )
 
 
@@ -56,10 +56,12 @@ def setup_account(view: View, host: str) -> Finding:
     """
     if not all(kind_of(update).by_system for update in view.chain(host)):
         tried = view.trial_result(host).get("account") or {}
-        said = "the account of the connection runs the setup of the cumulative update"
+        said = "the connection account runs Setup for the cumulative update"
         if tried.get("problem"):
-            return Finding(host, FAILED, f"{said}, and cannot log on for its job: {tried['problem']}", tried["remedy"])
+            return Finding(
+                host, FAILED, f"{said}, and cannot log on as a batch job: {tried['problem']}", tried["remedy"]
+            )
         if tried.get("administrator"):
-            return Finding(host, PASSED, f"{said}, and has logged on for a job as an administrator")
+            return Finding(host, PASSED, f"{said}, and logged on as a batch job with administrator rights")
         return Finding(host, INFORMATION, f"{said}; {tried.get('left_out') or 'its logon for a job was not tried'}")
-    return Finding(host, PASSED, "Windows' own account installs the update")
+    return Finding(host, PASSED, "the SYSTEM account installs the update")

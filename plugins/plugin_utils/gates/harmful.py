@@ -28,4 +28,4 @@ def harmful_updates(view: View) -> Iterator[Finding]:
         for what, remedy in found:
             yield Finding(host, WARNING, what, remedy)
         if not found:
-            yield Finding(host, PASSED, "none that is known")
+            yield Finding(host, PASSED, "none known")

@@ -179,14 +179,14 @@ def check_extra(extra: list[str]) -> None:
     for name in extra:
         if not name.strip() or not name.strip("*?"):
             raise Refused(
-                f"mailops_exchange_interfering_services: {name!r} is no name of a service",
-                remedy="Give short names of services, or patterns such as Acme*.",
+                f"mailops_exchange_interfering_services: {name!r} is not a service name",
+                remedy="Specify short service names, or patterns such as Acme*.",
             )
         protected = next((each for each in interference_table()["never"] if _one_of(name, [each])), None)
         if protected is not None:
             raise Refused(
-                f"mailops_exchange_interfering_services: {name} is not stopped by hand, the update or the run needs it",
-                remedy="Take it out of the list: the installer stops Exchange's own services itself.",
+                f"mailops_exchange_interfering_services: {name} must not be stopped, the update or the run needs it",
+                remedy="Remove it from the list: the installer stops the Exchange services itself.",
             )
 
 

@@ -49,23 +49,25 @@ def remote_shell(view: View) -> Iterator[Finding]:
         yield Finding(
             "",
             FAILED,
-            f"{join_names(hosts)} cannot be taken out of service: "
+            f"{join_names(hosts)} cannot be put into maintenance mode: "
             f"{view.organization_error or 'Exchange was not asked'}",
             view.organization_remedy
-            or "Check that the account is in Organization Management, and that mailops_exchange_shell names servers "
-            "with the Mailbox role by their full names.",
+            or (
+                "Check that the account is in Organization Management, and that mailops_exchange_shell lists Mailbox "
+                "servers by FQDN."
+            ),
         )
     elif lacking := view.organization.get("lacking"):
         yield Finding(
             "",
             FAILED,
-            f"the account may not use {join_names(lacking)}, and {join_names(hosts)} cannot be taken out of "
-            "service without",
+            f"the account lacks permission for {join_names(lacking)}, so {join_names(hosts)} cannot be put into "
+            "maintenance mode",
             "Make the account a member of Organization Management, or of role groups that hold these cmdlets "
             f"(Get-ManagementRole -Cmdlet {lacking[0]}).",
         )
     else:
-        yield Finding("", PASSED, f"{view.organization.get('asked') or 'Exchange'} answers, for {join_names(hosts)}")
+        yield Finding("", PASSED, f"{view.organization.get('asked') or 'Exchange'} responds for {join_names(hosts)}")
 
 
 def services_enabled(view: View) -> Iterator[Finding]:
@@ -83,10 +85,10 @@ def services_enabled(view: View) -> Iterator[Finding]:
             if each.get("start_type") == "auto" and each.get("state") == "stopped"
         ]
         if left and (view.state(host).installing or view.state(host).maintained or exchange.get("unfinished_setup")):
-            yield Finding(host, INFORMATION, "an installation has its services disabled; the run puts them back")
+            yield Finding(host, INFORMATION, "an installation has disabled its services; the run restores them")
         elif list(left) == [_LOGS]:
             command = f"ansible-playbook mailops.exchange.maintenance --limit {host} -e maintenance=left"
-            what = f"{_LOGS} is disabled, as earlier updates have left it: Exchange cannot write its performance logs"
+            what = f"{_LOGS} is disabled, a leftover of earlier updates: Exchange cannot write its performance logs"
             yield Finding(host, WARNING, what, f"Start it again: {command}.")
         elif left:
             usual = {kind: [name for name, was in left.items() if was == kind] for kind in ("auto", "manual")}
@@ -95,10 +97,10 @@ def services_enabled(view: View) -> Iterator[Finding]:
                 "Restore and start them: ansible-playbook mailops.exchange.maintenance --limit "
                 f"{host} -e maintenance=left. Afterwards, disable again what you had disabled before."
             )
-            yield Finding(host, FAILED, f"disabled, as an update that failed halfway leaves services: {said}", remedy)
+            yield Finding(host, FAILED, f"disabled, as after a failed update: {said}", remedy)
         elif down:
             remedy = f"The System log of {host} shows why. The run does not wait for them."
-            yield Finding(host, WARNING, f"start with Windows, and do not run: {', '.join(down)}", remedy)
+            yield Finding(host, WARNING, f"set to start automatically, but not running: {', '.join(down)}", remedy)
         elif not needed:
             yield Finding(host, PASSED, "no update has left services disabled")
 
@@ -115,14 +117,14 @@ def in_service(view: View) -> Iterator[Finding]:
             and host not in shown
         ):
             what = f"Exchange's cmdlets do not show {view.computer(host)}: {_asked_of(view)}"
-            remedy = "See Get-ExchangeServer; a server of another organisation needs a run of its own."
+            remedy = "Check Get-ExchangeServer; a server in another organization needs a separate run."
             yield Finding(host, FAILED, what, remedy)
     for host, server in _servers(view):
         name, found = server["name"], server.get("components")
         if found is None:
             # Settings of others could then be neither left alone nor restored.
             result = INFORMATION if view.under_way(host) else FAILED
-            yield Finding(host, result, "who has taken its components out of service could not be read", _look(name))
+            yield Finding(host, result, "could not read which requester made its components inactive", _look(name))
             continue
         asked = {component: _inactive_requesters(each) for component, each in found.items()}
         held = {component: who[MAINTENANCE] for component, who in asked.items() if MAINTENANCE in who}
@@ -134,14 +136,16 @@ def in_service(view: View) -> Iterator[Finding]:
             member = bool(view.readable_hosts[host]["exchange"].get("member"))
             requests = [(component, MAINTENANCE) for component in held]
             back = "; ".join(end_maintenance_commands(name, requests=requests, member=member))
-            remedy = f"Ask who works on it. To end forgotten maintenance: {back}."
-            yield Finding(host, FAILED, f"the server is in maintenance, by no run of this collection: {said}", remedy)
+            remedy = f"Ask who is working on it. If it was left in maintenance mode by mistake: {back}."
+            yield Finding(
+                host, FAILED, f"the server was put into maintenance mode outside this collection: {said}", remedy
+            )
         elif left := [component for component, who in rest.items() if SETUP in who]:
-            text = f"a setup that failed halfway has left {join_names(left)} out of service; the run restores that"
+            text = f"a failed Setup left {join_names(left)} inactive; the run restores that"
             yield Finding(host, INFORMATION, text)
         elif rest:
             said = ", ".join(f"{component} by {' and '.join(who)}" for component, who in rest.items())
-            yield Finding(host, WARNING, f"components are out of service, and are left so: {said}", _look(name))
+            yield Finding(host, WARNING, f"components are inactive, and stay that way: {said}", _look(name))
         else:
             yield Finding(host, PASSED, "the server is in service")
 
@@ -155,7 +159,7 @@ def certificates(view: View) -> Iterator[Finding]:
         found, unread = server.get("certificates"), server.get("unread_certificates")
         # Edge Transport servers belong to no organisation, so only their own shell shows their certificates.
         there = f"-Server {quote(server['name'])} in the" if "name" in server else f"on {host}, in its own"
-        look = f"Look at Get-ExchangeCertificate {there} Exchange Management Shell"
+        look = f"Run Get-ExchangeCertificate {there} Exchange Management Shell"
         if found is None:
             yield Finding(host, WARNING, "the certificates of its services could not be read", f"{look}.")
             continue
@@ -179,17 +183,17 @@ def certificates(view: View) -> Iterator[Finding]:
         if unread:
             unknown.append(f"{unread} of its certificates could not be read")
         if ending:
-            remedy = "Renew it, give the new one to the same services (Enable-ExchangeCertificate), and start again."
+            remedy = "Renew it, assign the new one to the same services (Enable-ExchangeCertificate), and rerun."
             yield Finding(host, FAILED, "; ".join(ending), remedy)
         if soon:
-            yield Finding(host, WARNING, "; ".join(soon), "Renew it in the next days.")
+            yield Finding(host, WARNING, "; ".join(soon), "Renew it within a few days.")
         if unknown:
-            yield Finding(host, WARNING, "; ".join(unknown), f"{look}, and renew what a service uses.")
+            yield Finding(host, WARNING, "; ".join(unknown), f"{look}, and renew those that a service uses.")
         management = _web_management(view, host)
         if management:
             yield management
         if not (ending or soon or unknown or management or lost[host]):
-            yield Finding(host, PASSED, "those of its services are valid for the next 30 days")
+            yield Finding(host, PASSED, "its service certificates are valid for the next 30 days")
 
 
 def supported(view: View) -> Iterator[Finding]:
@@ -214,8 +218,8 @@ def supported(view: View) -> Iterator[Finding]:
             yield Finding(
                 host,
                 FAILED,
-                f"{name} gets no security updates any more: vulnerabilities found since its last one stay open",
-                f"Install {later[max(later)]} on the server first. If that has to wait, override this gate with the "
+                f"{name} no longer gets security updates: vulnerabilities found since its last one stay unpatched",
+                f"Install {later[max(later)]} on the server first. If that has to wait, override this check with a "
                 "reason (mailops_exchange_overrides).",
             )
         else:
@@ -274,7 +278,7 @@ def _lost_certificates(view: View, host: str) -> Iterator[Finding]:
                 FAILED,
                 f"IIS' {end} ({join_names(sorted(lost))}) is bound to a certificate that was deleted or has no private"
                 " key; it fails after the next restart",
-                f"Bind another one in IIS Manager ({site}, Bindings), and start again.",
+                f"Bind another one in IIS Manager ({site}, Bindings), and rerun.",
             )
 
 
@@ -291,8 +295,8 @@ def _web_management(view: View, host: str) -> Finding | None:
     return Finding(
         host,
         WARNING,
-        "the Web Management Service (WMSVC) does not run, as if its certificate were missing: that can keep an update"
-        " from being installed",
+        "the Web Management Service (WMSVC) is not running, possibly because its certificate is missing: that can "
+        "block an update",
         "Choose a certificate for it (IIS Manager, Management Service), and start it.",
     )
 
@@ -307,4 +311,4 @@ def _when(rest: float) -> str:
 
 
 def _look(name: str) -> str:
-    return f"Look at Get-ServerComponentState {quote(name)}."
+    return f"Check Get-ServerComponentState {quote(name)}."

@@ -87,32 +87,34 @@ def connector(view: View) -> Iterator[Finding]:
             continue
         if not view.procedure(host).connector:
             if found.get("due") and found.get("update"):
-                text = f"it runs here beside Exchange {view.product(host)}, and this run leaves it as it is"
-                yield Finding(host, WARNING, text, "Run its setup by hand, from the service pack's folder ADC\\I386.")
+                text = f"it runs here alongside Exchange {view.product(host)}, and this run does not change it"
+                yield Finding(host, WARNING, text, "Run its setup manually, from the service pack's folder ADC\\I386.")
         elif not brought and not view.connector_left(host):
-            yield Finding(host, PASSED, "it runs here; a hotfix does not touch it")
+            yield Finding(host, PASSED, "it runs here; a hotfix does not affect it")
         elif view.connector == "leave":
-            yield Finding(host, INFORMATION, "it runs here and is left alone in this run: its upgrade stays due")
+            yield Finding(
+                host, INFORMATION, "it runs here and is skipped in this run: its upgrade remains a follow-up task"
+            )
         elif not found.get("due", True):
             yield Finding(host, PASSED, "it runs here and has the version of the service pack")
         elif found.get("custom_maps") is False:
             yield Finding(host, PASSED, "it is upgraded; its maps are as the product shipped them")
         elif found.get("maps_given"):
-            yield Finding(host, PASSED, "it is upgraded with the maps that the operator has given")
+            yield Finding(host, PASSED, "it is upgraded with the maps that you specified")
         else:
             known = (
-                "local.map or remote.map is customised"
+                "local.map or remote.map is customized"
                 if found.get("custom_maps")
-                else ("it is unknown whether local.map and remote.map are customised")
+                else ("it is unknown whether local.map and remote.map are customized")
             )
             yield Finding(
                 host,
                 FAILED,
-                f"{known}, and no maps for the new version are given",
-                "Put the same changes into the service pack's local.map and remote.map and give the new files to the "
-                "run (mailops_exchange_connector_maps); or state that those of the service pack may be taken as they "
-                "are (mailops_exchange_statements, gate connector: who, when, what); or leave the connector out of "
-                "this run (mailops_exchange_connector: leave).",
+                f"{known}, and no maps for the new version are specified",
+                "Make the same changes in the service pack's local.map and remote.map, and specify the new files "
+                "(mailops_exchange_connector_maps). Or confirm that the service pack's maps can be used unchanged "
+                "(mailops_exchange_statements, gate connector: who, when, what). Or skip the connector "
+                "(mailops_exchange_connector: leave).",
             )
 
 
@@ -135,8 +137,8 @@ def _connector_elsewhere(view: View) -> Iterator[Finding]:
                 name,
                 WARNING,
                 "it runs on this computer, which is not in this run: it is left as it is",
-                "After the service pack run its setup there by hand, from the service pack's folder ADC\\I386. Before "
-                "that export msExchServer1SchemaMap and msExchServer2SchemaMap, and take customised maps over.",
+                "After the service pack, run its setup there manually, from the service pack's folder ADC\\I386. "
+                "First export msExchServer1SchemaMap and msExchServer2SchemaMap, and carry over customized maps.",
             )
 
 
@@ -148,15 +150,15 @@ def _objection(view: View, host: str, update: Mapping[str, Any]) -> tuple[str, s
     path = str(found.get("path") or given.get("path") or "")
     if not path and view.by_job(update):
         return (
-            f"no package of {key} is given",
-            f"{to_download([update])} Put that into a folder that mailops_exchange_catalogue names, or name it in a"
-            " catalogue file (package.path and package.sha256).",
+            f"no package is specified for {key}",
+            f"{to_download([update])} Put that into a folder listed in mailops_exchange_catalogue, or specify it in "
+            "a catalogue file (package.path and package.sha256).",
             True,
         )
     if not path:
         return (
-            f"no package of {key} is named: the operator who runs its setup has to bring it",
-            "Name it in a catalogue file (package.path and package.sha256), so that it can be checked.",
+            f"no package is specified for {key}: the operator who runs Setup has to supply it",
+            "Specify it in a catalogue file (package.path and package.sha256), so that it can be checked.",
             False,
         )
     if found.get("problem"):
@@ -164,7 +166,7 @@ def _objection(view: View, host: str, update: Mapping[str, Any]) -> tuple[str, s
     if given.get("verify") == "sha256" and not given.get("sha256"):
         return (
             f"the SHA-256 of the package of {key} is not known",
-            "Give package.sha256 in a catalogue file, or set package.verify to size there.",
+            "Specify package.sha256 in a catalogue file, or set package.verify to size there.",
             True,
         )
     wrong = _wrong_source(view, host, found, update) or _wrong_file(found, given, key)
@@ -185,23 +187,23 @@ def _wrong_source(view: View, host: str, found: Mapping[str, Any], update: Mappi
         return f"{path} cannot be read {where}: {seen['problem']}", str(seen["remedy"])
     if seen.get("open"):
         return (
-            f"everybody on the control node can change {seen['open']}, and setup runs any file there",
-            "If you are not sure that it is Microsoft's own file, download it again. On a drive that keeps no"
-            " rights, as those of Windows, copy it to a folder of your own. Then let no other user write there:"
-            f" chmod -R o-w {quote(seen['open'])}",
+            f"any user on the control node can change {seen['open']}, and Setup runs any file there",
+            "If you are not sure that it is Microsoft's original file, download it again. If the drive has no Unix "
+            "permissions (Windows drives), copy it to your own folder. Then remove write access for others: chmod -R "
+            f"o-w {quote(seen['open'])}",
         )
     copying = view.trial_result(host).get("copying") or {}
     if path.startswith("/") and copying.get("problem"):
         return f"{path} cannot be copied to {host}: {copying['problem']}", str(copying["remedy"])
     if seen["size"] is None and path.startswith("/"):
         return (
-            f"the package of {key} is not there: {path} is a path of the control node",
-            "Put the file there, on the machine that runs ansible-playbook, or correct package.path in the catalogue"
-            " file: a server's path begins with a drive, one on a share with two backslashes.",
+            f"the package of {key} was not found: {path} is a path on the control node",
+            "Put the file there, on the machine that runs ansible-playbook, or correct package.path in the catalogue "
+            "file: a path on a server starts with a drive letter, a UNC path with two backslashes.",
         )
     if seen["size"] is None:
         return (
-            f"the package of {key} is not there: {path}",
+            f"the package of {key} was not found: {path}",
             "Put the file there, or correct package.path in the catalogue file.",
         )
     for what, words in (("size", "bytes"), ("sha256", "as its SHA-256")):
@@ -209,7 +211,7 @@ def _wrong_source(view: View, host: str, found: Mapping[str, Any], update: Mappi
         if wanted and seen[what] is not None and str(seen[what]).lower() != wanted:
             return (
                 f"{path} has {seen[what]} {words}, the catalogue says {wanted}",
-                "Do not use this file: get it anew, or correct the catalogue.",
+                "Do not use this file: download it again, or correct the catalogue.",
             )
     return None
 
@@ -222,7 +224,7 @@ def _wrong_file(found: Mapping[str, Any], given: Mapping[str, Any], key: str) ->
         what = f"the package of {key} has {found['size']} bytes, the catalogue says {given['size']}"
     else:
         what = f"the package of {key} has the SHA-256 {found.get('sha256')}, the catalogue says {given.get('sha256')}"
-    return what, "Do not use this file: get it anew, or correct the catalogue."
+    return what, "Do not use this file: download it again, or correct the catalogue."
 
 
 def _wrong_name(view: View, host: str, name: str, product: str) -> tuple[str, str, bool] | None:
@@ -234,15 +236,15 @@ def _wrong_name(view: View, host: str, name: str, product: str) -> tuple[str, st
     if of and of != product:
         return (
             f"{name} is a package for Exchange {of.upper()}, not {product.upper()}",
-            "Name the package for this product.",
+            "Specify the package for this product.",
             True,
         )
     language, own = _language_of(str(parts.get("language") or "")), _language(view, host)
     if language and own and language != own:
         return (
             f"{name} is a package in {language}, the server's language is {own}",
-            "Use the package in the language in which Exchange was installed. Where Windows has another language than "
-            "Exchange, say so: mailops_exchange_language (en, de, it, ...) for the host.",
+            "Use the package in the language in which Exchange was installed. If Windows and Exchange have different "
+            "languages, set mailops_exchange_language (en, de, it, ...) for the host.",
             True,
         )
     return None
@@ -272,13 +274,13 @@ def _words(view: View, host: str, update: Mapping[str, Any]) -> tuple[bool, str]
         return True, f"{update['id']} is on the host {how}"
     path, seen, tried = package_path(update), view.file_of(host, update), view.trial_result(host)
     if not seen:
-        why = tried.get("left_out") or "it was not looked at"
-        return False, f"{update['id']} is fetched from {path}, before any server is taken out of service; {why}"
+        why = tried.get("left_out") or "it was not checked"
+        return False, f"{update['id']} is fetched from {path}, before any server is put into maintenance mode; {why}"
     given = update["package"]
     proof = next(
         (word for word, key in (("SHA-256", "sha256"), ("size", "size")) if seen.get(key) and given.get(key)), ""
     )
-    there = f"{update['id']} lies at {path}{f' with the {proof} of the catalogue' if proof else ''}"
+    there = f"{update['id']} is at {path}{f' with the {proof} of the catalogue' if proof else ''}"
     if tried.get("copying") if path.startswith("/") else path.casefold() in (tried.get("packages") or {}):
         return True, f"{there}, and can be {'copied' if path.startswith('/') else 'read'} from here"
     return False, f"{there}; whether the host can read it is unknown: {tried.get('left_out') or 'it was not tried'}"

@@ -16,8 +16,8 @@ from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_nam
 
 _WORDS = {"schema": "the schema", "organization": "the organisation", "domain": "the domain"}
 _REACH = (
-    "Let the control node reach LDAP there, or name the domain controllers that count in"
-    " mailops_exchange_directory_controllers."
+    "Allow LDAP from the control node to them, or list the relevant domain controllers in "
+    "mailops_exchange_directory_controllers."
 )
 _STATEMENTS = "mailops_exchange_statements"
 _SETTING = "mailops_exchange_directory_preparation"
@@ -38,7 +38,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
     title, found = update["title"], (view.directory or {}).get("preparation")
     if open_question := unknown_preparation_reason(view.directory or {}):
         why, remedy = open_question
-        yield Finding("", FAILED, f"whether Active Directory is prepared for {title} is not known: {why}", remedy)
+        yield Finding("", FAILED, f"it is unknown whether Active Directory is prepared for {title}: {why}", remedy)
         return
     if found is None:
         yield Finding(
@@ -47,14 +47,16 @@ def directory_prepared(view: View) -> Iterator[Finding]:
             f"it is unknown whether Active Directory is prepared for {title}"
             + (f": {view.directory_error}" if view.directory_error else ""),
             view.directory_remedy
-            or "Give the run a domain controller and an account that reads the configuration of Active Directory "
-            "(mailops_exchange_directory: uri, user, password, ca_file).",
+            or (
+                "Specify a domain controller and an account that can read the Active Directory configuration "
+                "(mailops_exchange_directory: uri, user, password, ca_file)."
+            ),
         )
         return
     due, silent = find_due(update, found), late(update, found)
     if due is None:
         text = f"prepared for {title}"
-        unknown = f"; whether {join_names(list(silent))} shows it is not known: {'; '.join(silent.values())}"
+        unknown = f"; whether {join_names(list(silent))} shows it is unknown: {'; '.join(silent.values())}"
         yield Finding("", WARNING, text + unknown, _REACH) if silent else Finding("", PASSED, text)
         return
     places = fitting(due, {host: each["exchange"] for host, each in hosts.items()}, found.get("sites") or {})
@@ -64,7 +66,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
             due.master,
             WARNING,
             "the schema master runs Windows Server 2025: extending the schema there can stop replication",
-            "See that it has KB5068861 (November 2025) or a later update before the run begins.",
+            "Make sure that it has KB5068861 (November 2025) or a later update before the run begins.",
         )
 
 
@@ -85,12 +87,13 @@ def new_update(view: View) -> Iterator[Finding]:
     yield Finding(
         "",
         FAILED,
-        f"what {titles} asks of Active Directory and of Windows is not known, and nobody has stated that it was done",
-        "Look both up on Microsoft's pages on preparing Active Directory and on prerequisites. Where the first is to"
-        f" be prepared, have it done before: {' and '.join(commands)}, as a member of {due[0].rights}, on"
-        f" {due[0].place}. Then state it ({_STATEMENTS}, gate new_update: who, when, what). Or give its three numbers"
-        f" in a catalogue file, and the run prepares it: {keys[0]}: {{directory: {{schema: N, organization: N,"
-        " domain: N}}.",
+        f"the Active Directory and Windows requirements of {titles} are unknown, and nobody has confirmed that they "
+        "are met",
+        "See Microsoft's pages on preparing Active Directory and on prerequisites. If Active Directory needs "
+        f"preparing, do that first: {' and '.join(commands)}, as a member of {due[0].rights}, on {due[0].place}. "
+        f"Then confirm it ({_STATEMENTS}, gate new_update: who, when, what). Or specify its three version numbers in "
+        f"a catalogue file, and the run prepares it: {keys[0]}: {{directory: {{schema: N, organization: N, domain: "
+        f"N}}}}.",
         updates=tuple(keys),
     )
 
@@ -102,17 +105,17 @@ def _for_may_2022(view: View, hosts: list[str]) -> Iterator[Finding]:
         return
     if found.domains:
         text = (
-            f"{join_names(found.domains)}: not prepared against {domain_hardening.NAME}, which an update "
-            "alone does not close"
+            f"{join_names(found.domains)}: not prepared against {domain_hardening.NAME}, which an update alone does "
+            "not fix"
         )
-        yield Finding("", WARNING, text, f"When the run is over, run {found.how}.")
+        yield Finding("", WARNING, text, f"After the run, run {found.how}.")
     if found.unknown:
         why = "; ".join(f"{name}: {problem}" for name, problem in found.unknown.items())
         yield Finding(
             "",
             INFORMATION,
-            f"whether all domains are prepared against {domain_hardening.NAME} is not known: {why}",
-            f"Microsoft's HealthChecker.ps1 tells it. Where it is open, run {found.how}.",
+            f"whether all domains are prepared against {domain_hardening.NAME} is unknown: {why}",
+            f"Microsoft's HealthChecker.ps1 reports it. If a domain is vulnerable, run {found.how}.",
         )
 
 
@@ -121,7 +124,9 @@ def _judge_preparation(view: View, due: Due, places: list[str]) -> Finding:
     title, account = due.update["title"], (view.directory or {}).get("account") or {}
     if due.silent:
         why = "; ".join(f"{name}: {problem}" for name, problem in due.silent.items())
-        text = f"the run is to see every domain controller prepared for {title}, and cannot read some: {why}"
+        text = (
+            f"the run has to verify that every domain controller is prepared for {title}, and cannot read some: {why}"
+        )
         return Finding("", FAILED, text, _REACH)
     if not due.parts:
         text = f"prepared for {title}; the run waits first until {join_names(due.behind)} shows it, too"
@@ -129,23 +134,21 @@ def _judge_preparation(view: View, due: Due, places: list[str]) -> Finding:
     missing = f"{join_names([_WORDS[part] for part in due.parts])} of Active Directory"
     missing += f" {'is' if len(due.parts) == 1 else 'are'} not prepared for {title}"
     command = " and ".join(due.commands())
-    by_hand = f"Have it done before with {command}, by a member of {due.rights}, on {due.place}"
+    by_hand = f"Prepare it first with {command}, as a member of {due.rights}, on {due.place}"
     if view.directory_preparation == "person":
-        text = f"{missing}; the run asks a person for it first: {command}, as a member of {due.rights}, on {due.place}"
+        text = f"{missing}; the run first asks you to do it: {command}, as a member of {due.rights}, on {due.place}"
         return Finding("", INFORMATION, text)
     if not places:
         remedy = f"{by_hand}; or set {_SETTING} to person, and the run asks for it and waits."
-        return Finding("", FAILED, f"{missing}, and no server of the run is where that can be done", remedy)
+        return Finding("", FAILED, f"{missing}, and no server in this run can do that", remedy)
     who = view.job_account(places[0])
     if not who:
-        remedy = f"Give the run one (mailops_exchange_setup_user), or set {_SETTING} to person. {by_hand} otherwise."
-        return Finding("", FAILED, f"{missing}, and no setup account is given that could do it", remedy)
+        remedy = f"Specify one (mailops_exchange_setup_user), or set {_SETTING} to person. {by_hand} otherwise."
+        return Finding("", FAILED, f"{missing}, and no setup account is specified to do it", remedy)
     if account.get("groups") is None:
-        text = (
-            f"{missing}; the run does it first, on {places[0]}. Whether {who} is a member of {due.rights} is not known"
-        )
-        return Finding("", WARNING, text, f"See that it is. {by_hand} otherwise.")
+        text = f"{missing}; the run does it first, on {places[0]}. Whether {who} is a member of {due.rights} is unknown"
+        return Finding("", WARNING, text, f"Make sure that it is. {by_hand} otherwise.")
     if lacks := due.lacks(account["groups"]):
-        remedy = f"Make it one for the night. Or: {by_hand[0].lower()}{by_hand[1:]}."
-        return Finding("", FAILED, f"{missing}, and {who} is no member of {' and '.join(lacks)}", remedy)
+        remedy = f"Add it for the maintenance window. Or: {by_hand[0].lower()}{by_hand[1:]}."
+        return Finding("", FAILED, f"{missing}, and {who} is not a member of {' and '.join(lacks)}", remedy)
     return Finding("", INFORMATION, f"{missing}; the run does it first, on {places[0]} as {who}")

@@ -29,9 +29,9 @@ def release_notes(view: View) -> Iterator[Finding]:
     yield Finding(
         "",
         FAILED if view.open else INFORMATION,
-        f"nobody has stated that the release notes of {join_names(keys)} were read",
-        f"Read them{where}, do what they ask for at this site, and state it (mailops_exchange_statements, gate"
-        " release_notes: who, when, what; update where the statement is about one of several).",
+        f"nobody has confirmed that the release notes of {join_names(keys)} were read",
+        f"Read them{where}, do what applies to your environment, and confirm it (mailops_exchange_statements, gate "
+        "release_notes: who, when, what; add update to confirm only one of several).",
         updates=tuple(str(update["id"]) for update in given),
     )
 
@@ -39,7 +39,7 @@ def release_notes(view: View) -> Iterator[Finding]:
 def rollback(view: View) -> Iterator[Finding]:
     """Describe what a rollback would take, for each update that a server gets."""
     ways = rollback_plans(view.updates, _receivers(view), [host for host in view.open if view.has_only_tools(host)])
-    said = " ".join(way.short for way in ways) or "no server gets an update, so there is nothing to go back from"
+    said = " ".join(way.short for way in ways) or "no server gets an update, so there is nothing to roll back"
     yield Finding("", INFORMATION, said)
 
 
@@ -78,10 +78,10 @@ def directory(view: View) -> Iterator[Finding]:
     needed = any(view.procedure(host).active_directory for host in inside)
     own = [] if needed else sorted({view.product(host) for host in inside})
     remedy = view.directory_remedy or (
-        "Give the run a domain controller and an account that reads the configuration of Active Directory "
+        "Specify a domain controller and an account that can read the Active Directory configuration "
         "(mailops_exchange_directory: uri, user, password, ca_file)."
     )
-    said = view.directory_error or "no directory was given (mailops_exchange_directory)"
+    said = view.directory_error or "no directory is specified (mailops_exchange_directory)"
     if view.directory is not None:
         count, open_question = len(view.directory.get("servers") or {}), unknown_preparation_reason(view.directory)
         if count or open_question is None:
@@ -89,10 +89,10 @@ def directory(view: View) -> Iterator[Finding]:
             return
         said, remedy = open_question
     if clusters:
-        text = f"{said}; the versions of the virtual servers of {join_names(clusters)} are not known without it"
+        text = f"{said}; the versions of the virtual servers of {join_names(clusters)} are unknown without it"
         yield Finding("", FAILED, text, remedy)
     elif own:
-        has = f"Exchange {join_names(own)} has a directory of its own"
+        has = f"Exchange {join_names(own)} has its own directory"
         yield Finding("", PASSED, f"{said}; this run does not need it: {has}")
     elif view.directory_given:
         yield Finding("", FAILED if inside else WARNING, said, remedy)

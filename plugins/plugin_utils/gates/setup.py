@@ -17,22 +17,23 @@ from ..updates.kinds import kind_of
 from ..updates.security import parts
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names, read_data
 
-_LOOK = "Check it by hand before the run begins."
+_LOOK = "Check it manually before the run."
 _PACKAGES_BACK = (
-    "Restore it with Microsoft's script FixInstallerCache.ps1 and the medium of the cumulative update that is "
-    "installed now, not of a newer one."
+    "Restore it with Microsoft's script FixInstallerCache.ps1 and the installation media of the installed cumulative "
+    "update, not a newer one."
 )
 _PATCHES_BACK = (
-    "That of a security update is its .msp file, from the Microsoft Update Catalog: copy it to the place named, under "
-    "the name it has there."
+    "For a security update, get its .msp file from the Microsoft Update Catalog, and copy it to the path and name "
+    "shown."
 )
 _DATABASE_BACK = (
-    "Give each a database again, in the Exchange Management Shell: Set-Mailbox NAME -Database DATABASE, with "
-    "-Arbitration for a SystemMailbox and the like, with -PublicFolder for one of public folders. Do not delete it. "
-    "Then start again."
+    "Assign each a database in the Exchange Management Shell: Set-Mailbox NAME -Database DATABASE, with -Arbitration "
+    "for a SystemMailbox and the like, or -PublicFolder for a public folder mailbox. Do not delete it. Then rerun."
 )
-_DATABASES = "See in the Exchange Management Shell: Get-Mailbox -Arbitration | Format-List Name, Database"
-_WITHOUT_POLICY = 'Take the server out of the policy "Turn on Script Execution" for the night, and run gpupdate there.'
+_DATABASES = "Check in the Exchange Management Shell: Get-Mailbox -Arbitration | Format-List Name, Database"
+_WITHOUT_POLICY = (
+    'Exempt the server from the policy "Turn on Script Execution" during the update, and run gpupdate there.'
+)
 Update = Mapping[str, Any]
 
 
@@ -42,13 +43,13 @@ def prerequisites(view: View) -> Iterator[Finding]:
     for host, updates in _due(view):
         seen = view.facts(host).get("setup")
         if seen is None:
-            yield Finding(host, WARNING, "what setup asks of Windows could not be read", _LOOK)
+            yield Finding(host, WARNING, "the Windows prerequisites could not be read", _LOOK)
             continue
         lost = seen.get("lost_folders") or []
         wrong = [
             *_framework(seen["framework"], updates),
             *_programs(seen["found"], updates[-1], bare=not view.asked_for_cmdlets(host)),
-            *((f"the folder {each} is not there", f"Make the folder {each}; it may be empty.") for each in lost),
+            *((f"the folder {each} is missing", f"Create the folder {each}; it may be empty.") for each in lost),
             *_rights(seen),
             *_shared_ports(view, host),
             *([] if _has_unfinished_setup(view, host) else _services(view, host)),
@@ -57,15 +58,15 @@ def prerequisites(view: View) -> Iterator[Finding]:
             said, remedies = zip(*wrong, strict=True)
             yield Finding(host, FAILED, "; ".join(said), " ".join(dict.fromkeys(remedies)))
         else:
-            yield Finding(host, PASSED, f"Windows has what the setup of {updates[-1]['title']} asks for")
+            yield Finding(host, PASSED, f"Windows meets the prerequisites of {updates[-1]['title']}")
         if agents := seen.get("foreign_agents"):
             yield Finding(
                 host,
                 WARNING,
-                f"transport agents of other makers: {join_names(agents)}. One that does not load in the new version"
-                " keeps transport from starting",
-                f"See that their makers support {updates[-1]['title']}. If transport does not start afterwards:"
-                f" Disable-TransportAgent {quote(agents[0])}.",
+                f"third-party transport agents: {join_names(agents)}. One that does not load in the new version "
+                "keeps transport from starting",
+                f"Make sure that their vendors support {updates[-1]['title']}. If transport does not start "
+                f"afterwards: Disable-TransportAgent {quote(agents[0])}.",
             )
 
 
@@ -79,7 +80,7 @@ def _script_policy(view: View) -> Iterator[Finding]:
     for host in view.open:
         patched = host not in upgraded and any(kind_of(each).one_of_many for each in view.chain(host))
         if patched and (view.facts(host).get("setup") or {}).get("script_policy"):
-            what = "Group Policy sets which PowerShell scripts may run, which can make a security update fail halfway"
+            what = "Group Policy sets the PowerShell execution policy, which can make a security update fail halfway"
             yield Finding(host, WARNING, f"{what} (KB 2810617)", _WITHOUT_POLICY)
 
 
@@ -92,14 +93,14 @@ def installer_packages(view: View) -> Iterator[Finding]:
         seen = view.facts(host).get("setup")
         packages = [each for each in (seen or {}).get("lost_packages", []) if "all" in needed or "Exchange" in each]
         if seen is None:
-            yield Finding(host, WARNING, "the packages in the folder Installer of Windows could not be read", _LOOK)
+            yield Finding(host, WARNING, "the Windows Installer cache could not be read", _LOOK)
         elif lost := [*packages, *seen.get("lost_patches", [])]:
             remedies = [_PACKAGES_BACK] if packages else []
             remedies += [_PATCHES_BACK] if seen.get("lost_patches") else []
-            said = f"Windows has lost the package of {join_names(lost)}"
-            yield Finding(host, FAILED, said, f"{' '.join(remedies)} Then start again.")
+            said = f"the Windows Installer cache lacks the package of {join_names(lost)}"
+            yield Finding(host, FAILED, said, f"{' '.join(remedies)} Then rerun.")
         else:
-            yield Finding(host, PASSED, "the packages of the installed version are there")
+            yield Finding(host, PASSED, "the packages of the installed version are cached")
 
 
 def open_files(view: View) -> Iterator[Finding]:
@@ -112,12 +113,12 @@ def open_files(view: View) -> Iterator[Finding]:
             continue
         busy = running(processes, table)
         if not busy:
-            yield Finding(host, PASSED, "no program that setup would wait for")
+            yield Finding(host, PASSED, "no running program would block Setup")
         elif view.state(host).installing:
-            yield Finding(host, INFORMATION, f"{join_names(busy)} runs, as the setup that this run goes on with does")
+            yield Finding(host, INFORMATION, f"{join_names(busy)} is running, as is the Setup that this run resumes")
         else:
             remedies = dict.fromkeys(table[image.lower()] for image in busy)
-            yield Finding(host, FAILED, f"{join_names(busy)} runs", f"{' '.join(remedies)} Then start again.")
+            yield Finding(host, FAILED, f"{join_names(busy)} runs", f"{' '.join(remedies)} Then rerun.")
 
 
 def coexistence(view: View) -> Iterator[Finding]:
@@ -138,22 +139,23 @@ def coexistence(view: View) -> Iterator[Finding]:
         yield Finding(
             "",
             FAILED,
-            f"the setup of {last['title']} refuses to work beside {said}{sure}",
-            "Move what these servers still hold, and uninstall Exchange there. If one no longer exists, remove the "
-            "rest of it from Active Directory."
+            f"Setup of {last['title']} does not allow coexistence with {said}{sure}",
+            "Move what these servers still hold, and uninstall Exchange there. If one no longer exists, remove its "
+            "leftovers from Active Directory."
             + (
-                " CU14 and CU15 of Exchange 2019 become Subscription Edition in place, by a run of their own before."
+                " Exchange 2019 CU14 and CU15 can be upgraded in place to Subscription Edition first, in a separate "
+                "run."
                 if in_place
                 else ""
             )
             + (
-                " Where its release notes say that it works beside them, override the gate with that as the reason."
+                " If its release notes allow coexistence with them, override the check with that reason."
                 if announced
                 else ""
             ),
         )
     elif told is not None:
-        yield Finding("", PASSED, f"no server beside which the setup of {last['title']} refuses to work")
+        yield Finding("", PASSED, f"no server blocks coexistence with {last['title']}")
 
 
 def system_mailboxes(view: View) -> Iterator[Finding]:
@@ -162,7 +164,7 @@ def system_mailboxes(view: View) -> Iterator[Finding]:
     if found is None or not any(view.asked_for_cmdlets(host) for host, _updates in _due(view)):
         return
     if found["names"] is None:
-        yield Finding("", WARNING, f"whether one has lost its database is not known: {found['problem']}", _DATABASES)
+        yield Finding("", WARNING, f"it is unknown whether one has lost its database: {found['problem']}", _DATABASES)
     elif found["names"]:
         yield Finding("", FAILED, f"without a database: {join_names(found['names'])}", _DATABASE_BACK)
     else:
@@ -179,14 +181,16 @@ def unfit_windows(view: View) -> Iterator[Finding]:
             way = (
                 "Install the management tools on a computer with one of these, or with Windows 10 or later."
                 if view.has_only_tools(host)
-                else "Set up a new server on one of these and move the mailboxes there: Windows is not upgraded under "
-                "Exchange."
+                else (
+                    "Set up a new server on one of these and move the mailboxes there: Exchange does not support an "
+                    "in-place upgrade of Windows."
+                )
             )
             yield Finding(
                 host,
                 FAILED,
-                f"{last['title']} does not run on Windows {name}, but on {join_names(systems[str(last['product'])])}",
-                f"{way} Take this {'computer' if view.has_only_tools(host) else 'server'} out of the run.",
+                f"{last['title']} does not run on Windows {name}, only on {join_names(systems[str(last['product'])])}",
+                f"{way} Remove this {'computer' if view.has_only_tools(host) else 'server'} from the run.",
                 certain=True,
             )
 
@@ -201,9 +205,9 @@ def without_role(view: View, host: str) -> Finding | None:
     return Finding(
         host,
         FAILED,
-        f"{view.tried_account} is not in Exchange's role group Organization Management, and the setup of a cumulative "
-        "update refuses to begin without that",
-        f"Add {view.tried_account} to Organization Management, at least for the night, and start again.",
+        f"{view.tried_account} is not in the Organization Management role group, which Setup requires for a "
+        "cumulative update",
+        f"Add {view.tried_account} to Organization Management, at least during the update, and rerun.",
         certain=True,
     )
 
@@ -233,14 +237,14 @@ def _framework(found: int | None, updates: list[Update]) -> Iterator[tuple[str, 
         least, newest = rows[-1]["least"], rows[-1]["newest"]
         if (found or 0) < order[least]:
             yield (
-                f"there is {have}, and {update['title']} asks for {least}",
-                f"Install .NET Framework {least} and restart the server. Where the cumulative update that it has now "
-                "is not made for that version, do so immediately before this run.",
+                f"the server has {have}, and {update['title']} requires {least}",
+                f"Install .NET Framework {least} and restart the server. If its current cumulative update does not "
+                "support that version, do so immediately before this run.",
             )
         elif newest and version and order[version] > order[newest]:
             yield (
-                f"there is {have}, and {update['title']} runs with {newest} at most",
-                f"Leave {update['id']} out of this run, and go to a later cumulative update at once.",
+                f"the server has {have}, and {update['title']} supports {newest} at most",
+                f"Omit {update['id']} from this run, and go directly to a later cumulative update.",
             )
 
 
@@ -256,13 +260,13 @@ def _rights(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield rights that setup needs, and that a policy or an administrator has removed."""
     if seen.get("event_log_closed"):
         yield (
-            "administrators may not write to the event log Application, and setup stops at its first entry there",
-            r"Give them that right in CustomSD below HKLM\SYSTEM\CurrentControlSet\Services\EventLog\Application, or "
-            "in the policy that sets it.",
+            "administrators cannot write to the Application event log, so Setup would stop at its first entry",
+            "Give them that right in CustomSD under "
+            "HKLM\\SYSTEM\\CurrentControlSet\\Services\\EventLog\\Application, or in the policy that sets it.",
         )
     if seen.get("script_policy"):
         yield (
-            "Group Policy sets which PowerShell scripts may run, and setup fails or refuses to start with that",
+            "Group Policy sets the PowerShell execution policy, which makes Setup fail or refuse to start",
             _WITHOUT_POLICY,
         )
 
@@ -296,16 +300,16 @@ def _services(view: View, host: str) -> Iterator[tuple[str, str]]:
     known = {name: each for name, each in services.items() if name not in left_out}
     for name in table["running"]:
         if known.get(name.casefold(), {}).get("state", "running") not in ("running", "start_pending"):
-            yield f"the service {name} does not run", f"Start {name}, and have it start with Windows."
+            yield f"the service {name} is not running", f"Start {name}, and set it to start automatically."
     for name, usual in table["start_types"].items():
         found = known.get(name.casefold(), {}).get("start_type")
         if found == "disabled" or (name in table["automatic"] and found not in ("auto", None)):
-            said = "is disabled" if found == "disabled" else "does not start with Windows"
+            said = "is disabled" if found == "disabled" else "does not start automatically"
             yield f"the service {name} {said}", f"Restore the start type of {name}: sc config {name} start= {usual}."
     for name in (view.facts(host).get("setup") or {}).get("deleted_services", []):
         yield (
-            f"Windows is about to delete the service {name}",
-            "Close what shows or holds services (services.msc, Task Manager, monitoring), and restart the server.",
+            f"the service {name} is marked for deletion",
+            "Close programs that hold services open (services.msc, Task Manager, monitoring), and restart the server.",
         )
 
 

@@ -67,7 +67,7 @@ def read_statement(entry: Any, place: str) -> Statement:
     gate = _gate(place, row["gate"])
     if not gate.statement:
         able = ", ".join(name for name, each in gates().items() if each.statement)
-        raise Refused(f"{place}: a statement cannot pass the gate {gate.id}", remedy=f"It can for {able}.")
+        raise Refused(f"{place}: the check {gate.id} does not accept a confirmation", remedy=f"These do: {able}.")
     found = Statement(
         gate=gate.id,
         who=who,
@@ -129,11 +129,11 @@ def statement_for(
         return [], for_others("statement", gate, statements)
     own = [each for each in given if not _to_come(each.when, now)]
     if given and not own:
-        return [], f"the statement of {given[0].when} is dated in the future"
+        return [], f"the confirmation of {given[0].when} is dated in the future"
     if gate.id in DATED:
         young = [each for each in own if _age(each.when, now) <= age]
         if own and not young:
-            return [], f"the statement of {own[0].when} is older than {age:g} hours"
+            return [], f"the confirmation of {own[0].when} is older than {age:g} hours"
         return young[:1], ""
     if not finding.updates or not own:
         return own[:1], ""
@@ -143,7 +143,7 @@ def statement_for(
         if key in finding.updates
         and not any(not each.updates or any(means(name, key, kb) for name in each.updates) for each in own)
     ]
-    return ([], f"no statement covers {', '.join(missing)}") if missing else (own, "")
+    return ([], f"no confirmation covers {', '.join(missing)}") if missing else (own, "")
 
 
 def of_releases(statements: Sequence[Statement], updates: Sequence[Mapping[str, Any]]) -> list[Statement]:
@@ -170,7 +170,7 @@ def _span(text: str, place: str = "") -> tuple[float, float, bool]:
         found = dates.read(text)
     except dates.InvalidDate as error:
         raise Refused(
-            f"{place or STATEMENTS}: {text!r} is no date" + (f", {error}" if str(error) else ""),
+            f"{place or STATEMENTS}: {text!r} is not a date" + (f", {error}" if str(error) else ""),
             remedy="Write when as 2026-11-22 or 2026-11-22 21:30.",
         ) from None
     first = (found.at if found.has_zone else found.at.replace(tzinfo=UTC)).timestamp()
@@ -217,14 +217,14 @@ def _list(name: str, given: Any, form: str) -> Sequence[Any]:
     if given is None:
         return ()
     if isinstance(given, str) or not isinstance(given, Sequence):
-        raise Refused(f"{name} is no list", remedy=f"Write a list, each entry a mapping with {form}.")
+        raise Refused(f"{name} is not a list", remedy=f"Write a list, each entry a mapping with {form}.")
     return given
 
 
 def _entry(place: str, entry: Any, needed: set[str], possible: set[str]) -> Mapping[str, Any]:
     form = ", ".join(sorted(needed)) + (f" (and {', '.join(sorted(possible))})" if possible else "")
     if not isinstance(entry, Mapping):
-        raise Refused(f"{place} is no mapping", remedy=f"Write it with {form}.")
+        raise Refused(f"{place} is not a mapping", remedy=f"Write it with {form}.")
     unknown = sorted(str(key) for key in set(entry) - needed - possible)
     if unknown:
         raise Refused(f"{place}: {unknown[0]} is unknown", remedy=f"Write it with {form}.")
@@ -254,8 +254,8 @@ def _gate(place: str, name: str) -> Gate:
     gate = gates().get(name)
     if gate is None:
         near = nearest(name, gates())
-        remedy = f"Write {near}." if near else f"The gates are {', '.join(gates())}."
-        raise Refused(f"{place}: there is no gate {name!r}", remedy=remedy)
+        remedy = f"Write {near}." if near else f"The checks are {', '.join(gates())}."
+        raise Refused(f"{place}: there is no preflight check {name!r}", remedy=remedy)
     return gate
 
 
@@ -265,7 +265,5 @@ def _names(place: str, key: str, value: Any) -> tuple[str, ...]:
     values = [value] if isinstance(value, str) else value
     good = isinstance(values, Sequence) and bool(values) and all(isinstance(each, str) and each for each in values)
     if not good or any(set(each) <= set("*") for each in values):
-        raise Refused(
-            f"{place}: {key} is to be a list of names", remedy=f"Leave {key} out where all of them are meant."
-        )
+        raise Refused(f"{place}: {key} must be a list of names", remedy=f"Omit {key} to cover all of them.")
     return tuple(values)

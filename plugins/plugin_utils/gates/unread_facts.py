@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from .model import WARNING, Finding, View
 
-LOOK = "Check it by hand before the run begins; the observation names the cause."
+LOOK = "Check it manually before the run; the observation shows the cause."
 
 
 def unread(view: View, host: str, what: str, sentence: str) -> Finding:

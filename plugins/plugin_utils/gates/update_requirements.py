@@ -16,8 +16,8 @@ IIS_FIX = "KB831464"
 OBJECT = "UCE Content Filter"
 _STATE = "who, when, what (mailops_exchange_statements)"
 RIGHT = (
-    "Give the account that runs the setup the role Exchange Administrator on the organisation (Exchange System "
-    "Manager: Delegate control)."
+    "Give the account that runs Setup the Exchange Administrator role on the organization (Exchange System Manager: "
+    "Delegate control)."
 )
 
 
@@ -35,7 +35,7 @@ def iis_fix(view: View) -> Iterator[Finding]:
         if key is None or needs is None or system.get("name") != "server2003":
             continue
         if int(system.get("service_pack") or 0):
-            yield Finding(host, PASSED, f"contained in service pack {system['service_pack']} of Windows")
+            yield Finding(host, PASSED, f"included in Windows service pack {system['service_pack']}")
         elif key in needs.missing:
             yield Finding(host, FAILED, join_sentences([needs.missing[key]]), needs.missing[key][1])
         elif key in needs.chain:
@@ -71,9 +71,9 @@ def windows_level(view: View) -> Iterator[Finding]:
             yield Finding(
                 host,
                 FAILED,
-                f"Windows {system['name']} has {have}; {key} asks for service pack {least}",
-                f"Install service pack {least} of Windows on the server, and start again; or, if the release notes "
-                f"of {key} allow the one that is there, state it: {_STATE}.",
+                f"Windows {system['name']} has {have}; {key} requires service pack {least}",
+                f"Install Windows service pack {least} on the server, and rerun. If the release notes of {key} allow "
+                f"the installed one, confirm it: {_STATE}.",
             )
         elif asked:
             yield Finding(host, PASSED, f"Windows {system['name']} has service pack {pack}")
@@ -92,9 +92,9 @@ def edition(view: View) -> Iterator[Finding]:
             yield Finding(
                 host,
                 FAILED,
-                f"the server is an Exchange {view.product(host)} Conferencing Server, for which "
-                f"{join_names(keys)} is said not to be meant: it has updates of its own",
-                f"Take the server out of this run; or, where its release notes allow it, state it: {_STATE}.",
+                f"the server is an Exchange {view.product(host)} Conferencing Server, to which {join_names(keys)} "
+                "reportedly does not apply: it has its own updates",
+                f"Remove the server from this run. If the release notes allow the update, confirm it: {_STATE}.",
             )
 
 
@@ -105,9 +105,9 @@ def organisation_right(view: View) -> Iterator[Finding]:
     if not updates:
         return
     organisations = (view.directory or {}).get("organizations")
-    first = f"the first {join_names(list(updates))} of an organisation makes the object {OBJECT} in Active Directory"
+    first = f"the first {join_names(list(updates))} in an organization creates the object {OBJECT} in Active Directory"
     if not organisations:
-        yield Finding("", WARNING, f"{first}; whether it is there is not known without the directory", RIGHT)
+        yield Finding("", WARNING, f"{first}; without the directory it is unknown whether it exists", RIGHT)
         return
     wanted = _organisations(view, [host for host, some in due.items() if some], organisations)
     lacking = [name for name in wanted if not organisations[name].get("content_filter")]
@@ -115,18 +115,22 @@ def organisation_right(view: View) -> Iterator[Finding]:
     able = account.get("may_add_content_filter") or {}
     refused = [name for name in lacking if able.get(name) is False]
     if not lacking:
-        yield Finding("", PASSED, f"{OBJECT} is there, which the first {join_names(list(updates))} would have to make")
+        yield Finding(
+            "", PASSED, f"{OBJECT} already exists; the first {join_names(list(updates))} would have to create it"
+        )
     elif not all(view.by_job(each) for each in updates.values()):
         names = join_names(lacking)
-        text = f"{first}; nobody has stated that the operator of the setup is Exchange Administrator of {names}"
-        yield Finding("", FAILED, text, f"{RIGHT} Then state it: {_STATE}.")
+        text = f"{first}; nobody has confirmed that the operator who runs Setup is Exchange Administrator of {names}"
+        yield Finding("", FAILED, text, f"{RIGHT} Then confirm it: {_STATE}.")
     elif refused:
-        text = f"{first}, and {view.tried_account} has no right to that in {join_names(refused)}"
+        text = f"{first}, and {view.tried_account} lacks the permission for that in {join_names(refused)}"
         yield Finding("", FAILED, text, RIGHT, certain=True)
     elif all(able.get(name) for name in lacking):
-        yield Finding("", PASSED, f"{first}, and {view.tried_account} has the right to it")
+        yield Finding("", PASSED, f"{first}, and {view.tried_account} has the permission for that")
     else:
-        yield Finding("", WARNING, f"{first}; whether the setup's account has the right to it is not known", RIGHT)
+        yield Finding(
+            "", WARNING, f"{first}; it is unknown whether the setup account has the permission for that", RIGHT
+        )
 
 
 def asked_by(update: Mapping[str, Any], what: str) -> list[Mapping[str, Any]]:

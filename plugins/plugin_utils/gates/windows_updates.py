@@ -27,7 +27,7 @@ def disabled_services(view: View, host: str) -> Finding | None:
     return Finding(
         host,
         FAILED,
-        f"updates of Windows cannot be installed (0x80070422), because this is disabled: {named}",
+        f"Windows updates cannot be installed (0x80070422), because this is disabled: {named}",
         f"Set the start type to manual ({commands}), also in a Group Policy that sets it.",
     )
 
@@ -41,8 +41,8 @@ def maybe_superseded(view: View) -> Iterator[Finding]:
                     host,
                     WARNING,
                     f"{update['result']['hotfix']} may be superseded: the server has the newer {join_names(later)}",
-                    f"If one of these is a cumulative update of Windows, remove {update['id']} from"
-                    " mailops_exchange_update. Otherwise the run tries it, and skips it if Windows declines it.",
+                    f"If one of these is a Windows cumulative update, remove {update['id']} from "
+                    "mailops_exchange_update. Otherwise the run tries it, and skips it if Windows declines it.",
                 )
 
 

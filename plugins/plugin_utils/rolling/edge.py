@@ -92,7 +92,7 @@ def due(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
     if not host.edge or not any(kind_of(draft.updates.by_id[key]).whole for key in host.chain):
         return []
     return [
-        f"{host.name}: renew the Edge subscription (New-EdgeSubscription). Until then the organisation shows the "
+        f"{host.name}: renew the Edge subscription (New-EdgeSubscription). Until then the organization shows the "
         "server's previous version."
     ]
 

@@ -46,11 +46,14 @@ def read_rotation(
     if not front_end:
         problems.add(
             name,
-            f"The host belongs to the load-balancing set {group}, and is no front-end server.",
-            "Take mailops_exchange_load_balanced off the host, or say mailops_exchange_front_end: true when it is one.",
+            f"The host belongs to the load-balanced pool {group}, but is not a front-end server.",
+            "Remove mailops_exchange_load_balanced from the host, or set mailops_exchange_front_end: true if it is "
+            "one.",
         )
     if state not in ROTATIONS:
-        problems.add(name, f"The host is in the unknown state {state!r} in the set {group}.", "Look at the balancer.")
+        problems.add(
+            name, f"The host is in the unknown state {state!r} in the pool {group}.", "Check the load balancer."
+        )
     return group, None if method == "none" else state
 
 
@@ -122,9 +125,9 @@ def check_sets(
         if len(products) > 1 and not all(PROCEDURES[product].balanced for product in products):
             problems.add(
                 "",
-                f"The load-balanced set {name} has members with Exchange {' and '.join(products)}: "
+                f"The load-balanced pool {name} has members with Exchange {' and '.join(products)}: "
                 f"{', '.join(names)}. They are updated in different ways.",
-                "Give the front-ends of each version a set of their own (mailops_exchange_load_balanced).",
+                "Give the front-ends of each version their own pool (mailops_exchange_load_balanced).",
             )
     for host in sorted(model.hosts.values(), key=lambda host: host.name):
         begins = _exchange(host.chain, updates) or host.rotation in ("out", "draining")
@@ -140,11 +143,11 @@ def check_sets(
             if other or (not _needs(read, updates) if read else there):
                 continue
             here = ", ".join(host.name for host in members)
-            into = f"Take {name} into the run (it may be left out by --limit), or leave the whole set out"
+            into = f"Add {name} to the run (--limit may be excluding it), or exclude the whole pool"
             problems.add(
                 name,
-                f"{name} belongs to the load-balanced set {row['set']} as {here} does, and is not part of this run: "
-                "the members of a set are updated together, so that no user meets two versions.",
+                f"{name} is in the load-balanced pool {row['set']} with {here}, but is not part of this run: the "
+                "members of a pool are updated together, so that no user sees two versions.",
                 # A server that was read shows its version itself, and is not dead. So these settings would not help.
                 f"{into}." if read else f"{into}{_unless_told(name)}",
                 "whole-set",
@@ -154,8 +157,8 @@ def check_sets(
 def _unless_told(name: str) -> str:
     """Return the end of a remedy: the settings for a front-end outside of the run that does not respond."""
     return (
-        f"; when it has the update, say so with mailops_exchange_front_ends_done: [{name}], and when it never comes "
-        f"back, with mailops_exchange_dead_members: [{name}]."
+        f"; if it has the update, set mailops_exchange_front_ends_done: [{name}], and if it is permanently down, "
+        f"mailops_exchange_dead_members: [{name}]."
     )
 
 
@@ -205,7 +208,7 @@ def _check_read(
         problems.add(
             name,
             f"The front-end server {name} does not have {', '.join(needs)} and is not part of this run; {RULE}.",
-            f"Update {name} first, or take it into the run (it may be left out by --limit).",
+            f"Update {name} first, or add it to the run (--limit may be excluding it).",
             "front-ends",
         )
 
@@ -213,12 +216,12 @@ def _check_read(
 def _check_absent(name: str, entry: Mapping[str, Any], product: str, updates: Updates, problems: Problems) -> None:
     """Refuse a front-end outside of the run that is not known to have the updates of a product."""
     pack, hotfixes = updates.service_pack(product), updates.hotfixes(product)
-    into = f"Update {name} first, or take it into the run (it may be left out by --limit)"
+    into = f"Update {name} first, or add it to the run (--limit may be excluding it)"
     if pack and not entry:
         problems.add(
             name,
-            f"The front-end server {name} is not part of this run and was not found in the directory: whether it has "
-            f"{pack['id']} is not known, and {RULE}.",
+            f"The front-end server {name} is not part of this run and was not found in the directory: it is unknown "
+            f"whether it has {pack['id']}, and {RULE}.",
             f"{into}{_unless_told(name)}",
             "front-ends",
         )
@@ -227,7 +230,7 @@ def _check_absent(name: str, entry: Mapping[str, Any], product: str, updates: Up
             name,
             f"The front-end server {name} has {levels.words_of(entry.get('service_pack'))} and is not part of this "
             f"run; {RULE}.",
-            f"{into}; when it never comes back, say so with mailops_exchange_dead_members: [{name}].",
+            f"{into}; if it is permanently down, set mailops_exchange_dead_members: [{name}].",
             "front-ends",
         )
     elif hotfixes:
@@ -248,11 +251,11 @@ def _check_unknown(names: Sequence[str], inventory: Mapping[str, Any], problems:
     if unknown:
         problems.add(
             "",
-            f"Which of the servers that --limit leaves out ({', '.join(unknown[:5])}"
-            f"{' and others' if len(unknown) > 5 else ''}) are front-ends is not known, because the directory was not "
-            f"read, or does not know the servers of this run; {RULE}.",
-            "Give the run a domain controller (mailops_exchange_directory), or set mailops_exchange_front_end on "
-            "these hosts.",
+            "It is unknown which of the servers excluded by --limit "
+            f"({', '.join(unknown[:5])}{' and others' if len(unknown) > 5 else ''}) are front-ends, because the "
+            f"directory was not read, or does not list the servers of this run; {RULE}.",
+            "Specify a domain controller (mailops_exchange_directory), or set mailops_exchange_front_end on these "
+            "hosts.",
             "front-ends",
         )
 

@@ -18,7 +18,7 @@ from .model import Cluster, Host
 from .planners import planner_of
 from .steps import Step, seconds
 
-_WAITS = "Windows waits for a restart."
+_WAITS = "A restart is pending."
 
 
 def needs_turn(host: Host, cluster: Cluster | None = None) -> bool:

@@ -97,12 +97,12 @@ def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
     members, sites = (_at_once(options, name, problems) for name in ("members_at_once", "sites_at_once"))
     canary = options.get("canary") or False
     if not isinstance(canary, bool):
-        problems.add("", f"canary cannot be {canary!r}.", "Give true or false.")
+        problems.add("", f"canary cannot be {canary!r}.", "Specify true or false.")
     done, dead = (_names(options, name, problems) for name in ("front_ends_done", "dead_members"))
     categories, accept, reject = (tuple(map(str, options.get(name) or ())) for name in OF_WINDOWS)
     commands = options.get("addon_commands") or []
     if isinstance(commands, str) or not set(commands) <= set(ADDONS):
-        problems.add("", f"addon_commands cannot be {commands!r}.", f"Give a list of {', '.join(ADDONS)}.")
+        problems.add("", f"addon_commands cannot be {commands!r}.", f"Specify a list of {', '.join(ADDONS)}.")
         commands = []
     return Options(
         **chosen,
@@ -128,7 +128,7 @@ def _at_once(options: Mapping[str, Any], name: str, problems: Problems) -> int |
         return MOST
     if str(value).isdecimal() and int(value) > 0:
         return int(value)
-    problems.add("", f"{name} cannot be {value!r}.", f"Give a whole number from 1, or {MOST}.")
+    problems.add("", f"{name} cannot be {value!r}.", f"Specify a whole number from 1, or {MOST}.")
     return 1
 
 
@@ -137,7 +137,7 @@ def _names(options: Mapping[str, Any], name: str, problems: Problems) -> tuple[s
     value = options.get(name) or []
     if not isinstance(value, str) and all(isinstance(each, str) for each in value):
         return tuple(value)
-    problems.add("", f"{name} cannot be {value!r}.", "Give a list of names of servers.")
+    problems.add("", f"{name} cannot be {value!r}.", "Specify a list of server names.")
     return ()
 
 
@@ -146,5 +146,5 @@ def _whole(options: Mapping[str, Any], name: str, problems: Problems) -> int:
     value = options.get(name) or 0
     if isinstance(value, int) and not isinstance(value, bool) and value >= 0:
         return value
-    problems.add("", f"{name} cannot be {value!r}.", "Give a whole number; 0 is no limit.")
+    problems.add("", f"{name} cannot be {value!r}.", "Specify a whole number; 0 is no limit.")
     return 0

@@ -96,7 +96,7 @@ def _move(model: Model, step: Step, updates: Updates) -> None:
     cluster = model.clusters[step["cluster"]]
     group, target = cluster.groups[step["group"]], step["node"]
     _need(target in cluster.up, step, f"{target} is not up")
-    _need(target in group.allowed_nodes, step, f"{target} is no possible owner")
+    _need(target in group.allowed_nodes, step, f"{target} is not a possible owner")
     if group.virtual_server:
         source, goal = model.host_of(cluster.name, group.owner), model.host_of(cluster.name, target)
         upgraded = group.upgraded and updates.target(goal.product) is not None
@@ -139,7 +139,7 @@ def _install(model: Model, step: Step, updates: Updates) -> None:
         _need(host.node not in owners, step, "2: the node owns a virtual server or the quorum")
     if not host.front_end:
         _need(not model.waiting, step, f"1: the front-ends {sorted(model.waiting)} are not updated yet")
-    _need(host.rotation in (None, "out"), step, "the server is in the rotation of its set")
+    _need(host.rotation in (None, "out"), step, "the server is in the rotation of its pool")
     model.change_host(
         host.name,
         level=updates.level_after(key, host.level),
@@ -155,7 +155,7 @@ def _install(model: Model, step: Step, updates: Updates) -> None:
 def _restart(model: Model, step: Step, updates: Updates) -> None:
     host = model.hosts[step["host"]]
     if host.cluster:
-        _need(host.node not in model.clusters[host.cluster].up, step, "8: the node still serves")
+        _need(host.node not in model.clusters[host.cluster].up, step, "8: the node is still in service")
     chain = tuple(key for key in host.chain if not kind_of(updates.by_id[key]).only_restarts)
     model.change_host(host.name, restart_pending=False, chain=chain)
 
@@ -196,7 +196,7 @@ def _upgrade(model: Model, step: Step, updates: Updates) -> None:
 def _hold(model: Model, step: Step, updates: Updates) -> None:
     cluster = model.clusters[step["cluster"]]
     group, nodes = cluster.groups[step["group"]], tuple(step["nodes"])
-    _need(group.owner in nodes, step, f"{group.owner} owns it and would be no possible owner")
+    _need(group.owner in nodes, step, f"{group.owner} owns it and would not be a possible owner")
     _need(set(nodes) <= set(group.hold_found), step, "a node would be added that never was a possible owner")
     old = too_old(model, cluster.name, group, nodes) if group.upgraded else []
     _need(not old, step, f"{old} are not updated")

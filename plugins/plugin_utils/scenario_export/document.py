@@ -18,13 +18,13 @@ _LONGEST = 1000
 """Maximum length of a sentence on the real servers, which may contain texts from them."""
 #: The explanations above the parts of the file.
 ABOUT = {
-    "update": "What the night brings; it is played at once, without waiting (speed: 0).",
+    "update": "What happens during the run; it is played without waiting (speed: 0).",
     "controllers": "Domain controllers. The first holds the lab's share with the packages.",
-    "packages": "The packages of the site: names of their files, and their sizes in bytes.",
-    "settings": "What the inventory says of the run. How servers are reached, accounts and passwords stay there.",
-    "hosts": "The servers, by their computers' names. free_mb: megabytes; backups: hours; clock_skew: seconds.",
+    "packages": "Your packages: their file names, and their sizes in bytes.",
+    "settings": "The run's settings from the inventory. Connection settings, accounts and passwords are not copied.",
+    "hosts": "The servers, by computer name. free_mb: megabytes; backups: hours; clock_skew: seconds.",
     "clusters": "Server clusters: who owns which group, and may own it.",
-    "dags": "Availability groups: the copies of each database in the order of their activation preference.",
+    "dags": "DAGs: the copies of each database in the order of their activation preference.",
     "databases": "Databases without copies.",
 }
 HEAD = """\
@@ -49,7 +49,11 @@ def document(estate: Written, left_out: Sequence[str], *, when: str, name: str) 
     """Return the text of the file. ``left_out``: what the estate does not contain of the servers, as sentences."""
     lines = HEAD.format(when=when, name=name).splitlines()
     if left_out:
-        lines += ["#", "# Not as on the real servers:", *(f"# - {for_person(each, _LONGEST)}" for each in left_out)]
+        lines += [
+            "#",
+            "# Differences from the real servers:",
+            *(f"# - {for_person(each, _LONGEST)}" for each in left_out),
+        ]
     lines.append("---")
     for key, value in estate.items():
         if key in ABOUT:

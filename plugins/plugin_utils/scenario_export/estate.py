@@ -238,12 +238,12 @@ def not_modelled(seen: ObservedServers) -> list[str]:
 def _not_modelled(seen: ObservedServers) -> Iterator[str]:
     yield from (f"{name} is not in the model: {why}" for name in seen.hosts if (why := seen.missing(name)))
     for group, computers in groups.left_out(seen, Names(seen)).items():
-        yield f"{group} is in the model without {', '.join(computers)}, of which this run reads nothing."
+        yield f"{group} is in the model without {', '.join(computers)}, which this run does not read."
     for key in (each["id"] for each in seen.updates if kind_of(each).by_tasks):
-        yield f"{key}: a tool of the lab takes the place of what installs it on the servers."
+        yield f"{key}: a lab tool replaces its installer."
     if begun := [name for name, each in seen.usable_hosts.items() if server_state(each).unit_begun]:
-        yield f"An earlier run has left work to finish on {', '.join(begun)}: the model begins without its notes."
+        yield f"An earlier run has left work to finish on {', '.join(begun)}: the model begins without its state files."
     unknown = sorted({number for number in _numbers(seen) if number and number not in LANGUAGES})
     if unknown:
-        yield "The model's Windows speaks English: the lab knows no other languages but German and Italian."
+        yield "The model's Windows is English: the only other languages in the lab are German and Italian."
     yield from (f"{words}." for words in describe_replaced_settings(seen))

@@ -47,17 +47,17 @@ SAID_OTHERWISE = frozenset(
 #: Custom parts of a run that the lab cannot simulate, and what happens instead.
 REPLACED = {
     "start_after": "",
-    "stop_after": "the end of the maintenance window does not count",
+    "stop_after": "the end of the maintenance window is ignored",
     "hooks": "",
-    "step_tasks": "the collection's own steps take the place of your task files",
-    "rotation_state_tasks": "a balancer of the lab takes the place of yours",
+    "step_tasks": "the collection's own steps replace your custom tasks",
+    "rotation_state_tasks": "the lab's load balancer replaces yours",
     "rotation_leave_tasks": "",
     "rotation_join_tasks": "",
-    "upgrade_command": "a tool of the lab upgrades the virtual servers",
-    "connector_command": "the setup of Active Directory Connector is one of the lab",
+    "upgrade_command": "a lab tool upgrades the virtual servers",
+    "connector_command": "the lab simulates the setup of Active Directory Connector",
     "connector_source": "",
     "connector_maps": "",
-    "addon_commands": "a person of the lab runs the setup of the add-ons",
+    "addon_commands": "a simulated operator runs the setup of the add-ons",
     "addon_source": "",
 }
 

@@ -21,12 +21,12 @@ APPROVED = "approved_plan"
 OWN = "exchange_roll_"
 _FOUND = frozenset({"exchange_roll_rotation"})
 _RESERVED = (
-    f"A variable of your own needs another name: {PREFIX} is reserved for the settings that"
-    " `ansible-doc -t role mailops.exchange.exchange_roll` lists."
+    f"Rename your own variable: {PREFIX} is reserved for the settings that `ansible-doc -t role "
+    "mailops.exchange.exchange_roll` lists."
 )
 AS_IT_STANDS = (
-    "If it is meant as it stands, write {0}: !unsafe '...' in a YAML file; anywhere else put {{% raw %}} before and"
-    " {{% endraw %}} after it."
+    "To use it literally, write {0}: !unsafe '...' in a YAML file; anywhere else put {{% raw %}} before and {{% "
+    "endraw %}} after it."
 )
 _NAMED = 4
 _A_SLIP = 0.93

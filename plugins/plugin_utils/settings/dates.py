@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
-FORM = "2026-11-22 04:00, or with its zone 2026-11-22 04:00+01:00"
+FORM = "2026-11-22 04:00, or with a time zone 2026-11-22 04:00+01:00"
 _WRITTEN = re.compile(
     r"(?P<year>\d{4})-(?P<month>\d{1,2})-(?P<day>\d{1,2})"
     r"(?:[T ](?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?)?"
@@ -44,7 +44,7 @@ class Moment:
         """
         seconds = self.at.timestamp()
         if not self.has_zone and datetime.fromtimestamp(seconds) != self.at:
-            raise InvalidDate(f"clocks are put forward in that night, so {self.at:%H:%M} does not exist")
+            raise InvalidDate(f"daylight saving time starts that night, so {self.at:%H:%M} does not exist")
         return seconds
 
     def is_ambiguous(self) -> bool:
@@ -84,7 +84,7 @@ def window(written: Any) -> float:
     """Return epoch seconds of one end of a maintenance window, which needs a time of day. Raises InvalidDate."""
     moment = read(written)
     if moment.whole_day:
-        raise InvalidDate("the time of the day is missing")
+        raise InvalidDate("the time of day is missing")
     return moment.to_epoch_seconds()
 
 
@@ -102,7 +102,7 @@ def _zone(text: str | None) -> Any:
     try:
         return datetime.fromisoformat(f"2000-01-01T00:00{text}").tzinfo
     except ValueError:
-        raise InvalidDate(f"there is no zone {text}") from None
+        raise InvalidDate(f"there is no time zone {text}") from None
 
 
 def _other_form(text: str) -> Moment:

@@ -76,7 +76,7 @@ def inventory(
         ("exchange2003-sp2", "the update to install"),
     )
     update = newest if today else older
-    logon = ("kerberos", "it proves the servers, too; ntlm does not") if kerberos else ("ntlm", "or kerberos")
+    logon = ("kerberos", "it also authenticates the servers; ntlm does not") if kerberos else ("ntlm", "or kerberos")
     # Windows Server 2003 and earlier have no PowerShell that Ansible's own connections could use.
     connection = (
         (
@@ -89,15 +89,15 @@ def inventory(
     )
     variables = (
         *connection,
-        ("ansible_user", _with_realm(user), "the password is asked for with -k, and kept nowhere"),
+        ("ansible_user", _with_realm(user), "-k prompts for the password; it is not stored"),
         ("mailops_exchange_update", *update),
         ("mailops_exchange_catalogue", [PACKAGES], "Microsoft's packages, as they were downloaded"),
         ("mailops_exchange_directory", directory, ""),
     )
     return "\n".join(
         [
-            f"# The Exchange servers that Active Directory showed on {day}. Change here what you want:",
-            "# `ansible-playbook mailops.exchange.begin` leaves this file alone, and says which servers are new.",
+            f"# The Exchange servers found in Active Directory on {day}. You can edit this file:",
+            "# `ansible-playbook mailops.exchange.begin` does not overwrite it, and reports new servers.",
             "exchange_servers:",
             *_group_lines(servers, by_version=not today),
             "  vars:",

@@ -41,23 +41,21 @@ def inventory_name(server: Mapping[str, Any]) -> InventoryName:
     name, address = host_name(server["name"]), dns_name(server["fqdn"])
     elsewhere = server.get("elsewhere")
     shown, told = for_person(server["name"]), for_person(elsewhere or server["fqdn"])
-    no_address = "is in no domain of the forest" if elsewhere else "is no name in DNS"
+    no_address = "is not in a domain of the forest" if elsewhere else "is not a DNS name"
     if name and address:
         return InventoryName(name, address, "")
     if address:
-        why = f'{address} is called "{shown}" in Active Directory, which cannot be the name of a host.'
+        why = f'{address} is called "{shown}" in Active Directory, which is not a valid host name.'
         return InventoryName(address, address, why)
     if name:
-        why = f'has "{told}" as the address of {name}, which {no_address}.' if told else f"has no address of {name}."
-        how = f"It is reached as {name}: where DNS does not know that, write ansible_host."
+        why = f'has "{told}" as the address of {name}, which {no_address}.' if told else f"has no address for {name}."
+        how = f"It is reached as {name}: if DNS cannot resolve that, set ansible_host."
         if elsewhere:
-            how = f"Where you know that it is right, write it as ansible_host. Until then it is reached as {name}."
+            how = f"If you know that it is correct, set it as ansible_host. Until then it is reached as {name}."
         return InventoryName(name, None, f"Active Directory {why} {how}")
     why = f'its address "{told}" {no_address}' if told else "it has no address there"
-    what = f'a server is called "{shown}" in Active Directory, which cannot be the name of a host, and {why}'
-    return InventoryName(
-        None, None, f"Left out: {what}. Find out what it is; if it is yours, add it by its name in DNS."
-    )
+    what = f'a server is called "{shown}" in Active Directory, which is not a valid host name, and {why}'
+    return InventoryName(None, None, f"Left out: {what}. Find out what it is; if it is yours, add it by its DNS name.")
 
 
 def host_name(told: object) -> str | None:

@@ -13,8 +13,8 @@ from .spec import PREFIX
 
 HOSTS = f"{PREFIX}hosts"
 WHERE_HOSTS_COUNTS = (
-    f"Ansible chooses the servers before it reads the inventory's variables, so give {HOSTS} as an extra variable"
-    " (-e, or the variables of a job template in AWX), or put the servers into the group exchange_servers."
+    f"Ansible chooses the servers before it reads the inventory's variables, so pass {HOSTS} as an extra variable "
+    "(-e, or the variables of a job template in AWX), or put the servers into the group exchange_servers."
 )
 
 

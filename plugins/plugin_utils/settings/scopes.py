@@ -41,7 +41,7 @@ SERVER = frozenset(
     }
 )
 """Settings that count for each server. So do all settings of the connections."""
-_WITH_HOSTS = "An entry applies to certain servers by its key hosts."
+_WITH_HOSTS = "Use the key hosts to limit an entry to certain servers."
 _HINTS = {
     "update": "To give some servers another update, run them separately with --limit.",
     "statements": _WITH_HOSTS,
@@ -69,7 +69,7 @@ def check(servers: Mapping[str, Iterable[Given]]) -> Iterator[dict[str, str]]:
                 values.append(value)
                 told.append(_describe(rules, value, own.get(name), host))
         if len(values) > 1:
-            remedy = f"It holds for the whole run: give all servers the same value. {_HINTS.get(name, '')}"
+            remedy = f"It applies to the whole run: give all servers the same value. {_HINTS.get(name, '')}"
             yield {"host": "", "what": f"{PREFIX}{path} is {' and '.join(told)}", "remedy": remedy.strip()}
 
 
@@ -88,7 +88,7 @@ def value_of(name: str, variables: Mapping[str, Given]) -> Any:
 def _describe(rules: Setting, value: Any, given: Given | None, host: str) -> str:
     """Return a server's value for a message, with its place. A secret or long value is not shown."""
     if value in (None, [], {}):
-        return f"not given for {host}"
+        return f"not set for {host}"
     shown = "given" if rules.secret or len(repr(value)) > _SHOWN else repr(value)
     place = f" ({given.place})" if given and given.place else ""
     return f"{shown} for {host}{place}"

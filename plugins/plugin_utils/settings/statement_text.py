@@ -28,9 +28,9 @@ def read(text: str, now: datetime) -> list[dict[str, str]]:
     who, _colon, gates = (part.strip() for part in text.rpartition(":"))
     names = re.findall(r"[^\s,;]+", gates)
     if not who or not names:
-        raise ValueError(f"{text!r} does not say who states what; {FORM} is expected")
+        raise ValueError(f"{text!r} does not say who confirms what; {FORM} is expected")
     when = now.isoformat(sep=" ", timespec="minutes")
-    return [{"gate": name, "who": who, "when": when, "what": "Stated with the command."} for name in names]
+    return [{"gate": name, "who": who, "when": when, "what": "Confirmed on the command line."} for name in names]
 
 
 def is_placeholder(text: str) -> bool:

@@ -20,7 +20,7 @@ _TAB = re.compile(r"^ *\t\s*\S", re.MULTILINE)
 _TAGS = re.compile(r"!(unsafe|vault)\b")
 
 
-OWN_FOLDER = "Work in a folder below your home directory: mkdir -p ~/exchange && cd ~/exchange"
+OWN_FOLDER = "Work in a folder under your home directory: mkdir -p ~/exchange && cd ~/exchange"
 
 
 def ignored_configuration(folder: Path) -> str:
@@ -28,8 +28,8 @@ def ignored_configuration(folder: Path) -> str:
     if os.environ.get("ANSIBLE_CONFIG") or not folder.stat().st_mode & stat.S_IWOTH:
         return ""
     return (
-        f"every user can write to {folder}, so Ansible ignores the ansible.cfg in it (in WSL, that is so on every drive"
-        " of Windows, such as /mnt/c)"
+        f"every user can write to {folder}, so Ansible ignores the ansible.cfg in it (in WSL, this applies to every "
+        "Windows drive, such as /mnt/c)"
     )
 
 
@@ -44,7 +44,7 @@ def hint(group: str, groups: Iterable[str], sources: Iterable[str], folder: Path
         if source.is_file() and source.suffix in (".yml", ".yaml", ".json") and (wrong := _wrong(source)):
             return wrong
     near = nearest(group, sorted(set(groups) - {group, "all", "ungrouped"}))
-    return f"It has the group {near}: call it {group}, capitals count." if near else ""
+    return f"It has the group {near}: rename it to {group} (names are case-sensitive)." if near else ""
 
 
 def _wrong(path: Path) -> str:
@@ -58,7 +58,7 @@ def _wrong(path: Path) -> str:
         return f"{path} is written in UTF-16, which Ansible does not read. {SAVE_AS_UTF8}"
     if tab := _TAB.search(text):
         line = text.count("\n", 0, tab.start()) + 1
-        return f"{path}, line {line}, is indented with a tab, which Ansible does not read: use blanks."
+        return f"{path}, line {line}, is indented with a tab, which Ansible does not read: use spaces."
     try:
         parse(as_yaml(text))
     except YamlMistake as error:

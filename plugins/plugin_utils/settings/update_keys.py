@@ -39,8 +39,8 @@ def update_keys(written: str, known: Mapping[str, Mapping[str, Any]]) -> list[st
     elif not found and (is_release(written) or _LIKE_A_RELEASE.match(plain)):
         names = sorted(set(releases.values()))
         near = nearest(written, _of_its_month(written, [*names, NEWEST]))
-        remedy = f"{did_you_mean(near)}The last ones are {', '.join(names[-3:])}; a catalogue file can add others"
-        raise Refused(f"the catalogue knows no update {written}", remedy=remedy)
+        remedy = f"{did_you_mean(near)}The latest are {', '.join(names[-3:])}; a catalogue file can add others"
+        raise Refused(f"the catalogue has no update {written}", remedy=remedy)
     found = found or [update_key(written, known)]
     for entry in (known[key] for key in found):
         if entry.get("instead"):
@@ -59,7 +59,7 @@ def _packaged_updates(known: Mapping[str, Mapping[str, Any]], last: Iterable[str
     if not there:
         raise Refused(
             f"{FOLDER} stands for all updates with a package, and there is none",
-            remedy="Put Microsoft's downloads into a folder, and name that in mailops_exchange_catalogue",
+            remedy="Put Microsoft's downloads into a folder, and specify it in mailops_exchange_catalogue",
         )
     whole = [known[key] for key in there if kind_of(known[key]).whole]
     for key in last:
@@ -87,16 +87,16 @@ def update_key(written: str, known: Mapping[str, Mapping[str, Any]]) -> str:
         return found[0]
     if found:
         remedy = f"Use the key of one of them: {_list(found)}"
-        raise Refused(f"{written} is the article of several updates", remedy=remedy)
+        raise Refused(f"{written} is the KB article of several updates", remedy=remedy)
     like = nearest(written, _of_its_month(written, known))
     if like is None and _plain(written)[:1] in ("k", "q"):
         article = nearest(written, sorted({entry["kb"] for entry in known.values() if entry.get("kb")}))
         if article:
             raise Refused(
-                f"the catalogue knows no update {written}", remedy=f"{did_you_mean(article)}It knows {_list(known)}"
+                f"the catalogue has no update {written}", remedy=f"{did_you_mean(article)}It knows {_list(known)}"
             )
     raise Refused(
-        f"the catalogue knows no update {written}", remedy=did_you_mean(like) + _of_product(written, like, known)
+        f"the catalogue has no update {written}", remedy=did_you_mean(like) + _of_product(written, like, known)
     )
 
 
@@ -130,8 +130,8 @@ def _of_product(written: str, like: str | None, known: Mapping[str, Mapping[str,
         product = "5.5" if named[0] in ("55", "5.5") else named[0]
     keys = [key for key, entry in known.items() if product is not None and entry.get("product") == product]
     if not keys:
-        return f"It knows {_list(known)}; name a catalogue file with entries of your own"
-    return f"For Exchange {str(product).upper()} it knows {_list(keys)}; a catalogue file can add others"
+        return f"It has {_list(known)}; specify a catalogue file with your own entries"
+    return f"For Exchange {str(product).upper()} it has {_list(keys)}; a catalogue file can add others"
 
 
 def _list(keys: Any) -> str:

@@ -32,13 +32,13 @@ _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 # Results of "C:\tools" and "CONTOSO\exadmin" in double quotes. The text may have several lines.
 _ESCAPED = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]|(?<![A-Za-z])[A-Za-z]:[\t\n\r]\S")
 _MAILBOX = re.compile(r"[!-;=?A-~]+@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*", re.ASCII)
-_BACKSLASH = "a backslash in double quotes means another character to YAML"
+_BACKSLASH = "YAML treats a backslash in double quotes as an escape character"
 _AGAIN = (
-    "Write it in single quotes. In AWX, start the playbook mailops.exchange.awx again: from then on credentials pass on"
-    " what was typed."
+    "Write it in single quotes. In AWX, run the playbook mailops.exchange.awx again: from then on credentials pass "
+    "on what was typed."
 )
 _SERVER_PATHS = ("connector_source", "addon_source", "share")
-_ON_SERVER = r"a path of the server ('D:\updates') or of a share ('\\server\updates'), in single quotes"
+_ON_SERVER = "a path on the server ('D:\\updates') or on a share ('\\\\server\\updates'), in single quotes"
 
 
 @dataclass(frozen=True)
@@ -118,7 +118,7 @@ def _read(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) -> 
 def _format_value(value: Any) -> str:
     """Return a value as it was written, as far as that is still known."""
     if isinstance(value, bool):
-        return f"{str(value).lower()} (which YAML makes of a bare {'yes or on' if value else 'no or off'}, too)"
+        return f"{str(value).lower()} (YAML's reading of an unquoted {'yes or on' if value else 'no or off'})"
     if isinstance(value, str):
         # Show a short text exactly, because YAML makes a new line of the \n in "C:\new".
         text = value.strip() if len(value) <= _LONGEST else " ".join(value.split())
@@ -136,7 +136,7 @@ def _text(setting: Setting, value: Any) -> str | None:
     if setting.no_log and isinstance(value, bool | float | date):
         # A whole number is usually what was written.
         kind = "yes or no" if isinstance(value, bool) else "a number" if isinstance(value, float) else "a date"
-        raise _Changed(f"it has arrived without quotes, and YAML has made {kind} of it")
+        raise _Changed(f"it is not quoted, so YAML read it as {kind}")
     if isinstance(value, date):
         return value.isoformat()
     if isinstance(value, Mapping | Sequence) and not isinstance(value, str):
@@ -245,8 +245,8 @@ def _from_text(text: str) -> Any:
         return yaml.load(text, LimitedLoader)
     except yaml.YAMLError as error:
         # Leave out the text itself, which may contain a password.
-        why = getattr(error, "problem", None) or "it is no YAML"
-        raise _Wrong(f"{why} (a path of Windows needs single quotes)") from None
+        why = getattr(error, "problem", None) or "it is not valid YAML"
+        raise _Wrong(f"{why} (a Windows path needs single quotes)") from None
 
 
 def _window(text: str) -> str:

@@ -46,11 +46,11 @@ def _no_exchange(system: Mapping[str, Any]) -> tuple[str, str]:
     does not support that.
     """
     if system.get("name") != "unknown":
-        return "Exchange is not installed on the host.", "Take the host out of this run."
+        return "Exchange is not installed on the host.", "Remove the host from this run."
     return (
-        f"Its Windows (version {system.get('version')}, build {system.get('build')}) is not one on which this"
-        " collection knows Exchange: that is Windows Server 2012 R2 to 2025, and Server 2003 and older.",
-        "Take the host out of this run, and update it by hand; better, move its mailboxes to a newer server.",
+        f"Its Windows (version {system.get('version')}, build {system.get('build')}) is not supported. This "
+        "collection supports Exchange on Windows Server 2012 R2 to 2025, and Server 2003 and older.",
+        "Remove the host from this run, and update it manually; better, move its mailboxes to a newer server.",
     )
 
 
@@ -72,7 +72,7 @@ def find_needs(name: str, found: Mapping[str, Any], updates: Updates, problems: 
         problems.add(
             name,
             f"The server runs Exchange {product.upper()}; none of the updates ({', '.join(updates.keys)}) is for it.",
-            "Take it out of this run or add its update.",
+            "Remove it from this run or add its update.",
         )
         return None
     alone = exchange.get("role") == "tools"
@@ -154,10 +154,10 @@ def _phases(name: str, found: Mapping[str, Any], updates: Updates, problems: Pro
             log = path.replace("{folder}", folder).replace("{drive}\\", "") or "the installer's log"
             problems.add(
                 name,
-                f"The installer of {key} was cut off: the host went down, or the program was ended, while it ran.",
-                f"Read the end of {log} and see whether the Exchange services of the host start. Run the update's "
-                f"setup once more by hand until it ends without an error, delete the folder {folder} on the host, and"
-                " start the run again: it goes on from what it finds.",
+                f"The installer of {key} was interrupted: the host went down, or the process was killed.",
+                f"Read the end of {log} and check whether the host's Exchange services start. Run the update's setup "
+                f"manually until it succeeds, delete the folder {folder} on the host, and rerun: the run resumes "
+                "from what it finds.",
             )
     return phases
 
@@ -200,8 +200,8 @@ class Chain:
         if last and self.level.service_pack > int(last["result"]["service_pack"]):
             self.problems.add(
                 self.host,
-                f"The server already has {levels.words_of(self.level.service_pack)}, which is beyond {last['id']}.",
-                "Take the server out of this run.",
+                f"The server already has {levels.words_of(self.level.service_pack)}, which is newer than {last['id']}.",
+                "Remove the server from this run.",
             )
             return ()
         for number, entry in enumerate(entries):
@@ -287,8 +287,8 @@ class Chain:
             self.problems.add(
                 self.host,
                 f"{entry['id']} is only for Small Business Server, and the server is not one.",
-                "Take the server out of this run, or name the service pack of Exchange as well: then each server gets "
-                "the one that is for it.",
+                "Remove the server from this run, or also specify the Exchange service pack: then each server gets "
+                "the one that applies to it.",
             )
             return False
         if undecided := cumulative.missing_choices(entry):
@@ -331,7 +331,7 @@ class Chain:
         self.problems.add(
             self.host,
             f"{entry['id']} is for {level or 'the level of the server'}, which {pack} replaces in the same run.",
-            f"Take {entry['id']} out of this run, or name the hotfix for the new service pack, after {pack}.",
+            f"Remove {entry['id']} from this run, or specify the hotfix for the new service pack, after {pack}.",
         )
 
     def _require(self, entry: Update, need: Mapping[str, Any]) -> bool:
@@ -342,7 +342,7 @@ class Chain:
         if wanted is None:
             self.problems.add(
                 self.host,
-                f"{entry['id']} asks for {need['update']} first, which is not in the catalogue.",
+                f"{entry['id']} requires {need['update']} first, which is not in the catalogue.",
                 f"Add the entry of {need['update']} to a catalogue file.",
             )
             return False
@@ -369,6 +369,6 @@ def _missing(entry: Update, wanted: Update) -> tuple[str, str]:
     restart = " and restart the host" if wanted.get("restart") == "always" else ""
     return (
         f"{what}{title} is missing on the host; {entry['id']} needs it there first.",
-        f"Name its package (package.path of {wanted['id']} in a catalogue file): then this run installs it "
-        f"before {entry['id']}. Or install it yourself{restart}; then start again.",
+        f"Specify its package (package.path of {wanted['id']} in a catalogue file): then this run installs it before "
+        f"{entry['id']}. Or install it yourself{restart}; then rerun.",
     )

@@ -18,8 +18,10 @@ from .security import parts
 
 _QUESTIONS = {
     "diagnostic_data": "whether Exchange sends diagnostic data to Microsoft (true or false)",
-    "extended_protection": "whether it switches on Extended Protection (true, false, or except_ews for all but EWS at"
-    " the front end), which blocks clients if a device between them and the server ends TLS",
+    "extended_protection": (
+        "whether it enables Extended Protection (true, false, or except_ews for all but EWS at the front end), which "
+        "blocks clients if a device between them and the server terminates TLS"
+    ),
 }
 """The choices that a setup needs from the operator: key below ``choices`` -> the question."""
 CHOICES = {"diagnostic_data": (True, False), "extended_protection": (True, False, "except_ews")}
@@ -88,11 +90,11 @@ def no_upgrade_path(update: Mapping[str, Any], product: str, build: object) -> t
     if lowest is None:
         return (
             f"Exchange {product.upper()} cannot be upgraded in place to {update['title']}.",
-            "Set up new servers with it and move the mailboxes there; take this server out of the run.",
+            "Set up new servers with it and move the mailboxes there; remove this server from the run.",
         )
     return (
-        f"{update['title']} cannot be installed over build {build}: its setup asks for {lowest} or later.",
-        "Name the newest cumulative update of the server's own product before it in this run, too.",
+        f"{update['title']} cannot be installed over build {build}: its Setup requires {lowest} or later.",
+        "Also specify the newest cumulative update of the server's current version, before it in this run.",
     )
 
 
@@ -103,19 +105,19 @@ def broken_off(doing: str) -> tuple[str, str]:
     """
     if doing == "by hand":
         return (
-            "An upgrade of Exchange has broken off on the server, and no run has begun it: Exchange does not serve.",
-            "Run the same Setup.exe with /Mode:Upgrade on the server by hand until it completes, then start again."
-            " Where it says that a service is disabled, first give Exchange's services their start types back"
-            " (automatic, for those that were) and move the folder C:\\ExchangeSetupLogs away.",
+            "An Exchange upgrade that no run started was interrupted on the server: Exchange is down.",
+            "Run the same Setup.exe with /Mode:Upgrade manually on the server until it completes, then rerun. If it "
+            "reports a disabled service, first restore the start types of the Exchange services (automatic, for "
+            "those that were) and move the folder C:\\ExchangeSetupLogs away.",
         )
     if doing == "install":
         return (
-            "An installation of Exchange has broken off on the server, which only its graphical setup can go on with.",
-            "Run Setup.exe of the same medium on the server by hand until it completes, then start again.",
+            "An Exchange installation was interrupted on the server. Only the Setup wizard can resume it.",
+            "Run Setup.exe from the same installation media manually on the server until it completes, then rerun.",
         )
     return (
-        "The setup of a cumulative update has broken off on the server: Exchange does not serve until it completes.",
-        "Name that cumulative update in this run, too: its setup goes on where it broke off.",
+        "Setup of a cumulative update was interrupted on the server: Exchange is down until it completes.",
+        "Also specify that cumulative update in this run: Setup resumes where it stopped.",
     )
 
 
@@ -131,7 +133,7 @@ def missing_choices(update: Mapping[str, Any]) -> tuple[str, str] | None:
         return None
     return (
         f"The setup of {update['title']} needs a decision: {', and '.join(_QUESTIONS[name] for name in names)}.",
-        f"Write {' and '.join(names)} below choices of {update['id']} in a catalogue file.",
+        f"Set {' and '.join(names)} under choices of {update['id']} in a catalogue file.",
     )
 
 

@@ -97,7 +97,7 @@ class Due:
         """The place where it can be done, as text."""
         where = "a computer in the domain and the site of the schema master"
         if not self.needs_schema_master:
-            return "any computer of the forest that reaches the domain"
+            return "any computer in the forest that can reach the domain"
         return f"{where} ({self.home}, {self.site})" if self.home and self.site else where
 
     def commands(self, package: str = "") -> list[str]:

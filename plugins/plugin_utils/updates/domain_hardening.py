@@ -71,7 +71,7 @@ class RemainingPreparation:
         """The commands with place and rights, as text that follows a verb."""
         where = "a server that has the update"
         if self.elsewhere:
-            where = f"{self.elsewhere}, when that has a security update of May 2022 or later"
+            where = f"{self.elsewhere}, if it has a security update of May 2022 or later"
         return (
             f"{' and '.join(self.commands)} (once, as a member of {self.rights}, in a command prompt with Run as"
             f" administrator, on {where})"
@@ -121,7 +121,7 @@ def preparation_reminders(directory: Mapping[str, Any] | None, chains: Mapping[s
     if found is None or not found.domains:
         return []
     names = " and ".join(found.domains)
-    return [f"{host}: {NAME} stays open in {names} until somebody has run {found.how}." for host in found.hosts]
+    return [f"{host}: {NAME} stays unfixed in {names} until somebody has run {found.how}." for host in found.hosts]
 
 
 def _modern_updates(chain: Updates) -> list[Mapping[str, Any]]:

@@ -15,8 +15,8 @@ from collections.abc import Mapping
 from typing import Any
 
 REMEDY = (
-    "Name every computer once: take all but one of these names out of the inventory, or out of the run. The name of a "
-    "virtual server leads to the node that currently owns it; name the nodes."
+    "List every computer once: remove all but one of these names from the inventory or the run. The name of a "
+    "virtual server resolves to the node that currently owns it; list the nodes instead."
 )
 
 

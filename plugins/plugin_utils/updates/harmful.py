@@ -63,5 +63,5 @@ def _way_out(harm: Harm, update: Mapping[str, Any]) -> str:
     ways = [f"Install {update['repaired_by']} or a later update"] if update.get("repaired_by") else []
     meanwhile = str((harm.get("meanwhile") or {}).get("do") or "")
     ways += [f"{'until then ' if ways else ''}{meanwhile}"] if meanwhile else []
-    text = "; ".join(ways) or "See the update's article"
+    text = "; ".join(ways) or "See the update's KB article"
     return f"{text[:1].upper()}{text[1:]}."

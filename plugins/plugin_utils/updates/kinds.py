@@ -116,7 +116,7 @@ class Kind:
     # Rollback, see ``rollback.py``
     removal: str = "There is no uninstall: {each}."
     """A sentence on its removal. ``{each}`` stands for the text below of each update."""
-    each: str = "{them} cannot be removed again{there}"
+    each: str = "{them} cannot be removed{there}"
     """``{them}``: titles. ``{there}``: servers (" from mbx1"). ``{how}``: ``removal`` of the product's procedure."""
     restoring: str = ""
     """The rollback if it cannot be removed, as a sentence."""
@@ -174,10 +174,12 @@ _CUMULATIVE_UPDATE = Kind(
     judged_by="setup",
     resumes=True,
     own_log=False,
-    removal="There is no uninstall: {each}. What Windows offers to remove is Exchange itself, with everything on the"
-    " server.",
+    removal=(
+        "There is no uninstall: {each}. The uninstall that Windows offers removes Exchange itself, with everything "
+        "on the server."
+    ),
     restoring=_RESTORE,
-    lost="What its setup has prepared in Active Directory stays, and servers of the version before work with it.",
+    lost="The Active Directory changes of its Setup remain, and servers with the previous version work with them.",
 )
 _HOTFIX = Kind(
     name="hotfix",
@@ -211,8 +213,10 @@ _WINDOWS_HOTFIX = Kind(
     changes_directory=False,
     # V, Microsoft's articles on cumulative updates of Windows, such as KB5065425
     removal="{each}; this collection does not do it.",
-    each="{them} can be removed as far as the update's article says so: in Control Panel, or with DISM (/Online"
-    " /Remove-Package) where it is a cumulative update of Windows",
+    each=(
+        "{them} can be removed if the update's KB article says so: in Control Panel, or with DISM (/Online "
+        "/Remove-Package) for a Windows cumulative update"
+    ),
 )
 _TASKS = Kind(
     name="tasks",
@@ -220,7 +224,7 @@ _TASKS = Kind(
     of_exchange=False,
     changes_directory=False,
     removal="{each}; this collection does not do it.",
-    each="{them}: what is installed can be removed as far as each KB article or the tool's manual says so",
+    each="{them}: what is installed can be removed if its KB article or the tool's manual says so",
 )
 _RESTART = Kind(name="restart", told_by="restart", of_exchange=False, changes_directory=False)
 KINDS = (_SERVICE_PACK, _CUMULATIVE_UPDATE, _SECURITY_UPDATE, _HOTFIX, _WINDOWS_HOTFIX, _TASKS, _RESTART)

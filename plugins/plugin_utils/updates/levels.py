@@ -58,7 +58,7 @@ class Level:
     def description(self) -> str:
         """The level as text."""
         if self.unfinished:
-            return f"build {self.build}, and a setup that has broken off"
+            return f"build {self.build}, and an interrupted Setup"
         return f"build {self.build}" if security.parts(self.build) else words_of(self.service_pack)
 
     @property
@@ -71,7 +71,7 @@ class Level:
 def check_update(update: Update, problems: Problems) -> None:
     """Add everything to ``problems`` that the planner does not understand in an entry of the catalogue."""
     name, kind = str(update.get("id")), kind_of(update)
-    remedy = f"Correct the entry of {name} in the catalogue of updates."
+    remedy = f"Correct the entry of {name} in the catalogue."
     if kind.name not in NAMES:
         problems.add("", f"The update {name} is of the unknown kind {update.get('kind')!r}.", remedy)
         return
@@ -94,8 +94,8 @@ def check_update(update: Update, problems: Problems) -> None:
     if kind.for_level and upgrades_virtual_servers(update) and not result.get("build"):
         problems.add(
             "",
-            f"The hotfix {name} upgrades virtual servers, but its result names no build to recognise an upgraded one.",
-            f"Give result.build in the entry of {name} in the catalogue of updates.",
+            f"The hotfix {name} upgrades virtual servers, but its result has no build to recognize an upgraded one.",
+            f"Specify result.build in the catalogue entry of {name}.",
         )
 
 
@@ -209,7 +209,7 @@ def not_applicable_reason(update: Update, exchange: Mapping[str, Any], host: str
     return (
         f"{update['id']} is not for {host}, which has {there} on Windows {system['name']} with service pack"
         f" {system['service_pack']}",
-        "Leave the update out for this host, or choose the one for its product and system.",
+        "Omit the update for this host, or choose the one for its product and system.",
     )
 
 
@@ -244,20 +244,21 @@ def not_installable_reason(update: Update, level: Level) -> tuple[str, str] | No
     if packs and level.service_pack < min(packs):
         return (
             f"The server has {words_of(level.service_pack)}; {name} needs at least {words_of(min(packs))}.",
-            f"Install {words_of(min(packs))} on the server first, or name it before {name} in this run.",
+            f"Install {words_of(min(packs))} on the server first, or specify it before {name} in this run.",
         )
     if packs and level.service_pack not in packs:
         return (
             f"The server already has {words_of(level.service_pack)}; {name} is for "
             f"{' or '.join(words_of(pack) for pack in packs)}.",
-            "Take the server out of this run, or choose the update for its service pack.",
+            "Remove the server from this run, or choose the update for its service pack.",
         )
     fitting = [entry for entry in entries if int(entry.get("service_pack", level.service_pack)) == level.service_pack]
     lacking = [missing for entry in fitting if (missing := _lacking(entry, level))]
     if fitting and len(lacking) == len(fitting):
         return (
             f"{name} needs {lacking[0]} on the server first.",
-            f"Install {lacking[0]} on the server first, or name the update that contains it before {name} in this run.",
+            f"Install {lacking[0]} on the server first, or specify the update that contains it before {name} in this "
+            "run.",
         )
     return None
 

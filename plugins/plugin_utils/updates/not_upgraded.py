@@ -23,7 +23,7 @@ from .updates import Updates
 _INSTEAD = {
     "edge": "Set up a new Edge Transport server with it and subscribe that, then uninstall Exchange here.",
     "client_access": "Set up newer servers and send the clients there, then uninstall Exchange here.",
-    "tools": "Uninstall the management tools here, and install those of it.",
+    "tools": "Uninstall the management tools here, and install the new version.",
 }
 
 
@@ -43,7 +43,7 @@ def not_upgraded_reason(updates: Updates, product: str, build: object, role: str
     if own and set(newest.get("upgrades") or {}) <= {str(newest["product"])}:
         return None
     instead = _INSTEAD.get(str(role)) or procedure_of(product).succeeded
-    return f"stays on Exchange {product.upper()}. No setup upgrades that in place to {newest['title']}. {instead}"
+    return f"stays on Exchange {product.upper()}. It cannot be upgraded in place to {newest['title']}. {instead}"
 
 
 def why_left(updates: Updates, exchange: Mapping[str, Any], build: object) -> str | None:
@@ -69,7 +69,7 @@ def unserved_reason(updates: Updates, exchange: Mapping[str, Any]) -> tuple[str,
     if not has_no_update_for(updates, product):
         return _unfit(updates, exchange, build)
     reason = not_upgraded_reason(updates, product, build, exchange.get("role"))
-    return (f"The server {reason}", "Name an update that is for this server.") if reason else None
+    return (f"The server {reason}", "Specify an update that applies to this server.") if reason else None
 
 
 def _unfit(updates: Updates, exchange: Mapping[str, Any], build: object) -> tuple[str, str] | None:

@@ -43,7 +43,7 @@ def no_more_updates_message(product: str) -> str:
     procedure = procedure_of(product)
     until = procedure.supported_until
     return (
-        f"gets no update. Support of Exchange {product} ended on {until}; what came later was for holders of a paid"
-        f" contract, which ended, too. {procedure.succeeded} Where you have the package of its last update, put"
-        " it into the folder that mailops_exchange_catalogue names."
+        f"gets no update. Support for Exchange {product} ended on {until}; later updates needed a paid contract, "
+        f"which has also ended. {procedure.succeeded} If you have the package of its last update, put it into the "
+        "folder specified in mailops_exchange_catalogue."
     )

@@ -20,10 +20,10 @@ def not_read(found: Mapping[str, Any] | None) -> tuple[str, str]:
     """
     reason = (found or {}).get("unreachable")
     if not reason:
-        return "its task failed before, see there", "Do what that task's own message says, and start again."
+        return "an earlier task failed for it", "Follow the message of that task, and rerun."
     # Ansible puts these words before the message of the connection.
-    said = str(reason if isinstance(reason, str) else "it told nothing").removeprefix("Task failed: ")
-    again = "Start the run again when this is repaired, or take the host out of this run."
+    said = str(reason if isinstance(reason, str) else "it returned nothing").removeprefix("Task failed: ")
+    again = "Fix this and rerun, or remove the host from this run."
     return said, str((found or {}).get("remedy") or again)
 
 

@@ -19,8 +19,8 @@ from .procedures import procedure_for
 _MANY = 6
 """More hosts than this are counted instead of named."""
 _DIRECTORY = (
-    "What the service pack has changed in Active Directory comes back only with the system state of the domain"
-    " controllers."
+    "The service pack's changes to Active Directory can only be undone by restoring the system state of the domain "
+    "controllers."
 )
 
 
@@ -81,7 +81,7 @@ def _way(kind: Kind, updates: Sequence[Mapping[str, Any]], servers: Mapping[str,
     if not kind.backup_due:
         return RollbackPlan(removal, kind.restoring, kind.lost)
     directory = _DIRECTORY if any(each.active_directory for each in procedures) else ""
-    useless = "cannot be restored to" if any(each.backups_lost for each in procedures) else "may be of no use on"
+    useless = "cannot be restored to" if any(each.backups_lost for each in procedures) else "may be unusable on"
     return RollbackPlan(
         removal,
         kind.restoring,

@@ -128,7 +128,7 @@ def unfit(entries: Sequence[Mapping[str, Any]], build: object, cumulative: str |
     return (
         f"{names} is for {' and '.join(made_for)}; the server has {cumulative or 'another one'} (build {build}).",
         "Install a newer cumulative update on the server first"
-        + (f", or name also the last security update for its own: {own}." if own else "."),
+        + (f", or also specify the last security update for its current one: {own}." if own else "."),
     )
 
 
@@ -161,5 +161,5 @@ def newer_update_installed(update: Mapping[str, Any], build: object) -> tuple[st
         return None
     return (
         f"The server already has build {build}, which is newer than {update['id']} ({update['result']['build']}).",
-        f"Take the server out of this run, or name {NEWEST}.",
+        f"Remove the server from this run, or specify {NEWEST}.",
     )

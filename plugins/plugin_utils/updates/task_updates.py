@@ -94,7 +94,7 @@ def failed_check(entry: Mapping[str, Any], row: Mapping[str, Any]) -> tuple[str,
     answer = row.get("answer")
     if not answer or (_said(answer) is not None and not answer.get("problem")):
         return None
-    what = f"Whether the server needs {entry['id']} is not known"
+    what = f"It is unknown whether the server needs {entry['id']}"
     if answer.get("problem"):
         return f"{what}: {str(answer['problem']).rstrip('.')}.", answer.get("remedy") or "Remove the cause, and rerun."
     return (

@@ -14,7 +14,7 @@ from typing import Any
 
 _PLACES = {
     "schema": "rangeUpper of ms-Exch-Schema-Version-Pt in the schema",
-    "organization": "objectVersion of the organisation",
+    "organization": "objectVersion of the organization",
     "domain": "objectVersion of Microsoft Exchange System Objects in the domain",
 }
 READER = "the account that reads the directory"
@@ -23,10 +23,10 @@ READER = "the account that reads the directory"
 def without_exchange() -> tuple[str, str]:
     """Return the problem that the forest has no Exchange organisation, or that the account cannot see it."""
     return (
-        "the directory was read, and its forest has no Exchange organisation (CN=Microsoft Exchange,CN=Services in its"
-        " configuration is missing or empty)",
-        "Name a domain controller of the forest in which Exchange is (mailops_exchange_directory: uri). If it already"
-        " is that one, the account cannot see the organisation: let it read the configuration of Exchange.",
+        "the directory was read, and its forest has no Exchange organization (CN=Microsoft Exchange,CN=Services in "
+        "its configuration is missing or empty)",
+        "Specify a domain controller in the Exchange forest (mailops_exchange_directory: uri). If you already did, "
+        "the account cannot see the organization: give it read access to the Exchange configuration.",
     )
 
 
@@ -35,8 +35,8 @@ def unreadable(parts: Iterable[str], user: str = READER) -> tuple[str, str]:
     places = " and ".join(_PLACES[part] for part in parts)
     return (
         f"{user} may not read {places}",
-        "Use another account to read the directory (mailops_exchange_directory: user, password), or give this one the"
-        " right to read all properties there. To check by hand, open ADSI Edit as an administrator of Exchange.",
+        "Use another account to read the directory (mailops_exchange_directory: user, password), or give this one "
+        "the right to read all properties there. To check manually, open ADSI Edit as an Exchange administrator.",
     )
 
 

@@ -82,10 +82,10 @@ class Updates:
         for entry in entries:
             levels.check_update(entry, problems)
         if not self.given:
-            problems.add("", "No update was named.", "Name at least one update of the catalogue.")
+            problems.add("", "No update was specified.", "Specify at least one update from the catalogue.")
         for number, entry in enumerate(self.given):
             if any(entry.get("id") == other.get("id") for other in self.given[:number]):
-                problems.add("", f"The update {entry.get('id')} is named twice.", "Name each update once.")
+                problems.add("", f"The update {entry.get('id')} is specified twice.", "Specify each update once.")
         self._check_order(problems)
 
     def _check_order(self, problems: Problems) -> None:
@@ -100,8 +100,8 @@ class Updates:
                 if entry.get("product") == later.get("product") and numbers[0] >= numbers[1]:
                     problems.add(
                         "",
-                        f"{later['id']} is named after {entry['id']}, which contains it.",
-                        f"Name {later['id']} before {entry['id']}, or not at all.",
+                        f"{later['id']} is specified after {entry['id']}, which contains it.",
+                        f"Specify {later['id']} before {entry['id']}, or omit it.",
                     )
 
     @cached_property

@@ -128,7 +128,7 @@ def emptied(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize(
     ("there", "seen", "words"),
     [
-        (False, None, "its forest has no Exchange organisation"),
+        (False, None, "its forest has no Exchange organization"),
         (True, ({"schema": 17003, "organization": None, "domain": 1}, ["organization"]), "may not read objectVersion"),
         (True, (dict.fromkeys(["schema", "organization", "domain"]), []), "holds 0 servers."),
     ],

@@ -49,4 +49,4 @@ def test_one_of_which_nobody_tells_whether_it_is_mounted_is_not_dismounted() -> 
         and is_at_database_limit(dag, "EX1")
     )
     (what,) = [each.what for each in objections(dag, "EX1")]
-    assert what.startswith("Other has no copy but that on EX1")
+    assert what.startswith("Other has its only copy on EX1")

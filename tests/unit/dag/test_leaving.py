@@ -35,8 +35,8 @@ def test_keys_of_a_later_release_do_no_harm() -> None:
     ("copy", "reason"),
     [
         ({"status": "FailedAndSuspended"}, "its status is FailedAndSuspended"),
-        ({"copy_queue": 10}, "10 logs are still to be copied to it"),
-        ({"replay_queue": 50}, "50 logs are still to be replayed there"),
+        ({"copy_queue": 10}, "its copy queue has 10 logs"),
+        ({"replay_queue": 50}, "its replay queue has 50 logs"),
         ({"lag": 604800.0}, "it is a lagged copy"),
         ({"activation_suspended": True}, "its activation is suspended"),
         ({"index": "Crawling"}, "its content index is Crawling"),
@@ -111,7 +111,7 @@ def about(found: dict[str, Any], copies_left: int | None = None) -> list[str]:
 def test_two_copies_stay_where_there_are_more_than_two() -> None:
     found = plain(3, {})
     found["databases"]["DB01"] = database("123", EX3={"status": "Failed"})
-    told = ["DB01 would keep 1 of the 2 copies that have to be left (EX3: its status is Failed)."]
+    told = ["DB01 would keep 1 of the 2 required copies (EX3: its status is Failed)."]
     assert about(found) == told
     assert about(found, copies_left=1) == []
 
@@ -127,7 +127,7 @@ def test_a_lagged_copy_is_not_counted_on() -> None:
 def test_no_word_lets_a_database_go_without_any_copy_that_can_serve(copies_left: int | None) -> None:
     found = plain(3, {})
     found["databases"]["DB01"] = database("12", EX2={"status": "Seeding"})
-    assert about(found, copies_left) == ["DB01 would keep no copy that can serve (EX2: its status is Seeding)."]
+    assert about(found, copies_left) == ["DB01 would keep no copy that can be activated (EX2: its status is Seeding)."]
 
 
 def test_a_database_without_copies_is_away_by_the_word_of_the_operator_only() -> None:
@@ -135,7 +135,7 @@ def test_a_database_without_copies_is_away_by_the_word_of_the_operator_only() ->
     assert (
         about(found)
         == about(found, 1)
-        == ["Archive has no copy but that on EX1: its users have no mail while EX1 is away."]
+        == ["Archive has its only copy on EX1: its users have no mail while EX1 is down."]
     )
     assert about(found, copies_left=0) == []
 
@@ -143,7 +143,7 @@ def test_a_database_without_copies_is_away_by_the_word_of_the_operator_only() ->
 def test_a_database_needs_room_elsewhere() -> None:
     found = plain(2, {"DB01": "12", "DB02": "21"})
     found["members"]["EX2"]["max_active"] = 1
-    assert about(found) == ["DB01 is active on EX1, and EX2 may have no more active databases."]
+    assert about(found) == ["DB01 is active on EX1, and EX2 cannot take more active databases."]
     moved = group(found).change_member("EX2", max_active=2).move("DB01", "EX2")
     assert moved.active_on("EX2") == ["DB01", "DB02"] and objections(moved, "EX1") == []
 
@@ -162,9 +162,9 @@ def test_a_member_that_never_comes_back_holds_nobody_up() -> None:
 @pytest.mark.parametrize(
     ("members", "copies", "reason"),
     [
-        (4, "13", "DB01 would keep no copy that can serve"),
+        (4, "13", "DB01 would keep no copy that can be activated"),
         (4, "123", "DB01 would keep 1 of the 2 copies"),
-        (3, "12", "loses its majority"),
+        (3, "12", "loses quorum"),
     ],
 )
 def test_nor_does_it_cost_the_majority_or_a_database(members: int, copies: str, reason: str) -> None:

@@ -105,7 +105,7 @@ def test_the_newest_are_called_by_what_is_for_the_servers() -> None:
     [
         ("exchange-2024-11-su", "was withdrawn: it stops transport rules", "Name exchange-2024-11-su-v2"),
         ("exchange2019-cu14-kb5044062", "was withdrawn", "exchange-2024-11-su-v2"),
-        ("exchange-2031-01-su", "knows no update exchange-2031-01-su", "exchange-2026-12-su"),
+        ("exchange-2031-01-su", "has no update exchange-2031-01-su", "exchange-2026-12-su"),
     ],
 )
 def test_what_cannot_be_meant_is_refused(written: str, message: str, remedy: str) -> None:

@@ -39,7 +39,7 @@ def test_it_is_found(text: str) -> None:
         (HASH[:40], "there are 40, which is a SHA-1"),
         (HASH[:-1], "there are 63"),
         ("to be done", "64 hexadecimal digits"),
-        (f"{HASH} a.exe\n{OTHER} b.exe", "none of them with the name E3SP2ENG.EXE"),
+        (f"{HASH} a.exe\n{OTHER} b.exe", "none with the name E3SP2ENG.EXE"),
     ],
 )
 def test_another_is_told(text: str, words: str) -> None:

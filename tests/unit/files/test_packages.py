@@ -220,7 +220,7 @@ def test_a_damaged_image_gets_a_message(folder: Path, monkeypatch: pytest.Monkey
             examine_medium(folder / "cu.iso")
         except ValueError as error:
             messages.add(str(error).partition(":")[0])
-    assert messages == {"is no image that can be read"}
+    assert messages == {"is not a readable image"}
 
 
 @pytest.mark.parametrize("error", [struct.error, AttributeError, OverflowError, RecursionError])
@@ -234,7 +234,7 @@ def test_any_error_of_a_parser_means_a_damaged_package(
     monkeypatch.setattr(media.pycdlib.PyCdlib, "open_fp", fail)
     found = examine(written(folder / NEW_FILE))
     assert (found.unsound, found.labels) == ("is incomplete, or was changed after it was signed", ())
-    with pytest.raises(ValueError, match="is no image that can be read"):
+    with pytest.raises(ValueError, match="is not a readable image"):
         examine_medium(written(folder / "cu.iso"))
 
 

@@ -94,7 +94,7 @@ def test_others_sign_too(tmp_path: Path, authority: Authority, monkeypatch: pyte
     assert signatures.signature_problem(other) == "is signed by Contoso, and not by Microsoft"
     made = Authority(tmp_path, use=x509.ExtendedKeyUsageOID.SERVER_AUTH)
     monkeypatch.setattr(signatures, "_authorities", lambda: [made.certificate])
-    assert "not for programs" in signatures.signature_problem(made.sign(a_program(tmp_path)))
+    assert "not for code signing" in signatures.signature_problem(made.sign(a_program(tmp_path)))
 
 
 @pytest.mark.parametrize("data", [b"", b"MZ", b"MZ" + bytes(200), b"no program at all"])

@@ -46,6 +46,6 @@ def test_a_mark_says_what_follows_it(text: str) -> None:
 def test_an_old_code_page_is_refused_with_the_line_and_what_to_do(tmp_path: Path, code_page: str) -> None:
     file = tmp_path / "site.yml"
     file.write_bytes("a: 1\nb: Ж\n".encode(code_page) if code_page == "cp1251" else "a: 1\nb: ü\n".encode(code_page))
-    with pytest.raises(Refused, match=f"{file}, line 2: .*old code page") as caught:
+    with pytest.raises(Refused, match=f"{file}, line 2: .*unspecified legacy code page") as caught:
         read_text(file)
     assert "UTF-8" in caught.value.remedy

@@ -81,7 +81,7 @@ def test_typographic_quotation_marks_inside_a_text_are_text() -> None:
         ("a: D:\\new #2\\x.exe\n", 1, r"'D:\new #2\x.exe'"),
         ("a: &a [*a]\n", 1, "contains itself"),
         ("a: 1\n---\nb: 1\n", 2, "another document"),
-        ("a: \0\n", 1, "no text"),
+        ("a: \0\n", 1, "not valid"),
         ("a: 1\nb: 2026-13-45\n", 2, "month"),
         ("[" * 5000, 1, "too deeply"),
     ],
@@ -96,7 +96,7 @@ def test_an_old_code_page_does_no_harm_in_a_comment() -> None:
     assert parse(decode("# Jürgen\na: 1\n".encode("cp1252"))).data == {"a": 1}
     error = mistake(decode("# Jürgen\na: für\n".encode("cp1252")))
     assert error.line == 2
-    assert "old code page" in error.text
+    assert "unspecified legacy code page" in error.text
 
 
 def test_a_hash_without_letters_is_no_number() -> None:

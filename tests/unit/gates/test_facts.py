@@ -304,8 +304,8 @@ def test_the_action_tells_the_verdict_first_and_refuses_by_it_later() -> None:
 
 def test_the_action_refuses_what_nobody_knows() -> None:
     result = run(Preflight, arguments(updates=["exchange2003-sp9"]))
-    assert result["failed"] and "knows no update exchange2003-sp9" in result["msg"]
+    assert result["failed"] and "has no update exchange2003-sp9" in result["msg"]
     result = run(Preflight, arguments(overrides=[{"gate": "everything", "reason": "hurry"}]))
-    assert result["failed"] and "there is no gate 'everything'" in result["msg"] and "gates" not in result
+    assert result["failed"] and "there is no preflight check 'everything'" in result["msg"] and "gates" not in result
     result = run(Preflight, arguments(interfering_services=["ClusSvc"]))
-    assert result["failed"] and "ClusSvc is not stopped by hand" in result["msg"]
+    assert result["failed"] and "ClusSvc must not be stopped" in result["msg"]

@@ -28,7 +28,7 @@ def rows(**databases: dict[str, Any]) -> list[tuple[str, str]]:
 )
 def test_it_is_named_and_closes_no_gate(changes: dict[str, Any], why: str) -> None:
     (information, passed) = rows(Other=changes)
-    assert information == ("information", f"no backup is asked of Other ({why})")
+    assert information == ("information", f"no backup is required for Other ({why})")
     assert passed[0] == "passed" and passed[1].startswith("the database backed up")
 
 

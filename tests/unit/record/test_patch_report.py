@@ -172,7 +172,7 @@ def test_what_is_lacking_is_said_as_one_looks_for_it() -> None:
         in_words(found["new"])
     )
     assert (found["last"]["state"], in_words(found["last"])) == ("current", "is up to date, and gets no more updates.")
-    assert "was for holders of a paid contract" in found["late"]["to_get"]
+    assert "updates needed a paid contract" in found["late"]["to_get"]
     assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last public one")[2]
     assert any("nothing (no more updates)" in line for line in table(list(found.values())))
 

@@ -190,7 +190,7 @@ def test_they_go_where_they_were_found_by_the_word_of_the_operator() -> None:
 
 def test_a_database_without_copies_waits_for_its_member() -> None:
     world = small({"DB01": "12", "Archive": "3"})
-    with pytest.raises(NoPlan, match="Archive has no copy but that on EX3") as refused:
+    with pytest.raises(NoPlan, match="Archive has its only copy on EX3") as refused:
         world.plan()
     assert "mailops_exchange_copies_left: 0" in refused.value.remedy
     plan = world.plan(copies_left=0)
@@ -270,7 +270,7 @@ def test_what_is_in_the_way_is_named_with_what_opens_it() -> None:
 
     world = small({"DB01": "12"}, 2, witness_works=False)
     (problem,) = [each for each in refused(world) if "EX1" in each["what"]]
-    assert "loses its majority" in problem["what"] and "Repair the witness server FS1" in problem["remedy"]
+    assert "loses quorum" in problem["what"] and "Repair the witness server FS1" in problem["remedy"]
 
     world = small({"DB01": "12", "DB02": "21"}, 2)
     world.dags["DAG1"]["members"]["EX2"]["max_active"] = 1
@@ -288,7 +288,7 @@ def test_no_member_is_updated_as_if_it_were_alone() -> None:
     assert world.plan()["changes"]
     world.dags = {}
     told = refused(world)
-    assert len(told) == 3 and all("availability group that was not read" in each["what"] for each in told)
+    assert len(told) == 3 and all("DAG that could not be read" in each["what"] for each in told)
 
 
 def test_one_member_alone_may_be_the_run() -> None:

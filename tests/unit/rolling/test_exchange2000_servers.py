@@ -96,7 +96,7 @@ def test_the_suite_is_refused_elsewhere() -> None:
         make_plan(world.estate(), [SUITE], {})
     assert [each["host"] for each in caught.value.problems] == ["mbx1"]
     assert "sbs2000-sp1 is only for Small Business Server" in caught.value.problems[0]["what"]
-    assert "or name the service pack of Exchange as well" in caught.value.problems[0]["remedy"]
+    assert "or also specify the Exchange service pack" in caught.value.problems[0]["remedy"]
     plan = make_plan(world.estate(), [SUITE, SP3_2000], {})
     installed = {step["host"]: step["object"] for step in plan["steps"] if step["step"] == "install_update"}
     assert installed == {"sbs1": SUITE["id"], "mbx1": SP3_2000["id"]}
@@ -162,4 +162,4 @@ def test_mixed_products_in_one_run() -> None:
     assert plan["waves"] == [["fe4"], ["owa1", "owa2"], ["web1"], ["web2"], ["mbx3", "n2"], ["n1"]]
     assert plan["sets"] == {"owa": {"hosts": ["owa1", "owa2"], "wave": 1}}
     assert plan["turns"]["mbx3"]["role"] == "exchange2003_server"
-    assert len([notice for notice in plan["notices"] if "synchronisation-key errors" in notice]) == 1
+    assert len([notice for notice in plan["notices"] if "synchronization-key errors" in notice]) == 1

@@ -167,7 +167,7 @@ def test_mobile_clients_notice_members_of_different_versions() -> None:
     world.server("fe1", front_end=True)
     plan = make_plan(world.estate(), [SP2], {})
     (notice,) = plan["notices"]
-    assert "synchronisation-key errors" in notice
+    assert "synchronization-key errors" in notice
     assert notice.endswith("That ends when all members (web1, web2) have the update.")
     assert "Mobile clients get" in runbook(plan)
     made = documents(plan, make_schedule(plan, {}), [])
@@ -309,7 +309,7 @@ def parted(**row: Any) -> Any:
 def test_a_part_of_a_set_is_not_updated() -> None:
     found = problems(parted(), [SP2])
     assert list(found) == ["web2"]
-    assert "web2 belongs to the load-balanced set web as web1 does" in found["web2"][0]
+    assert "web2 is in the load-balanced pool web as web1 does" in found["web2"][0]
     assert "--limit" in found["web2"][1] and "mailops_exchange_front_ends_done: [web2]" in found["web2"][1]
     assert problems(parted(set="mobile"), [SP2]) == {}
     assert problems(parted(), [SP2], front_ends_done=["web2"]) == {}
@@ -339,7 +339,7 @@ def test_a_set_of_two_versions() -> None:
     balanced(world, "web1", "web")
     balanced(world, "web2", "web", service_pack=2)["exchange"].update(product="2000", version="6.0", build=5762)
     found = problems(world.estate(), [SP2, SP3_2000])
-    assert "The load-balanced set web has members with Exchange 2000 and 2003: web1, web2." in found[""][0]
+    assert "The load-balanced pool web has members with Exchange 2000 and 2003: web1, web2." in found[""][0]
 
 
 def test_what_is_known_of_the_member_outside() -> None:

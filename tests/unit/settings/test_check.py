@@ -36,7 +36,7 @@ def test_a_slip_in_the_prefix_is_no_variable_of_the_site(name: str) -> None:
 
 
 def test_a_variable_of_the_site_itself_hears_that_the_prefix_is_reserved() -> None:
-    assert one("mailops_exchange_phone_of_the_desk")["remedy"].startswith("A variable of your own needs another name")
+    assert one("mailops_exchange_phone_of_the_desk")["remedy"].startswith("Rename your own variable")
 
 
 def test_only_our_variables_are_looked_at() -> None:
@@ -109,7 +109,7 @@ def test_each_mistake_in_a_list_is_told_with_its_own_line() -> None:
 
     def meaning(values: dict[str, object]) -> list[tuple[str, Mistake]]:
         asked.append(values[name])
-        return [(name, Mistake(f"{name}[1]: there is no gate no_gate", "Name one."))]
+        return [(name, Mistake(f"{name}[1]: there is no preflight check no_gate", "Name one."))]
 
     found = check({"n1": [Given(name, rows, "a.yml, line 3", items=lines)]}, meaning)
     assert asked == [[None, {"gate": "no_gate", "reason": "x"}, None]]

@@ -118,7 +118,7 @@ def test_an_address_that_is_none_is_no_template(text: str) -> None:
     content = yaml.safe_load("\n".join(lines))["exchange_servers"]["hosts"]
     assert content == {"ex1": {}, "ex2": {"ansible_host": "ex2.contoso.example"}}
     above = " ".join(line.strip(" #") for line in lines[lines.index("  hosts:") + 1 :] if line.startswith("    # "))
-    assert "as the address of ex1, which is no name in DNS" in above and "write ansible_host" in above
+    assert "as the address of ex1, which is not a DNS name" in above and "set ansible_host" in above
     assert "{" not in above
 
 
@@ -137,7 +137,7 @@ def test_a_name_that_is_none_is_told_and_no_host(text: str) -> None:
 def test_a_person_learns_of_a_server_without_an_address() -> None:
     servers = {"EX1": server("EX1", fqdn=None), "EX2": server("EX2")}
     (remark,) = first.remarks(servers)
-    assert remark.startswith("Active Directory has no address of ex1.")
+    assert remark.startswith("Active Directory has no address for ex1.")
     assert remark in " ".join(line.strip(" #") for line in written(*servers.values()).splitlines())
 
 

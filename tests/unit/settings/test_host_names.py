@@ -47,7 +47,7 @@ def test_a_name_in_dns_may_end_with_a_dot() -> None:
     ("name", "fqdn", "found", "word"),
     [
         ("EX1", "Ex1.contoso.example", ("ex1", "ex1.contoso.example"), ""),
-        ("EX1", None, ("ex1", None), "write ansible_host"),
+        ("EX1", None, ("ex1", None), "set ansible_host"),
         ("EX1", "{{ 7 * 6 }}", ("ex1", None), '"(( 7 * 6 ))"'),
         ("R&D", "r-d.contoso.example", ("r-d.contoso.example", "r-d.contoso.example"), '"R&D"'),
         ("{{ 7 * 6 }}", None, (None, None), '"(( 7 * 6 ))"'),
@@ -62,8 +62,8 @@ def test_what_a_server_is_called(name: str, fqdn: str | None, found: tuple[str |
 def test_an_address_elsewhere_is_told_and_not_taken() -> None:
     told = inventory_name({"name": "EX1", "fqdn": None, "elsewhere": "ex1.elsewhere.example"})
     assert told[:2] == ("ex1", None)
-    assert 'has "ex1.elsewhere.example" as the address of ex1, which is in no domain of the forest.' in told.remark
-    assert "Where you know that it is right, write it as ansible_host." in told.remark
+    assert 'has "ex1.elsewhere.example" as the address of ex1, which is not in a domain of the forest.' in told.remark
+    assert "If you know that it is correct, set it as ansible_host." in told.remark
 
 
 @settings(max_examples=200)

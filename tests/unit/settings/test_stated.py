@@ -44,7 +44,7 @@ def test_nothing_is_stated_where_nothing_is_written() -> None:
 
 @pytest.mark.parametrize("text", ["release_notes", ": release_notes", "A. Rossi:", "A. Rossi: ,"])
 def test_who_and_what_are_needed(text: str) -> None:
-    with pytest.raises(ValueError, match="does not say who states what; NAME: GATE GATE is expected"):
+    with pytest.raises(ValueError, match="does not say who confirms what; NAME: GATE GATE is expected"):
         statement_text.read(text, NOW)
 
 

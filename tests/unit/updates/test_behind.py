@@ -64,7 +64,7 @@ def test_a_run_that_can_update_no_server_is_refused() -> None:
     with pytest.raises(NoPlan) as refused:
         plan(server("2016", "15.1.2507.6"), "exchangese-rtm")
     (problem,) = refused.value.problems
-    assert problem["what"].startswith("The server stays on Exchange 2016. No setup upgrades that in place")
+    assert problem["what"].startswith("The server stays on Exchange 2016. It cannot be upgraded in place")
 
 
 @pytest.mark.parametrize(
@@ -90,7 +90,7 @@ def test_the_own_cumulative_update_does_not_lead_on_to_subscription_edition() ->
 def test_who_could_get_it_after_another_update_is_refused() -> None:
     with pytest.raises(NoPlan) as refused:
         plan(server("2019", "15.2.1258.28"), *ALL_ON_SE)
-    words = "Name the newest cumulative update of the server's own product before it"
+    words = "Also specify the newest cumulative update of the server's current version, before it"
     assert any(words in problem["remedy"] for problem in refused.value.problems)
 
 

@@ -71,7 +71,7 @@ def test_the_newest_exchange_of_the_organisation_does_it() -> None:
         "EX1": {"name": "EX1", "full_build": "15.1.2507.6", "role": "mailbox"},
     }
     outside = found(directory(domain(HOME, False), servers=servers), ex1=OF_2016)
-    assert outside.elsewhere == "NEW1" and "on NEW1, when that has" in outside.how
+    assert outside.elsewhere == "NEW1" and "on NEW1, if it has" in outside.how
 
 
 def test_it_is_owed_on_each_server_that_can_do_it() -> None:

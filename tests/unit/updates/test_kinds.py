@@ -73,7 +73,7 @@ def _service_pack() -> tuple[Any, list[dict[str, Any]]]:
             "for Exchange 2019 CU15 should not be uninstalled from ex1: Microsoft advises",
             "Exchange 2016",
         ),
-        (_service_pack, "Service Pack 2 cannot be removed again from mbx1. To roll back", "compression"),
+        (_service_pack, "Service Pack 2 cannot be removed from mbx1. To roll back", "compression"),
     ],
 )
 def test_gate_plan_and_record_say_the_same(make: Any, said: str, unsaid: str) -> None:

@@ -62,7 +62,7 @@ def test_a_server_on_an_older_cumulative_update_does_not_hold_up_the_others() ->
     assert [step["host"] for step in made["steps"] if step["step"] == "install_update"] == ["ex1"]
     two, three = made["staying"]
     assert two.startswith("ex2: ") and "the server has CU13" in two
-    assert "Install a newer cumulative update on the server first, or name also" in two
+    assert "Install a newer cumulative update on the server first, or also specify" in two
     assert "exchange2019-cu13-kb5049233" in two and "exchange2019-cu12-kb5032146" in three
 
 
@@ -78,7 +78,7 @@ def test_what_a_run_has_left_out_of_service_comes_back() -> None:
     [
         (server("15.2.1118.40"), "the server has CU12 (build 15.2.1118.40)", "newer cumulative update"),
         (server("15.2.2562.57"), "already has build 15.2.2562.57, which is newer", "exchange-newest-su"),
-        (server("15.2.1748.24", clustered=True), "does not update clusters of Exchange 2019", "out of this run"),
+        (server("15.2.1748.24", clustered=True), "does not update clusters of Exchange 2019", "from this run"),
     ],
 )
 def test_what_does_not_fit_is_refused(host: dict[str, Any], what: str, remedy: str) -> None:

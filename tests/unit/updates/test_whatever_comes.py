@@ -58,8 +58,8 @@ def test_without_a_contract_the_others_are_updated() -> None:
     made = plan(site(SE_SU), "exchange-2026-10-su", ex1="15.2.2562.17", ex2="15.2.1748.10", ex3="15.1.2507.6")
     assert brought(made) == {"ex1": SE_SU}
     two, three = made["staying"]
-    assert two.startswith("ex2: gets no update. Support of Exchange 2019 ended on 2025-10-14")
-    assert "contract, which ended" in two and "exchangese-rtm" in two and "new servers" in three
+    assert two.startswith("ex2: gets no update. Support for Exchange 2019 ended on 2025-10-14")
+    assert "contract, which has also ended" in two and "exchangese-rtm" in two and "new servers" in three
     # A site that had a contract has the package, too.
     made = plan(site(SE_SU, SU_2019), "exchange-2026-10-su", ex1="15.2.2562.17", ex2="15.2.1748.10")
     assert brought(made) == {"ex1": SE_SU, "ex2": SU_2019}
@@ -88,7 +88,7 @@ def test_a_server_without_a_way_in_place_does_not_keep_the_others_from_theirs() 
 def test_of_several_updates_the_one_that_is_in_reach_is_told() -> None:
     """CU2 cannot upgrade Exchange 2019 at all, RTM can do so from CU14 on."""
     way, missing = find_way([KNOWN["exchangese-rtm"], CU2], "2019", "15.2.1258.28")
-    assert not way and missing and "Name the newest cumulative update" in missing[1]
+    assert not way and missing and "Also specify the newest cumulative update" in missing[1]
 
 
 def test_who_is_newer_is_left_as_it_is() -> None:

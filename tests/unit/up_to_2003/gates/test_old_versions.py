@@ -40,7 +40,7 @@ PACK_2000 = {**SUITE, "id": "exchange2000-sp3", "edition": None, "result": {"ser
 def test_every_gate_is_open() -> None:
     result = judged(old_estate())
     assert failing(result) == set()
-    assert "Exchange 5.5 has a directory of its own" in row(result, "directory")["observed"]
+    assert "Exchange 5.5 has its own directory" in row(result, "directory")["observed"]
     assert "all 3 databases" in row(result, "backup_databases", "old1")["observed"]
 
 

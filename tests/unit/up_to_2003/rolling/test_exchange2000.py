@@ -263,7 +263,7 @@ def test_a_store_hotfix_upgrades_databases_only() -> None:
         if step["step"].endswith("_owners") and "nodes" in step
     }
     assert owners == {"limit_owners": ("n2", ["N2"]), "restore_owners": ("n1", ["N1", "N2"])}
-    assert "an older store opens them no more" in over[1]["reason"]
+    assert "an older store cannot open them" in over[1]["reason"]
     for step in plan["steps"]:
         world.do(step)
     assert make_plan(world.estate(), [ROLLUP], {})["changes"] is False
@@ -326,4 +326,4 @@ def test_what_a_hotfix_lacks_is_told() -> None:
     asks = {**AFTER_ROLLUP, "requires": []}
     found = problems(two_nodes("2000"), SP3_2000, asks)["n1"]
     assert "exchange2000-kb912442 needs KB870540 on the server first" in found
-    assert "name the update that contains it before exchange2000-kb912442" in found
+    assert "specify the update that contains it before exchange2000-kb912442" in found
