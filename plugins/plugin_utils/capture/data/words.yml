@@ -209,7 +209,8 @@ words:
   # Notes and jobs of this collection on a server.
   - >-
     addon-interorg_replication addon-mailbox_manager balancing busy by-hand connector err exchange-services in-use line
-    optimizer optimizer-by-hand out output prepared proof reported started unwell whole
+    cmdlets hooks optimizer optimizer-by-hand out output prepared proof reported ServerComponentStates started unwell
+    superseded whole
   # Accounts and groups that Windows creates.
   - >-
     Administratoren Admins Amministratori Authenticated AUTHORITY Autorität Benutzer Builtin Computers Everyone
