@@ -36,6 +36,6 @@ def _words(found: Mapping[str, Any] | None) -> str:
         return "Active Directory Connector is not installed."
     due = ""
     if found["due"]:
-        due = " Its upgrade was begun." if found["begun"] else " It is to be upgraded."
-    custom = {True: "customised", False: "as they were shipped", None: "perhaps customised"}[found["custom_maps"]]
+        due = " Its upgrade was started." if found["begun"] else " It needs an upgrade."
+    custom = {True: "customized", False: "unchanged", None: "possibly customized"}[found["custom_maps"]]
     return f"Active Directory Connector {found['version'] or 'of unknown version'}; its map files are {custom}.{due}"

@@ -62,7 +62,7 @@ class ActionModule(ControlAction):
         if self._task.check_mode:
             return {**result, "msg": f"The schema maps would be exported to {path}."}
         if kept:
-            return {**result, "msg": f"The schema maps are in {path} already."}
+            return {**result, "msg": f"The schema maps are already in {path}."}
         try:
             folder.mkdir(parents=True, exist_ok=True)
             if path.exists():
@@ -72,15 +72,15 @@ class ActionModule(ControlAction):
         except OSError as error:
             raise Refused(
                 f"the schema maps cannot be written to {folder}: {error.strerror or error}",
-                remedy="See that the folder can be written, and has room",
+                remedy="Check that the folder is writable and has free space",
             ) from error
         note = {}
         if options["begun"]:
             note["due"] = [
-                f"{options['host']}: the schema maps of Active Directory Connector were exported only after its setup"
-                " had begun: they may not be those from before it."
+                f"{options['host']}: the schema maps of Active Directory Connector were exported only after Setup "
+                "had started, so they may not be the originals."
             ]
-        return {**result, **note, "msg": f"The schema maps are in {path}; {back.name} puts them back."}
+        return {**result, **note, "msg": f"The schema maps are in {path}; {back.name} restores them."}
 
     def _compare(self, options: dict[str, Any], path: Path, back: Path) -> dict[str, Any]:
         changed = options["step"] is not None
@@ -95,22 +95,22 @@ class ActionModule(ControlAction):
         if not path.exists():
             raise Refused(
                 f"there is no export of the schema maps in {path}",
-                remedy="Look for the export of the earlier run on the control node that made it, and put it there",
+                remedy="Copy the earlier run's export there from the control node that made it",
             )
         (policy, before), ours = _read_export(path)
         # Other jobs of AWX usually have the same user and the same folder.
         ours = ours and not awx_variable(load_extra_vars(self._loader), "job_id")
         found = schema_maps.differences(before, schema_maps.read(Directory(**options["directory"]))[1])
         if not found:
-            words = "they were before the upgrade" if ours else f"in {path}, which somebody else can have written"
+            words = "they were before the upgrade" if ours else f"in {path}, which someone else may have written"
             return {**result, "differences": [], "msg": f"The schema maps are as {words}."}
         way = f"To restore the earlier ones: ldapmodify -f {back}"
         if not (ours and _restores_maps(back, policy, before)):
-            way = f"Read {back} before you put anything back with it: somebody else can have written it."
+            way = f"Review {back} before you restore from it: someone else may have written it."
         text = (
-            f"{options['host']}: the schema maps of Active Directory Connector differ from those before its upgrade:"
-            f" {schema_maps.describe_differences(found)}. See whether the service pack brought that, or customised"
-            f" rules are missing. {way}"
+            f"{options['host']}: the schema maps of Active Directory Connector differ from those before its "
+            f"upgrade: {schema_maps.describe_differences(found)}. Check whether the service pack changed them, or "
+            f"customized rules are missing. {way}"
         )
         return {**result, "differences": found, "due": [text], "msg": text}
 
@@ -121,9 +121,7 @@ def _read_export(path: Path) -> tuple[tuple[str, schema_maps.Maps], bool]:
         content, ours = atomic_files.read(path)
         return schema_maps.parse_export(decode(content), str(path)), ours
     except OSError as error:
-        raise Refused(
-            f"{path} cannot be read: {error}", remedy="Move the file away, and start the run again"
-        ) from error
+        raise Refused(f"{path} cannot be read: {error}", remedy="Move the file away, and rerun") from error
 
 
 def _restores_maps(back: Path, policy: str, maps: schema_maps.Maps) -> bool:

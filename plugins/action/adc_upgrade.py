@@ -103,8 +103,8 @@ class ActionModule(UpdateAction, OperatorAction):
             return failure(shown, "Active Directory Connector was not upgraded", problems)
         if result["restart_required"]:
             shown["due"] = [
-                f"{session.host}: a restart, which the setup of Active Directory Connector asked for; make it when it"
-                " suits."
+                f"{session.host}: Setup for Active Directory Connector requested a restart. Restart the server when "
+                "convenient."
             ]
         version = found["version"] if found else None
         return {**shown, "msg": f"Active Directory Connector is {version}." if found else "There is no connector."}

@@ -59,7 +59,7 @@ def _unreachable_pages(address: str, port: int) -> list[str]:
 def _words(found: dict[str, Any]) -> str:
     """Return the state as a sentence."""
     if found["problem"]:
-        return f"Not all of it could be read: {found['problem']}"
+        return f"Some of the status could not be read: {found['problem']}"
     cluster = found["cluster"]
     said = [f"The Cluster service is {cluster['service']}"] if cluster else []
     said += [f"Exchange: {found['exchange']}"] if found["exchange"] else []
@@ -68,8 +68,8 @@ def _words(found: dict[str, Any]) -> str:
         for name, each in (cluster or {}).get("virtual_servers", {}).items()
     ]
     today = found["today"] or {}
-    said += ["it is out of service"] if today.get("service") == "out" else []
-    said += [f"clients do not reach {', '.join(today['unreached'])}"] if today.get("unreached") else []
+    said += ["it is in maintenance mode"] if today.get("service") == "out" else []
+    said += [f"clients cannot reach {', '.join(today['unreached'])}"] if today.get("unreached") else []
     away = [name for name, mounted in (today.get("databases") or {}).items() if mounted is False]
     said += [f"not mounted: {', '.join(away)}"] if away else []
     said += [f"stopped: {', '.join(found['stopped'])}"] if found["stopped"] else []

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import obsolete_state
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import run_claim
 
-_GIVES_WAY = "gives way to another run"
+_GIVES_WAY = "yields to another run"
 
 
 class ActionModule(HostAction):
@@ -31,7 +31,7 @@ class ActionModule(HostAction):
 
     def _read_claim(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         found = {**self.observe(session, options), "maintenance": obsolete_state.judge(session).maintenance}
-        return {**found, "msg": f"{found['other']['words']}." if found["other"] else "No other run is at work there."}
+        return {**found, "msg": f"{found['other']['words']}." if found["other"] else "No other run holds the lock."}
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Write or remove the claim. After finding a server with another run, this run claims no further ones."""
@@ -41,22 +41,22 @@ class ActionModule(HostAction):
         if options["state"] == "released":
             run_claim.release(session, run.run, out)
             session.run_facts.forget(key)
-            return {"other": None, "msg": "This run is not at work there."}
+            return {"other": None, "msg": "This run does not hold the lock."}
         silent = run_claim.SILENT if options["silent"] else 0.0
         # This applies to the servers of one task. It does not concern a server that is claimed by a task of its own.
         gives_way = f"{_GIVES_WAY}: {self._task_variables.get('inventory_hostname')}"
         held = session.run_facts.knows(key)
         if session.run_facts.knows(gives_way) and not held:
-            return {"other": None, "msg": "This run gives way to another one."}
+            return {"other": None, "msg": "This run yields to another one."}
         over = partial(is_abandoned, take_over=options["take_over"], own=run)
         take = partial(run_claim.take, session, run, over, out, silent, held=held)
         seen = self.reach(session, take, options["reach_timeout"])
         if seen and is_own_maintenance(seen, run, out):
             # The claim stays that of the earlier run, so that a failure of this one does not release it.
-            return {"other": None, "msg": f"{out} is in maintenance already."}
+            return {"other": None, "msg": f"{out} is already in maintenance mode."}
         other = other_run(seen, run)
         if other:
             session.run_facts.note(gives_way)
             return {"other": other, "msg": f"{other['words']}."}
         session.run_facts.note(key)
-        return {"other": None, "msg": "This run is at work there."}
+        return {"other": None, "msg": "This run holds the lock."}

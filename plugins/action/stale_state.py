@@ -36,5 +36,5 @@ class ActionModule(HostAction):
             due += [f"{session.host}: an interrupted run has not finished the hook {each}." for each in hooks]
         if jobs or left.tasks:
             ended_jobs.clear(session, jobs)
-        told = "What interrupted runs had left is deleted." if session.mutated else "Nothing is left to delete."
+        told = "The leftovers of interrupted runs were deleted." if session.mutated else "Nothing is left to delete."
         return {"changed": session.mutated, "due": due, "msg": told}

@@ -58,7 +58,7 @@ class ActionModule(UpdateAction, HostAction):
                 "failed": True,
                 "changed": True,
                 "msg": f"The tasks of {options['update']} have failed: {options['problem'].rstrip('.')}.",
-                "remedy": "Remove the cause, and rerun: the tasks run again on this server.",
+                "remedy": "Fix the cause, and rerun: the tasks run again on this server.",
                 "articles": after["articles"],
             }
         else:
@@ -119,7 +119,7 @@ def _begin(session: Session, update: Mapping[str, Any], step: Mapping[str, Any])
     found, boot = update_progress.observe(session, update["id"]), session.boot_time()
     if found["state"] == FINISHED and found["articles"] == step["articles"]:
         due = found["restart_pending"] or step.get("restart_due", False)
-        return {"restart_required": due, "boot_time": boot, "msg": f"The tasks of {update['id']} have run already."}
+        return {"restart_required": due, "boot_time": boot, "msg": f"The tasks of {update['id']} have already run."}
     update_progress.save(session, update["id"], BEGUN, step["articles"])
     incomplete_recovery.reset_health_baseline(session)
     resumed = found["articles"] if found["state"] == BEGUN else []
@@ -129,7 +129,7 @@ def _begin(session: Session, update: Mapping[str, Any], step: Mapping[str, Any])
 
 def _check_progress(update: Mapping[str, Any], after: Mapping[str, Any], new: list[dict[str, str]]) -> None:
     """Raise Refused if the tasks would run again without end."""
-    remedy = "See on the server why, in the update history of Windows or the log of your tool. Then rerun"
+    remedy = "Look for the cause in the server's Windows Update history or your tool's log. Then rerun"
     if new and all(each in after["articles"] for each in new):
         raise Refused(f"{', '.join(names(new))} was installed twice: Windows may have rolled it back", remedy=remedy)
     if after["round"] >= ROUNDS:

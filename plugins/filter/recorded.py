@@ -28,8 +28,8 @@ def start_recording(hosts: str, path: object) -> str:
     except Refused as error:
         raise AnsibleFilterError(f"{error.message}. {error.remedy}") from None
     except OSError as error:
-        what = f"What servers answer cannot be kept until the end of the run: {error.strerror}"
-        raise AnsibleFilterError(f"{what}. Make room for temporary files.") from None
+        what = f"The servers' responses cannot be kept until the end of the run: {error.strerror}"
+        raise AnsibleFilterError(f"{what}. Free up space for temporary files.") from None
     return hosts
 
 

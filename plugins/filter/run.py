@@ -45,7 +45,7 @@ def collect_observations(hosts: Iterable[str], variables: Mapping[str, Mapping[s
 
 def _left_out(trial: Mapping[str, Any]) -> str:
     if trial.get("skipped"):
-        return "it was not to be tried (mailops_exchange_setup_trial)"
+        return "the test is turned off (mailops_exchange_setup_trial)"
     return str(trial.get("msg") or "").rstrip(".")
 
 

@@ -29,7 +29,7 @@ def moment(written: Any) -> float:
     try:
         return dates.window(written)
     except dates.InvalidDate as error:
-        raise AnsibleFilterError(f"{written} is no time: {error}. Write it as {dates.FORM}.") from None
+        raise AnsibleFilterError(f"{written} is not a valid time: {error}. Write it as {dates.FORM}.") from None
 
 
 def with_stated(statements: Any, text: Any, at: float | str = 0.0) -> list[Any]:

@@ -27,12 +27,12 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadab
 OURS = "mailops.exchange."
 RECORD = "mailops.exchange.change_record"
 NO_RECORD = (
-    "This run writes no change record, and no summary with the backups that are due: callbacks_enabled in ansible.cfg "
-    f"(ANSIBLE_CALLBACKS_ENABLED) does not name {RECORD}."
+    "This run writes no change record and does not list the backups that are due: callbacks_enabled in ansible.cfg "
+    f"(ANSIBLE_CALLBACKS_ENABLED) does not include {RECORD}."
 )
 PLAYBOOKS = Path(__file__).resolve().parents[2] / "playbooks"
 LISTINGS = ("listhosts", "listtasks", "listtags", "syntax")
-WHOLE = "These playbooks run as a whole: start this one again without"
+WHOLE = "These playbooks must run as a whole: rerun this one without"
 
 
 def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, servers: str = "") -> str:
@@ -72,7 +72,7 @@ def with_servers(servers: str, groups: Mapping[str, Sequence[str]]) -> str:
     manager.subset(options.get("subset"))
     if not manager.get_hosts(servers):
         raise AnsibleFilterError(
-            f"The limit leaves no server of {servers}: nothing was looked at. Specify at least one of them."
+            f"The limit excludes every server in {servers}, so nothing was checked. Specify at least one of them."
         )
     return servers
 
@@ -94,16 +94,16 @@ def without_servers(groups: Mapping[str, Sequence[str]], servers: str, sources: 
     """
     if _inventory(groups).get_hosts(servers):
         return ""
-    why = hint(servers, groups, sources, Path.cwd()) or "See that its file can be read, and has the group."
+    why = hint(servers, groups, sources, Path.cwd()) or "Check that its file is readable and contains the group."
     other = f" If another group has the servers: {WHERE_HOSTS_COUNTS}" if servers == settings()[HOSTS].default else ""
-    return f"The inventory has no server for {servers}: nothing was looked at. {why}{other}"
+    return f"The inventory has no server for {servers}, so nothing was checked. {why}{other}"
 
 
 def setting_in_the_way() -> str:
     """Return the harmful setting of Ansible that no play can override, or an empty text."""
     if constants.config.get_config_value("DISPLAY_ARGS_TO_STDOUT"):
         return (
-            "With display_args_to_stdout Ansible would show passwords on the terminal: start again with "
+            "With display_args_to_stdout Ansible would show passwords on the terminal: rerun with "
             "ANSIBLE_DISPLAY_ARGS_TO_STDOUT=false."
         )
     return ""
@@ -112,7 +112,7 @@ def setting_in_the_way() -> str:
 def part_of_a_run(options: Mapping[str, Any]) -> str:
     """Return which option selects only a part of a playbook, or an empty text."""
     if options.get("step"):
-        return f"{WHOLE} --step. What would be done, step by step, is shown by mailops.exchange.plan."
+        return f"{WHOLE} --step. To preview the steps, run mailops.exchange.plan."
     if options.get("start_at_task"):
         return f"{WHOLE} --start-at-task. An interrupted run continues from the state of the servers."
     only, skipped = ([str(tag) for tag in options.get(name) or ()] for name in ("tags", "skip_tags"))
@@ -122,7 +122,7 @@ def part_of_a_run(options: Mapping[str, Any]) -> str:
     if not any(map(is_ours, playbooks)) and anything_runs(playbooks, only, skipped):
         return ""
     given = ", ".join([*(tag for tag in only if tag != "all"), *skipped])
-    return f"{WHOLE} tags ({given}), whether --tags, --skip-tags, the environment or ansible.cfg gives them."
+    return f"{WHOLE} tags ({given}), whether they come from --tags, --skip-tags, the environment or ansible.cfg."
 
 
 def is_ours(playbook: str) -> bool:

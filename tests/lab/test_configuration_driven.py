@@ -28,7 +28,7 @@ def estate() -> dict[str, Any]:
 
 
 def told(run: Ended) -> list[str]:
-    return [text for text in run.record["due"] if "setup has replaced" in text]
+    return [text for text in run.record["due"] if "Setup replaced" in text]
 
 
 def text(lab: Bench, path: str) -> str:
@@ -39,7 +39,7 @@ def judge(lab: Bench, run: Ended) -> None:
     assert run.outcome == "done", run.record["problems"]
     first, second = sorted(told(run))
     for said, name in ((first, EWS), (second, OWA)):
-        assert f"{ROOT}\\{name}, and not all of its settings are as before: system.web/httpRuntime exec" in said
+        assert f"{ROOT}\\{name}, and these settings changed: system.web/httpRuntime exec" in said
         assert f"{SAVED}\\{name}." in said
     assert SECRET not in str(run.record)
     assert "901" in text(lab, f"{SAVED}\\{OWA}") and "901" not in text(lab, f"{ROOT}\\{OWA}")

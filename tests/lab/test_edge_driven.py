@@ -42,7 +42,7 @@ def test_what_does_not_leave_in_time_waits_on_the_disk(tmp_path: Path, capsys: p
         assert lab.world.referee.report()["final"]["edge1"]["messages_left"] == 40
         assert judged(lab) == []
     said = capsys.readouterr().out
-    assert "40 messages wait" in said
+    assert "40 messages stay" in said
 
 
 def test_a_certificate_that_ends_is_found_in_the_registry(tmp_path: Path) -> None:

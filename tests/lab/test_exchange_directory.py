@@ -230,7 +230,7 @@ def test_the_cache_answers_without_the_directory(source: Source, tmp_path: Path)
     ("said", "options", "words"),
     [
         ("not-the-Password1", {}, "does not accept the logon of exadmin@contoso.example"),
-        (None, {"uri": "http://dc1"}, "http://dc1 is no LDAP address"),
+        (None, {"uri": "http://dc1"}, "http://dc1 is not an LDAP address"),
         (None, {"hostnames": ["serial"]}, "serial"),
     ],
 )

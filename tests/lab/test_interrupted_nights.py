@@ -83,7 +83,7 @@ def test_who_only_looks_does_not_wait_for_an_installer(
         assert list(run.record["out_of_service"]) == ["s1"]
         words = " ".join(capsys.readouterr().out.split())
         update = "Security update of October 2026 for Exchange 2019 CU15"
-        assert f"s1: the installer of {update}, which an earlier run has started, is running" in words
+        assert f"s1: the installer for {update}, started by an earlier run, is running" in words
 
 
 @pytest.mark.parametrize(

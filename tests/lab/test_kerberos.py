@@ -87,7 +87,7 @@ def test_without_a_ticket_there_is_no_logon(site: Site, monkeypatch: pytest.Monk
         ({"password": "wrong-1"}, "the password is wrong", "correct the password"),
         ({"user": "exadmim@CONTOSO.EXAMPLE"}, "does not know the user", r"DOMAIN\name"),
         ({"user": "exadmin@FABRIKAM.EXAMPLE"}, "no KDC of the user's realm", "name@REALM"),
-        ({"kerberos_hostname": "ex7.contoso.example"}, "does not know the server", "full name"),
+        ({"kerberos_hostname": "ex7.contoso.example"}, "does not know the server", "FQDN"),
     ],
 )
 def test_what_kerberos_refuses_is_told(site: Site, options: dict[str, Any], text: str, remedy: str) -> None:
@@ -167,4 +167,4 @@ def test_the_directory_gets_a_ticket_or_no_logon(realm: kdc.Realm) -> None:
         directory.name = "dc2.contoso.example"
         with pytest.raises(DirectoryError, match="NTLM is not tried") as caught:
             directory.servers()
-        assert "call the server by its full name" in caught.value.remedy
+        assert "use the server's FQDN from Active Directory" in caught.value.remedy

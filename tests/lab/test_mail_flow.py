@@ -32,7 +32,7 @@ def test_the_next_server_is_not_begun_unless_the_site_wants_it(tmp_path: Path, f
         if failure == "continue":
             assert run.outcome == "done" and run.record["mail"]["mbx2"]["result"] == "through"
             return
-        assert run.outcome == "stopped" and "The update itself is done there" in run.record["problems"][0]["remedy"]
+        assert run.outcome == "stopped" and "The update itself is installed" in run.record["problems"][0]["remedy"]
         assert run.record["standing"]["away"] == []
         assert (final["mbx1"]["hotfixes"], final["mbx2"]["hotfixes"]) == (["KB912442"], [])
         # The operator has checked it, so the other servers follow, and the first one is not changed.

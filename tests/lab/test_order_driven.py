@@ -36,7 +36,7 @@ def test_packages_are_read_back_before_anything_is_stopped(tmp_path: Path) -> No
         lab.world.observers.append(watch)
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
-        assert [text for text in run.record["due"] if "has left no log (D:\\Exchange Server Setup.log)" in text]
+        assert [text for text in run.record["due"] if " left no log (D:\\Exchange Server Setup.log)" in text]
         journal = [(call["host"], call["call"]) for call in lab.world.journal.entries]
     for host, file in (("old", "exchange55-sp4\\SP4_550I.EXE"), ("mbx", "exchange2000-sp3\\E2KSP3_ENGLISH.EXE")):
         read = [at for at, call in enumerate(journal) if call == (host, f"smb read C:\\WINNT\\mailops\\{file}")]

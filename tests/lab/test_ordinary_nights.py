@@ -148,7 +148,7 @@ def test_a_declined_windows_update_fails_without_a_newer_one(tmp_path: Path) -> 
     with bench(estate({"mx1": MEMBER | {"superseded": ["KB5066586"]}}, WINDOWS), tmp_path) as lab:
         run = lab.run()
     (problem,) = run.record["problems"]
-    assert "exit code 0x80240017" in problem["what"] and "event log Setup" in problem["remedy"]
+    assert "exit code 0x80240017" in problem["what"] and "Setup event log" in problem["remedy"]
 
 
 @pytest.mark.parametrize("order", [[SECURITY, WINDOWS], [WINDOWS, SECURITY]], ids=["Exchange first", "Windows first"])

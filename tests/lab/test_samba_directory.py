@@ -141,7 +141,7 @@ def test_the_logon_encrypts_what_is_read(
         directory = Forest(f"ldaps://{ADDRESS}", directory.user, PASSWORD, validate_certs=False)
     with pytest.raises(LdapBindRefused, match="allows it only Kerberos") as caught:
         directory.servers()
-    assert "Write ldap://" in caught.value.remedy
+    assert "Use ldap://" in caught.value.remedy
 
 
 def install(controller: Controller) -> None:

@@ -60,7 +60,7 @@ SITUATIONS: dict[str, tuple[dict[str, Any], list[dict[str, Any]], str, str]] = {
         {**alone(), "databases": {"Staff": {"host": "ex1"}, "Archive": {"host": "ex1"}}},
         [{"host": "ex1", "on": "mount Archive", "do": "fail", "times": 9}],
         "stopped",
-        "mounted before the update: Archive",
+        "mounted before the update, but not now: Archive",
     ),
     "poison messages": (alone(poison_messages=3), [], "done", ""),
     "the servers cannot log on to each other": (

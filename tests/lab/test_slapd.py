@@ -114,7 +114,7 @@ def test_what_slapd_refuses_is_said_in_a_sentence(servers: dict[str, Server]) ->
     with pytest.raises(DirectoryError, match="does not accept the logon") as caught:
         directory(servers["slapd"], password="not-the-Password1").servers()
     assert "not-the-Password1" not in caught.value.message
-    with pytest.raises(DirectoryError, match="an authority that is not trusted"):
+    with pytest.raises(DirectoryError, match="an untrusted CA"):
         directory(servers["slapd"], ca_file=servers["lab"].ca_file).servers()
 
 
@@ -123,7 +123,7 @@ def test_directory_info_reads_the_same_from_slapd(servers: dict[str, Server]) ->
     for server in servers.values():
         arguments = {"uri": server.ldap, "user": USER, "password": server.password, "ca_file": server.ca_file}
         result = run(directory_info.ActionModule, arguments)
-        assert not result["failed"] and result["msg"] == "The directory holds 6 servers.", server.name
+        assert not result["failed"] and result["msg"] == "The directory lists 6 servers.", server.name
         found.append(result["directory"])
     assert found[0] == found[1]
 

@@ -52,8 +52,8 @@ def test_a_security_update_that_was_cut_off_is_installed_again(tmp_path: Path, e
         complete(estate), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "crash"}], extra=QUICK
     ) as lab:
         first = lab.run()
-        assert first.outcome == "stopped" and "was cut off" in told(first), told(first)
-        assert "installs the same package once more" in str(first.record["problems"])
+        assert first.outcome == "stopped" and "was interrupted" in told(first), told(first)
+        assert "install the same package again" in str(first.record["problems"])
         second = lab.run()
         assert second.outcome == "done", told(second)
         lab.settle()
@@ -64,14 +64,14 @@ def test_what_is_said_of_a_server_that_has_the_update_and_is_not_well(tmp_path: 
     ill = {**ALONE, "hosts": {"ex1": {"product": "2019", "protocols": {"owa": 503}}, "ex2": {"product": "2019"}}}
     with bench(complete(ill), tmp_path, extra=QUICK) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "not as well as before" in told(run), told(run)
+        assert run.outcome == "stopped" and "less healthy than before" in told(run), told(run)
         first = standing_lines(run.record["standing"])[0]
         assert first.endswith("Mail is available. CLIENT ACCESS IS IMPAIRED: ex1."), first
         assert any("Not done yet: ex2. Updated, and not well: ex1." in line for line in run.said), run.said
         # The next run updates the other server, but still reports this one, and so does "verify".
         for playbook in ("apply", "verify"):
             run = lab.run(playbook)
-            assert run.outcome in NOT_DONE and "clients do not reach Outlook on the web" in told(run), told(run)
+            assert run.outcome in NOT_DONE and "clients cannot reach Outlook on the web" in told(run), told(run)
         assert {host.exchange_build for host in lab.world.hosts.values()} == {"15.2.1748.55"}
 
 
@@ -98,14 +98,14 @@ def test_what_nobody_has_come_to_look_at_is_not_forgotten(tmp_path: Path) -> Non
         assert run.outcome == "stopped" and "MSExchangeServiceHost ran before" in told(run), told(run)
         lab.world.faults.faults.clear()
         run = lab.run()
-        assert run.outcome in NOT_DONE and "clients do not reach Outlook on the web" in told(run), told(run)
+        assert run.outcome in NOT_DONE and "clients cannot reach Outlook on the web" in told(run), told(run)
         # Another administrator is working on the server for this reason.
         files, now = lab.world.hosts["ex1"].files, lab.world.clock.time
         theirs = json.dumps({"run": "theirs", "user": "rossi", "node": "ctl2", "since": now, "alive": now}).encode()
         files.write(CLAIM, theirs)
         run = lab.run()
-        assert run.outcome in NOT_DONE and "rossi is at work by a run on ctl2" in told(run), told(run)
-        assert "clients do not reach" not in told(run) and files.read(CLAIM) == theirs
+        assert run.outcome in NOT_DONE and "rossi is working there in a run on ctl2" in told(run), told(run)
+        assert "clients cannot reach" not in told(run) and files.read(CLAIM) == theirs
 
 
 @pytest.mark.parametrize(("on", "thing"), [("start MSExchangeIS", "MSExchangeIS"), ("mount Mail A", "Mail A")])
@@ -142,7 +142,9 @@ def test_nobody_leaves_a_group_while_copies_are_not_well_since_an_update(tmp_pat
                 database.copy_on(name).lasting = "FailedAndSuspended"
 
         first = lab.run(between=fail_copy)
-        assert first.outcome == "stopped" and "no other member may leave" in str(first.record["problems"]), told(first)
+        assert first.outcome == "stopped" and "no other member can be updated until then" in str(
+            first.record["problems"]
+        ), told(first)
         (ill,) = updated()
         # The message does not recommend a run that would be refused before the repair.
         looked = str(lab.run("verify").record["problems"])

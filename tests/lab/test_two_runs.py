@@ -90,7 +90,7 @@ def test_two_runs_take_no_more_out_of_service_than_one(seed: int, tmp_path: Path
         assert {first.outcome, second.outcome} <= {"done", "refused", "stopped"}
         assert "done" in (first.outcome, second.outcome), (told(first), told(second))
         for each in (first, second):
-            assert each.outcome == "done" or "is at work by a run on" in told(each), told(each)
+            assert each.outcome == "done" or "is working there in a run on" in told(each), told(each)
         last = lab.run()
         assert last.outcome == "done", told(last)
         assert lab.world.referee.report()["violations"] == []
@@ -115,7 +115,7 @@ def test_runs_for_two_groups_leave_their_sites_a_server(tmp_path: Path) -> None:
         first = lab.run(limit=["ex1", "ex2"], between=between)
         assert first.outcome == "done", told(first)
         (second,) = later
-        assert second.outcome == "refused" and "is at work by a run on" in told(second), told(second)
+        assert second.outcome == "refused" and "is working there in a run on" in told(second), told(second)
         # The run succeeds as soon as no other run is working.
         last = lab.run(limit=["ex3", "ex4"])
         assert last.outcome == "done", told(last)
@@ -142,12 +142,12 @@ def test_who_comes_after_a_run_that_was_killed(tmp_path: Path) -> None:
         # Another control node cannot know that until the heartbeat has been missing for some time.
         lab.processes.another_system()
         refused = lab.run(limit=["ex2"])
-        assert refused.outcome == "refused" and "is at work by a run on" in told(refused), told(refused)
+        assert refused.outcome == "refused" and "is working there in a run on" in told(refused), told(refused)
         assert "Remove" not in told(refused)
         name = told(refused).partition("mailops_exchange_take_over=")[2].partition("'")[0]
         looked = lab.run(check=True)
         assert looked.outcome == "planned", told(looked)
-        assert any("has it in maintenance by a run on" in gate["observed"] for gate in looked.record["gates"])
+        assert any("has it in maintenance in a run on" in gate["observed"] for gate in looked.record["gates"])
         # The operator knows that the run has ended. The run that takes over is killed as well.
         killed(lab, extra={"mailops_exchange_take_over": name})
         lab.processes.another_system()
@@ -177,7 +177,7 @@ def test_what_a_person_has_in_maintenance_is_left_alone(tmp_path: Path) -> None:
 
         assert maintain("ex1", "entered").outcome == "done"
         for run in (lab.run(), lab.run(limit=["ex2"]), maintain("ex2", "entered")):
-            assert run.outcome == "refused" and "has ex1 in maintenance by a run on" in told(run), told(run)
+            assert run.outcome == "refused" and "has ex1 in maintenance mode in a run on" in told(run), told(run)
         assert maintain("ex1", "left").outcome == "done"
         run = lab.run()
         assert run.outcome == "done", told(run)
@@ -196,7 +196,7 @@ def test_a_run_that_works_elsewhere_keeps_the_servers_that_wait(tmp_path: Path) 
         for host, claim in zip(hosts, claims, strict=True):
             host.files.write(note, json.dumps(claim).encode())
         run = lab.run("maintenance", limit=["ex1"], extra={"ansible_limit": "ex1"})
-        assert run.outcome == "refused" and "rossi is at work" in told(run), told(run)
+        assert run.outcome == "refused" and "rossi is working there" in told(run), told(run)
         assert json.loads(hosts[0].files.read(note))["run"] == "theirs"
 
 
@@ -216,8 +216,8 @@ def test_a_server_that_was_taken_over_during_a_hook_is_left_to_the_other_run(tmp
         run = lab.run(between=between)
         assert (
             run.outcome == "stopped"
-            and "another run has taken over ex1" in told(run)
-            and "rossi is at work" in told(run)
+            and "another run took over ex1" in told(run)
+            and "rossi is working there" in told(run)
         ), told(run)
         # Nothing is installed, and the other run finds the server out of service as before.
         (server,) = _servers(lab).values()
@@ -248,8 +248,8 @@ def test_a_run_that_was_asleep_leaves_its_servers_to_the_one_that_has_taken_them
 
         lab.world.observers.append(take_over)
         run = lab.run()
-        assert run.outcome == "stopped" and "another run has taken over s1" in told(run), told(run)
-        assert "rossi is at work by a run on ctl2" in told(run)
+        assert run.outcome == "stopped" and "another run took over s1" in told(run), told(run)
+        assert "rossi is working there in a run on ctl2" in told(run)
         taken = [(step["host"], step["step"]) for step in run.record["steps"] if step["step"] != "stage_package"]
         assert taken == [("s1", "begin_maintenance"), ("s1", "install_update")]
         assert not any(each["by_hand"] for each in run.record["standing"]["servers"].values())
@@ -261,7 +261,7 @@ def test_a_run_lives_if_it_works_on_any_of_its_servers(tmp_path: Path) -> None:
     with bench(complete(SINGLE), tmp_path, extra=QUICK) as lab:
         claimed(lab, {"s1": 3000.0, "s3": 10.0})
         run = lab.run(limit=["s2"])
-        assert run.outcome == "refused" and "s3: rossi is at work by a run on ctl2" in told(run), told(run)
+        assert run.outcome == "refused" and "s3: rossi is working there in a run on ctl2" in told(run), told(run)
         assert json.loads(lab.world.hosts["s1"].files.read(NOTE))["run"] == "theirs"
 
 
@@ -299,7 +299,7 @@ def test_members_that_leave_at_the_same_moment(tmp_path: Path, member: str, ende
         lab.world.observers.append(leave)
         run = lab.run("maintenance", limit=[member], extra={"ansible_limit": member, "maintenance": "entered"})
         assert begun and run.outcome == ended, told(run)
-        assert ended == "done" or "out of service at this moment; EX2 stays in service" in told(run), told(run)
+        assert ended == "done" or "entering maintenance mode right now; EX2 stays in service" in told(run), told(run)
         assert (servers[member].state("HubTransport") == "Active") is (ended == "stopped")
 
 

@@ -63,7 +63,7 @@ def test_maintenance_tries_the_password_of_a_credential_for_no_other_account(tmp
         job = Jobs(lab, tmp_path).run("maintenance", {"maintenance_server": "ex1"}, credential=(user, "Zirkel-17"))
         assert job.status == "failed" and lab.calls == []
     said = " ".join(job.output.split())
-    assert rf"the inventory names CONTOSO\exother for ex2, and AWX has the password of {user}" in said, job.output
+    assert rf"the inventory specifies CONTOSO\exother for ex2, but AWX has the password of {user}" in said, job.output
 
 
 def test_a_mistake_in_the_settings_keeps_no_server_out_of_service(tmp_path: Path) -> None:
@@ -91,7 +91,7 @@ def test_a_mistake_in_the_settings_keeps_no_server_out_of_service(tmp_path: Path
             "",
             marks=pytest.mark.rehearsals,
         ),
-        ({"a2": {"channel": "rpc"}}, "exsetup", "without its domain"),
+        ({"a2": {"channel": "rpc"}}, "exsetup", "no domain"),
     ],
 )
 def test_a_name_in_another_form(tmp_path: Path, hosts: dict[str, Any], user: str, refused: str) -> None:

@@ -68,9 +68,9 @@ def add_directory_reader(options: Mapping[str, Any], own: Account) -> dict[str, 
         return found
     if not found.get("user") and own.user and not domain_of(own.user):
         raise Refused(
-            f"the account of the connection, {own.user}, is written without its domain, which the directory needs",
-            remedy=f"{WITH_DOMAIN}, or name another account for the directory (mailops_exchange_directory: user,"
-            " password)",
+            f"the connection's account, {own.user}, has no domain, which the directory needs",
+            remedy=f"{WITH_DOMAIN}, or specify another account for the directory (mailops_exchange_directory: user, "
+            "password)",
         )
     complete_account_options(found, READER, own)
     return found

@@ -184,11 +184,11 @@ class ControlAction(ActionBase):
         found = [{"what": each.what, "remedy": each.remedy} for each in find_mistakes(self.spec, arguments, secrets)]
         if not found:
             # Each option is valid, but not their combination.
-            remedy = f"See what belongs together: ansible-doc {self._task.action}"
+            remedy = f"See which options go together: ansible-doc {self._task.action}"
             found = [{"what": str(hide(each, secrets)), "remedy": remedy} for each in wrong]
         place = self._task.get_path()
         task = f"{self._task.action} ({place})" if place else self._task.action
-        return failure({"changed": False}, f"{task} cannot be done as it is written", found)
+        return failure({"changed": False}, f"{task} cannot run as written", found)
 
     def _known_secrets(self, options: dict[str, Any]) -> Iterator[str]:
         yield from secrets_written(self.spec, options)
@@ -553,8 +553,8 @@ class HostAction(ControlAction):
             return {**result, "msg": f"The host is not reachable: {result['msg']}"}
         result = self._failure(error, changed=session.mutated or self._repeated)
         if isinstance(error, Unreachable | ConnectionLost):
-            result["msg"] += " The host was lost after this task had begun to change it."
-            result.setdefault("remedy", "Look at the host, then start the run again: it goes on from what it finds.")
+            result["msg"] += " The connection was lost after this task started making changes."
+            result.setdefault("remedy", "Check the host, then rerun to resume.")
         return result
 
 

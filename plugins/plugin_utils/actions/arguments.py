@@ -63,7 +63,7 @@ def find_mistakes(
         if name not in spec:
             near = nearest(str(name), spec)
             remedy = did_you_mean(near).strip() if near else f"Known options: {', '.join(sorted(spec))}."
-            yield Mistake(f"{above}{hide(str(name), secrets)} is not known", remedy)
+            yield Mistake(f"{above}{hide(str(name), secrets)} is unknown", remedy)
     for name, rules in spec.items():
         if name in arguments:
             yield from _find_mistakes_in_value(f"{above}{name}", rules, arguments[name], secrets)
@@ -131,7 +131,7 @@ def _describe_value(rules: Mapping[str, Any], value: Any, secrets: Sequence[str]
     if isinstance(value, list | tuple | set):
         return "a list"
     if rules.get("no_log") or rules.get("type") in ("dict", "list"):
-        return "of another form"
+        return "of another type"
     if isinstance(value, bool):
         return str(value).lower()
     text = printable.line(str(hide(str(value), secrets)))
@@ -153,7 +153,7 @@ def _strict(spec: Mapping[str, Any]) -> dict[str, Any]:
 
 def _text(value: Any) -> str:
     if isinstance(value, Mapping | list | tuple | set):
-        raise TypeError("this is no text")
+        raise TypeError("this is not a string")
     return str(check_type_str(value))
 
 

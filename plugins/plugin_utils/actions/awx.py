@@ -58,6 +58,6 @@ def slicing_problem(extra: Mapping[str, Any]) -> str:
     if not name or name != awx_variable(extra, "job_template_name"):
         return ""
     return (
-        f"AWX has split this job into slices, and each of them would see only some of the servers: set Job Slicing"
-        f" of the template {name} to 1. (Where a workflow of that name has started it, rename the workflow.)"
+        "AWX has split this job into slices, and each of them would see only some of the servers: set Job Slicing "
+        f"of the template {name} to 1. (If a workflow of that name started it, rename the workflow.)"
     )

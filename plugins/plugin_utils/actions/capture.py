@@ -109,14 +109,14 @@ def begin(path: str) -> None:
 
 def check(path: Path) -> None:
     """Raise Refused if the file cannot be a capture. Another existing file is not overwritten."""
-    remedy = "Name a new file in a folder that is there: -e capture=exchange.capture."
+    remedy = "Specify a new file in an existing folder: -e capture=exchange.capture."
     if not str(path).strip() or path.is_dir() or not path.absolute().parent.is_dir():
         raise Refused(f"the capture cannot be written to {str(path)!r}: there is no such folder", remedy=remedy)
     try:
         if path.exists() and path.stat().st_size:
             with path.open("rb") as file:
                 if file.read(len(FIRST.encode())) != FIRST.encode():
-                    raise Refused(f"{path} exists and is no capture, so it is not overwritten", remedy=remedy)
+                    raise Refused(f"{path} exists and is not a capture, so it is not overwritten", remedy=remedy)
     except OSError as error:
         raise Refused(f"{path} cannot be read: {error.strerror}", remedy=remedy) from None
     if not os.access(path if path.exists() else path.absolute().parent, os.W_OK):
@@ -135,4 +135,6 @@ def save_over(path: Path, text: str) -> None:
         path.absolute().parent.mkdir(parents=True, exist_ok=True)
         atomic_files.write(path, text, private=True)
     except OSError as error:
-        raise Refused(f"{path} cannot be written: {error.strerror}", remedy="Name a file in another folder.") from None
+        raise Refused(
+            f"{path} cannot be written: {error.strerror}", remedy="Specify a file in another folder."
+        ) from None

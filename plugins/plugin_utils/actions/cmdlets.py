@@ -71,14 +71,14 @@ def exchange_shell(
 def _local_shell(options: Mapping[str, Any], trace: Callable[[str], None], session: Session | None) -> Runner:
     if session is None:
         raise Refused(
-            "Exchange's cmdlets are to run in the server's own shell, and this task has no server",
-            remedy="let the task run on an Exchange server (hosts, delegate_to), or set cmdlets: remote",
+            "Exchange cmdlets are set to run in the server's local shell, but this task has no server",
+            remedy="run the task on an Exchange server (hosts, delegate_to), or set cmdlets: remote",
         )
     if not (options["user"] and options["password"]):
         raise Refused(
             "the Exchange Management Shell runs as a scheduled task, which needs the account with its password",
-            remedy="set user and password (mailops_exchange_shell), or type the password of the connection (-k): a"
-            " Kerberos ticket is not enough",
+            remedy="set user and password (mailops_exchange_shell), or enter the connection's password (-k): a "
+            "Kerberos ticket is not enough",
         )
     return LocalShell(
         session,
@@ -95,11 +95,11 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], cloc
     scheme = options["scheme"] or ("https" if logon == "basic" else "http")
     if logon == "basic" and scheme == "http":
         raise Refused(
-            "the basic logon would give the password to everybody on the way", remedy="take scheme away, or write https"
+            "Basic authentication would send the password unencrypted", remedy="remove scheme, or set it to https"
         )
     if logon != "kerberos" and not (options["user"] and options["password"]):
         raise Refused(
-            f"the {logon} logon needs user and password", remedy="give both, or use kerberos with a ticket from kinit"
+            f"the {logon} logon needs user and password", remedy="set both, or use kerberos with a ticket from kinit"
         )
     user = options["user"]
     if logon == "kerberos" and user:

@@ -204,7 +204,7 @@ class HostConnection(ConnectionBase):
 def missing_credential(variable: str, logon: str) -> Refused:
     """Return the error for a logon without an account or password."""
     how = "-k, or a machine credential of AWX" if variable == "ansible_password" else "-u"
-    return Refused(f"the logon by {logon} needs {variable}", remedy=f"set {variable} in the inventory (or give {how})")
+    return Refused(f"the {logon} logon needs {variable}", remedy=f"set {variable} in the inventory (or use {how})")
 
 
 def text(value: Any) -> str | None:

@@ -84,18 +84,18 @@ def _misread(name: str, value: Any, *, evaluated: bool) -> str:
         kind = "yes or no" if isinstance(value, bool) else "a number"
         return f"{name} is written without quotes and was read as {kind}: write it in single quotes."
     if evaluated and _BRACES.search(value):
-        return f"{name} holds {{{{, {{% or {{#, which Ansible takes for a template: write {name}: !unsafe {sample}."
+        return f"{name} contains {{{{, {{% or {{#, which Ansible treats as a template: write {name}: !unsafe {sample}."
     if value != value.strip():
-        return f"{name} begins or ends with a blank or a line break: take that away."
+        return f"{name} begins or ends with a space or a line break: remove it."
     if any(ord(character) < 32 for character in value):
         return (
-            f"{name} holds a control character, made of a backslash in double quotes or on the command line: write it"
-            " in single quotes, and with -e with two backslashes."
+            f"{name} contains a control character, caused by a backslash in double quotes or on the command line: "
+            "use single quotes, and two backslashes with -e."
         )
     if user and "\\\\" in value:
-        return f"{name} holds two backslashes: one is enough ({name}: {sample})."
+        return f"{name} contains two backslashes: one is enough ({name}: {sample})."
     if user and "/" in value:
-        return f"{name} holds a slash where Windows has a backslash: write {name}: {sample}."
+        return f"{name} contains a slash instead of a backslash: write {name}: {sample}."
     return ""
 
 

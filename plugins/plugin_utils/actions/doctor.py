@@ -284,7 +284,7 @@ def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Findin
         return Finding("directory", "Directory", "failed", *without_exchange())
     if not servers:
         remedy = f"Check that {asked.user} can read the whole Exchange configuration."
-        seen = f"{options['uri']} has an Exchange organisation without any server"
+        seen = f"{options['uri']} has an Exchange organization without any server"
         return Finding("directory", "Directory", "failed", seen, remedy)
     return Finding("directory", "Directory", "ok", f"{options['uri']} shows {count(len(servers), 'Exchange server')}")
 
@@ -298,8 +298,9 @@ def without_ntlm(found: Sequence[Finding]) -> list[Finding]:
     refused, read = by_id.get("logon"), by_id.get("directory")
     if not (refused and read and (refused.result, read.result) == ("failed", "ok")):
         return [*found]
-    seen = "the host refuses the logon by NTLM, and the domain takes the same name and password, so they are right"
-    remedy = f"Mostly {WITHOUT_NTLM}. Else see what keeps the account from this host (Log On To, silos, rights)."
+    seen = "the host refuses the NTLM logon, but the domain accepts the same name and password, so they are correct"
+    remedy = f"Usually {WITHOUT_NTLM}. Otherwise, check the account's restrictions for this host (Log On To, silos, "
+    "rights)."
     return [replace(each, seen=seen, remedy=remedy) if each is refused else each for each in found]
 
 
@@ -364,12 +365,12 @@ def setup_logon(
         try:
             yield _organisation(asked.organizations(), account, rights)
         except HostError as error:
-            yield of_error("organisation_right", "Organisation", error)
+            yield of_error("organisation_right", "Organization", error)
 
 
 def _organisation(known: Mapping[str, Mapping[str, bool]], account: str, rights: Mapping[str, bool]) -> Finding:
     """Check that the setup account may create what the first Exchange 2003 SP2 of an organisation creates there."""
-    id_, title = "organisation_right", "Organisation"
+    id_, title = "organisation_right", "Organization"
     lacking = [name for name, entry in known.items() if not entry["content_filter"]]
     refused = [name for name in lacking if rights.get(name) is False]
     if refused:

@@ -69,8 +69,8 @@ def authorities(path: str, setting: str) -> str:
     pem = as_pem(data) or as_pem(decode(data).encode("utf-8", "replace"))
     if pem is None:
         raise Refused(
-            f"{setting} names {found}, in which there is no certificate",
-            remedy="Export the authority's own certificate, without its key, as X.509 (Base-64 or DER).",
+            f"{setting} names {found}, which contains no certificate",
+            remedy="Export the CA certificate, without its key, as X.509 (Base-64 or DER).",
         )
     if pem == data:
         return str(found)
@@ -144,7 +144,7 @@ def _named_record_folder() -> str:
         return str(constants.config.get_config_value("directory", plugin_type="callback", plugin_name=name) or "")
     except AnsibleError as error:
         raise Refused(
-            f"where the change record is written is not known: {error}", remedy="Give the folder with the option folder"
+            f"the change record folder is unknown: {error}", remedy="Specify it with the option folder"
         ) from error
 
 

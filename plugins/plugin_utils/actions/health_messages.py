@@ -15,7 +15,7 @@ from ..exchange.servers.health_pages import PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, HEALTH, WEB
 
 TITLES = {
-    WEB: "what clients reach over the web",
+    WEB: "client access over the web",
     DATABASES: "whether the databases are mounted",
     COPIES: "the database copies",
     COMPONENTS: "the server component states",
@@ -23,7 +23,7 @@ TITLES = {
     EVENTS: "errors in the event logs",
 }
 _WORDS = {
-    WEB: "clients do not reach {} ({})",
+    WEB: "clients cannot reach {} ({})",
     DATABASES: "the database {} is {}",
     COPIES: "its copy of {} {}",
     COMPONENTS: "the component {} is inactive (requester {})",
@@ -48,7 +48,7 @@ def describe_problems(wrong: Mapping[str, Mapping[str, str]]) -> list[str]:
 
 def _of_aspect(aspect: str, things: Mapping[str, str]) -> Iterator[str]:
     for thing, why in list(things.items())[:_MOST]:
-        yield _WORDS[aspect].format(PAGES.get(thing, thing) if aspect == WEB else thing, why or "without a text")
+        yield _WORDS[aspect].format(PAGES.get(thing, thing) if aspect == WEB else thing, why or "without a message")
     if len(things) > _MOST:
         yield f"and {len(things) - _MOST} more of that kind"
 
@@ -58,8 +58,8 @@ def certificate_change(known: str | None, shown: Certificate | None) -> list[str
     if not known or shown is None or shown.thumbprint == known:
         return []
     return [
-        f"clients are shown another certificate than before, {shown.subject}, which ends on {shown.ends:%Y-%m-%d};"
-        f" Enable-ExchangeCertificate {known} -Services IIS brings the former one back"
+        f"clients get a different certificate than before, {shown.subject}, which expires on {shown.ends:%Y-%m-%d}; "
+        f"Enable-ExchangeCertificate {known} -Services IIS restores the previous one"
     ]
 
 
@@ -67,11 +67,11 @@ def remedies(wrong: Mapping[str, Mapping[str, str]], name: str, stops: Collectio
     """Return what to do on the server ``name``, and how the run continues. ``stops``: aspects that stop a run."""
     first = {aspect: next(iter(things)) for aspect, things in wrong.items()}
     ways = {
-        WEB: "open https://{name}/{thing}/healthcheck.htm, and look at the Application log",
-        DATABASES: "look at the Application log (MSExchangeIS, ESE), then Mount-Database {quoted}",
-        COPIES: "Get-MailboxDatabaseCopyStatus -Server {server} says what is wrong with a copy",
-        HEALTH: "Get-ServerHealth {server} -HealthSet {quoted} names the monitors",
-        EVENTS: "look at the errors in the event logs",
+        WEB: "open https://{name}/{thing}/healthcheck.htm, and check the Application log",
+        DATABASES: "check the Application log (MSExchangeIS, ESE), then Mount-Database {quoted}",
+        COPIES: "Get-MailboxDatabaseCopyStatus -Server {server} shows what is wrong with a copy",
+        HEALTH: "Get-ServerHealth {server} -HealthSet {quoted} lists the monitors",
+        EVENTS: "check the errors in the event logs",
     }
     server = quote(name)
     told = [
@@ -89,6 +89,6 @@ def remedies(wrong: Mapping[str, Mapping[str, str]], name: str, stops: Collectio
         return f"On {name}: {'; '.join(told)}."
     settings = " and ".join(f"mailops_exchange_{aspect}_failure: continue" for aspect in stopping)
     return (
-        f"The update itself is done there. On {name}: {'; '.join(told)}. Then start the run again: it goes on with the"
-        f" next server. With {settings}, a run continues anyway."
+        f"The update itself is installed. On {name}: {'; '.join(told)}. Then rerun to continue with the next "
+        f"server. To continue despite this failure, set {settings}."
     )

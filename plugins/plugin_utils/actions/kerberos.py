@@ -26,8 +26,8 @@ from .folders import folders
 from .own_connection import WINRM
 
 ONE_ALONE = (
-    "{} names one domain controller, and Kerberos asks no other while that one is away. `ansible-playbook"
-    " mailops.exchange.begin`, started in its folder as the first time, writes all of them into it."
+    "{} lists only one domain controller, so Kerberos fails while that one is down. To add the others, rerun "
+    "`ansible-playbook mailops.exchange.begin` in its folder."
 )
 
 

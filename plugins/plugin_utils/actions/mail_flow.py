@@ -135,7 +135,7 @@ def send_test_message(
         return True
 
     try:
-        accepted = session.wait(submit, what=f"{server.name} to take a test message", timeout=timeout)
+        accepted = session.wait(submit, what=f"{server.name} to accept a test message", timeout=timeout)
     except WaitTimeout:
         accepted = False
     if not accepted and server.name in closed:
@@ -155,7 +155,7 @@ def _wait_for_delivery(session: Session, server: Server, trail: Trail, timeout: 
         result, why = session.wait(trail.end, what="the test message to be delivered", timeout=timeout, interval=_LOOK)
     except WaitTimeout:
         if trail.seen:
-            return _row(server, "stuck", f"{duration(timeout)} after it was taken, last seen on {trail.seen[-1]}")
+            return _row(server, "stuck", f"{duration(timeout)} after it was accepted, last seen on {trail.seen[-1]}")
         return _row(server, "taken", "the tracking logs do not show it")
     except HostError as error:
         return _row(server, "taken", f"the tracking logs cannot be read: {error.message}")
@@ -188,7 +188,7 @@ def _wait_for_queue(
         # The remaining messages can be other ones, whose next server is down.
         seen = not any(_holds(session, path, number) for path in sorted(came or ())[:_READ])
         if not seen:
-            return _row(server, "stuck", f"{duration(timeout)} after it was taken", now)
+            return _row(server, "stuck", f"{duration(timeout)} after it was accepted", now)
     return _row(server, "through" if seen else "taken", "" if seen else "its queue could not be read", now)
 
 

@@ -95,9 +95,12 @@ class OperatorAction(HostAction):
 
     def call_for(self, problem: str) -> NoReturn:
         """End the task, so that the next one can page somebody. ``problem``: why the server does not respond."""
-        away = "An installer was at work there. Until the server is back, its users may have no mail."
-        steps = [f"{self._host_name}: {problem}", "Bring it up, or correct the password. The run goes on by itself."]
-        call = {"computer": self._host_name, "task": "see why the server does not respond", "away": away}
+        away = "An installer was running there. Until the server is back, its users may have no mail."
+        steps = [
+            f"{self._host_name}: {problem}",
+            "Bring it up, or correct the password. The run resumes automatically.",
+        ]
+        call = {"computer": self._host_name, "task": "find out why the server does not respond", "away": away}
         raise OperatorCalled({**call, "steps": steps, "trouble": [], "given": {}, "until": "", "text": [away, *steps]})
 
     def _attempt(self, options: dict[str, Any]) -> dict[str, Any]:
@@ -114,7 +117,7 @@ class OperatorAction(HostAction):
 
 
 def _call_message(call: dict[str, Any] | None) -> str:
-    return f"A person is asked to {call['task']} at {call['computer']}." if call else "No person is needed."
+    return f"An operator is asked to {call['task']} at {call['computer']}." if call else "No operator is needed."
 
 
 def _failure_file(host: str) -> Path | None:

@@ -46,8 +46,9 @@ def find_missing_passwords(hosts: Mapping[str, Mapping[str, Any]], of_play: Mapp
     return {
         "host": "",
         "what": f"no password is given for {_join_hosts(without)}{ticket}",
-        "remedy": f"Add {OPTION}, which asks for it. An unattended run needs ansible_password from a vault, and a job"
-        " of AWX a machine credential.",
+        "remedy": f"Add {OPTION}, which prompts for it. An unattended run needs ansible_password from a "
+        "vault, and an AWX "
+        "job needs a machine credential.",
     }
 
 
@@ -76,8 +77,9 @@ def find_foreign_passwords(
     variable = next(filter(read, variables_for("user", read("ansible_connection"))))
     return {
         "host": "",
-        "what": f"the inventory names {others[wrong[0]]} for {_join_hosts(wrong)}, and AWX has the password of {user}",
-        "remedy": f"Take {variable} out of the inventory: then the user of the Machine credential counts.",
+        "what": f"the inventory specifies {others[wrong[0]]} for {_join_hosts(wrong)}, but AWX has the "
+        "password of {user}",
+        "remedy": f"Remove {variable} from the inventory, so that the user of the Machine credential applies.",
     }
 
 

@@ -33,7 +33,7 @@ LATELY = 4 * 3600.0
 _PAUSE = 2.0
 _SLOW = 5.0
 """Seconds. A first attempt that took longer before it failed is not repeated."""
-_STARTING = "a server that is just starting refuses a correct password, too: then rerun in a minute"
+_STARTING = "a server that is still starting also refuses a correct password: in that case, rerun in a minute"
 _FOLDER = "changed-hosts"
 
 
@@ -69,7 +69,7 @@ def read_when_reachable(
             raise
 
     try:
-        found = session.wait(attempt, what="the host to answer", timeout=seconds, tolerate=(NotAnswering, Unreachable))
+        found = session.wait(attempt, what="the host to respond", timeout=seconds, tolerate=(NotAnswering, Unreachable))
     except WaitTimeout:
         if last:
             raise last[0] from None
@@ -96,7 +96,7 @@ def _first_look(session: Session, read: Callable[[], T]) -> T:
     except Unreachable as error:
         if error.why or time.monotonic() - begun > _SLOW:
             raise
-        session.trace(f"asked again after: {error}")
+        session.trace(f"retrying after: {error}")
     session.clock.sleep(_PAUSE)
     session.reconnect()
     return read()

@@ -81,11 +81,11 @@ def wait_after_restart(session: Session, address: str) -> bool:
     if len(known) > MOST:
         forget_restart(address)
         raise WaitTimeout(
-            f"Windows has restarted {len(known)} times by itself since the run has restarted it",
-            remedy=f"see which program asks for it: event {_ORDERED[1]} of {_ORDERED[0]} in the System log",
+            f"Windows has restarted on its own {len(known)} times since the run restarted it",
+            remedy=f"check which program requests it: event {_ORDERED[1]} from {_ORDERED[0]} in the System log",
         )
     _write(address, [*known, now])
-    session.progress("Windows has restarted by itself again; repeating what that has undone")
+    session.progress("Windows has restarted again on its own; repeating the affected steps")
     with suppress(WaitTimeout):
         settle(session, SETTLE)
     return True

@@ -22,11 +22,11 @@ from ..settings.original_text import restore_original_text
 from ..settings.spec import PREFIX, Setting
 from .credential_hints import CREDENTIALS
 
-_NO_TEMPLATE = "contains {{, {% or {#, which begin a template, but is no template"
+_NO_TEMPLATE = "contains {{, {% or {#, but is not a valid template"
 _VARIABLE = re.compile(r"\s*\{\{\s*(\w+)\s*\}\}\s*")
 _DEFINE = "Define {0} next to the inventory, in group_vars/all/vault.yml, or give it with -e @FILE."
 _ENCRYPTED = "is encrypted and cannot be decrypted"
-_VAULT = "Give the password of the vault it was encrypted with: -J, or --vault-password-file."
+_VAULT = "Provide the password of the vault it was encrypted with: -J, or --vault-password-file."
 
 
 class Variables:

@@ -99,7 +99,7 @@ class UpdateAction(ControlAction):
         if installed is None:
             raise Refused(
                 f"{name} is for Exchange 2013 and later, which {session.host} does not have",
-                remedy="Leave it out for this host",
+                remedy="Remove it for this host",
             )
         entries = self.named_updates({"catalogue": options["catalogue"], "updates": [name]})
         own = [entry for entry in entries if entry["product"] == installed.product]

@@ -86,7 +86,7 @@ class FailoverCluster:
         rows = self._ask("SELECT Name, State FROM MSCluster_Node")
         found = {each["Name"]: _STATES.get(each.value("State"), UNKNOWN) for each in rows}
         if not found:
-            raise Unreadable(f"the cluster of {self._session.host} names no nodes")
+            raise Unreadable(f"the cluster of {self._session.host} lists no nodes")
         return found
 
     def without_vote(self) -> list[str]:
@@ -108,7 +108,7 @@ class FailoverCluster:
         found = (each.strings for each in events if len(each.strings) > 2)
         end = next((end for name, _by, end, *_more in found if name.lower() == node.lower()), "")
         time = _TIME.match(end)
-        return f"{time[1]} {time[2]}" if time else end and "the time that its event 1675 names"
+        return f"{time[1]} {time[2]}" if time else end and "the time that its event 1675 shows"
 
     def look(self) -> ClusterStatus:
         """Return the status of the nodes and of the core group. Raises the same errors as ``nodes``."""
@@ -127,8 +127,9 @@ class FailoverCluster:
             return ClusterStatus(self.nodes(), owner, core["Name"])
         if owner.lower() not in map(str.lower, nodes or self.nodes()):
             raise Unreadable(
-                f"the cluster of {self._session.host} names {owner!r} as owner of its core group, which is not a node",
-                remedy="run Get-ClusterGroup on a member; if it names another owner, restart the service Winmgmt there",
+                f"the cluster of {self._session.host} reports {owner!r} as owner of its core group, which is not a "
+                "node",
+                remedy="run Get-ClusterGroup on a member; if it shows another owner, restart the Winmgmt service there",
             )
         return None
 
@@ -145,7 +146,7 @@ class FailoverCluster:
         rows = self._ask("SELECT GroupType, Name, OwnerNode FROM MSCluster_ResourceGroup WHERE IsCore=TRUE")
         core = next((each for each in rows if each["GroupType"] == _CORE), None)
         if core is None:
-            raise Unreadable(f"the cluster of {self._session.host} does not name its core group")
+            raise Unreadable(f"the cluster of {self._session.host} does not report its core group")
         return core
 
     def _ask(self, wql: str) -> list[Row]:
@@ -158,8 +159,8 @@ class FailoverCluster:
 
     def _silent(self, error: Unreadable) -> Unreadable:
         return Unreadable(
-            f"the cluster of {self._session.host} does not answer: {error.message}",
-            remedy="see whether the service ClusSvc runs there, and whether the cluster has its majority",
+            f"the cluster of {self._session.host} does not respond: {error.message}",
+            remedy="check that the ClusSvc service is running there, and that the cluster has quorum",
             **error.details,
         )
 
@@ -206,7 +207,7 @@ class FailoverCluster:
         if standing.nodes[target] != UP:
             raise Refused(
                 f"the core group of the cluster cannot move to {target}, which is {standing.nodes[target]}",
-                remedy="name a node that is up, or resume this one",
+                remedy="specify a node that is up, or resume this one",
             )
         self._change(
             f"moving the core group of the cluster to {target}",
@@ -235,8 +236,8 @@ class FailoverCluster:
             return False
         if nodes[name] not in (UP, PAUSED):
             raise Refused(
-                f"{name} takes no part in its cluster: it is {nodes[name]}",
-                remedy=f"start the service ClusSvc on {name}",
+                f"{name} is not active in its cluster: it is {nodes[name]}",
+                remedy=f"start the ClusSvc service on {name}",
             )
         self._change(
             f"{'pausing' if wanted == PAUSED else 'resuming'} {name} in its cluster",
@@ -254,7 +255,7 @@ class FailoverCluster:
         The cluster may still be working on it after the method has returned.
         """
         class_, name, key = method
-        why = "the cluster accepted it, but has not changed"
+        why = "the cluster accepted the request, but nothing changed"
         try:
             self._session.change_by_wmi(
                 what, class_, name, arguments, namespace=NAMESPACE, keys={"Name": key}, void=True

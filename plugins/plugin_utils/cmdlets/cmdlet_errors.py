@@ -22,7 +22,7 @@ with contextlib.suppress(ImportError):  # reported by require(), when a shell is
     from pypsrp.exceptions import AuthenticationError, WinRMTransportError
 
 TIED_BY_HTTPS = (
-    "set scheme: https (port 443): the server finds a client's shell again by a cookie that may not travel over http"
+    "set scheme: https (port 443): the server identifies a client's shell by a cookie that cannot be sent over http"
 )
 """Remedy if a shell is not found because the client must not send that cookie."""
 NO_SUCH_CMDLET = "CommandNotFoundException"
@@ -39,16 +39,16 @@ _BY_FRONT_END = re.compile(
     r"(?:BackEndServer=(?P<behind>[\w.-]+)[^\]]*\]\s*)?\[FailureCategory=(?P<category>Cafe-\w+)\](?P<said>[^<]*)"
 )
 _ROLES = (
-    "make the account a member of a role group that holds the cmdlet, such as Organization Management (or View-Only"
-    " Organization Management, where it only reads); Get-ManagementRole -Cmdlet {cmdlet} names the roles"
+    "add the account to a role group that has the cmdlet, such as Organization Management (or View-Only "
+    "Organization Management for read-only use); Get-ManagementRole -Cmdlet {cmdlet} lists the roles"
 )
 # Type of the exception in an error record -> remedy. Exchange's texts depend on its language.
 _REMEDIES = {
-    NO_SUCH_CMDLET: f"Exchange hides what an account has no management role for: {_ROLES}",
-    NO_SUCH_PARAMETER: f"Exchange hides parameters that an account has no management role for: {_ROLES}",
-    "ManagementObjectNotFoundException": "correct the name, or name the domain controller that knows it",
-    "ParseException": "this endpoint takes cmdlets with their parameters, no script",
-    "HostException": "the cmdlet asks a question that nobody can answer here",
+    NO_SUCH_CMDLET: f"Exchange hides cmdlets outside an account's management roles: {_ROLES}",
+    NO_SUCH_PARAMETER: f"Exchange hides parameters outside an account's management roles: {_ROLES}",
+    "ManagementObjectNotFoundException": "correct the name, or specify a domain controller that has the object",
+    "ParseException": "this endpoint accepts only cmdlets with parameters, not scripts",
+    "HostException": "the cmdlet prompts for input, which is not possible here",
 }
 
 
@@ -76,10 +76,10 @@ def from_error_records(records: Sequence[Any], cmdlet: str, server: str) -> Cmdl
     A cmdlet that was stopped may have no record [R], and a record may lack any of its parts.
     """
     if not records:
-        what = f"{cmdlet} on {server} was ended, and the server does not say why"
-        return CmdletFailed(what, reason="", remedy="see the server's load and its event logs", cmdlet=cmdlet)
+        what = f"{cmdlet} on {server} was terminated, and the server gives no reason"
+        return CmdletFailed(what, reason="", remedy="check the server's load and its event logs", cmdlet=cmdlet)
     first, *others = records
-    reason, text = _reason(first), _text(first) or "an error without a text"
+    reason, text = _reason(first), _text(first) or "an error without a message"
     remedy = _REMEDIES.get(reason, "").format(cmdlet=cmdlet)
     category = getattr(_part(first, "CategoryInfo", "Category"), "name", "NotSpecified")
     details: dict[str, Any] = {"category": category, "id": str(_part(first, "FullyQualifiedErrorId") or "")}
@@ -125,8 +125,8 @@ def from_connection_error(error: Exception, endpoint: Endpoint, server: str, *, 
     ours = translate(error, endpoint, server, may_have_run=may_have_run)
     if isinstance(error, Redirected):
         ours.remedy = (
-            "take the redirect off the virtual directory PowerShell in the server's IIS, or off the balancer before it;"
-            " where the remote shell itself is at the other address, name that (servers, port, scheme)"
+            "remove the redirect from the PowerShell virtual directory in IIS, or from the load balancer; if remote "
+            "PowerShell is at the other address, specify that (servers, port, scheme)"
         )
         return ours
     return ours if ours is error or kerberos_errors.cause(error) else _with_remedy(ours, endpoint, server)
@@ -148,15 +148,15 @@ def _without_exchange(status: int, endpoint: Endpoint, server: str, may_have_run
         # IIS sends this before it begins anything. A gateway may also have lost the server that was working on it.
         kind = ConnectionLost if may_have_run else Unreachable
         return kind(
-            f"IIS of {server} answers, and Exchange's remote shell does not ({endpoint.url}): its application pool is"
-            " stopped",
-            remedy="ask another Exchange server; on this one setup may be running, or MSExchangePowerShellAppPool is to"
-            " be started",
+            f"IIS on {server} responds, but remote PowerShell does not ({endpoint.url}): its application pool is "
+            "stopped",
+            remedy="use another Exchange server; on this one, Setup may be running, or MSExchangePowerShellAppPool "
+            "needs to be started",
         )
     return Unreachable(
-        f"{server} has no remote shell of Exchange at {endpoint.url}",
-        remedy="if a cumulative update has removed remote PowerShell, set mailops_exchange_cmdlets: local; otherwise"
-        " name a server with the Mailbox role of Exchange 2013 or later: an Edge Transport server has none",
+        f"{server} has no Exchange remote PowerShell at {endpoint.url}",
+        remedy="if a cumulative update has removed remote PowerShell, set mailops_exchange_cmdlets: local; otherwise "
+        "specify a Mailbox server with Exchange 2013 or later: an Edge Transport server has none",
         why=OTHER_SETTINGS,
     )
 
@@ -166,16 +166,16 @@ def _by_front_end(found: re.Match[str], server: str, may_have_run: bool) -> Host
     kind = ConnectionLost if may_have_run else Unreachable
     behind, said = found["behind"] or "another server", " ".join(found["said"].split())[:200]
     return kind(
-        f"{server} hands its remote shell to {behind}, which does not take it: {said or found['category']}",
-        remedy=f"see whether {behind} is up and its IIS runs, or name another Exchange server too",
+        f"{server} proxies remote PowerShell to {behind}, which does not accept it: {said or found['category']}",
+        remedy=f"check that {behind} is up and IIS is running, or specify an additional Exchange server",
     )
 
 
 def _other_logon(endpoint: Endpoint, server: str) -> HostError:
     return Unreachable(
-        f"the remote shell of {server} does not offer the {endpoint.auth} logon over {endpoint.scheme}",
-        remedy="Exchange takes Kerberos unless somebody has switched on another logon (Set-PowerShellVirtualDirectory),"
-        " and Basic over https alone",
+        f"remote PowerShell on {server} does not offer {endpoint.auth} authentication over {endpoint.scheme}",
+        remedy="Exchange accepts only Kerberos unless another method is enabled (Set-PowerShellVirtualDirectory), and "
+        "Basic only over https",
         why=NOT_LET_IN,
     )
 
@@ -184,7 +184,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
     """Return the error with a remedy for this endpoint, whose settings and causes differ from those of WinRM."""
     code, why = fault_code(error), getattr(error, "why", "")
     if code == _NO_CONFIGURATION:
-        error.remedy = "see what listens there: the session configuration Microsoft.Exchange is missing"
+        error.remedy = "check what is listening there: the session configuration Microsoft.Exchange is missing"
     elif code == _DENIED or _NO_ROLE in error.message:
         # Exchange begins its sentence with numbers for its own log: [AuthZRequestId=...].
         error = Unreachable(re.sub(r"\[\w+=[^\]]*\] *", "", error.message), why=NOT_LET_IN, **error.details)
@@ -193,37 +193,35 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
             " remote shell (Set-User NAME -RemotePowerShellEnabled $true)"
         )
     elif code == SHELL_GONE:
-        error.remedy = (
-            "name the server itself, or have the balancer before it hand all that one client sends to the same server"
-        )
+        error.remedy = "specify the server itself, or enable session affinity on the load balancer"
     elif is_crowded(error):
         error.remedy = (
-            "close the account's other shells: Exchange allows 18 at a time, and ends one that was left behind after 15"
-            " minutes"
+            "close the account's other shells: Exchange allows 18 at a time, and closes an abandoned one after 15 "
+            "minutes"
         )
     elif why == NO_SUCH_NAME:
         error.remedy = "correct the server's name, or the control node's DNS"
     elif why == NOT_LET_IN and endpoint.auth == "kerberos" and missing_library():
-        error.remedy = f"Kerberos' libraries are missing on the control node. {installing_kerberos()}"
+        error.remedy = f"The Kerberos libraries are missing on the control node. {installing_kerberos()}"
     elif why == NOT_LET_IN and endpoint.auth == "kerberos":
         error.remedy = (
-            "see user (name@REALM, in capitals) and password, that the control node's krb5.conf knows the realm, and"
-            " that the server is called by its full name; without user and password a ticket from kinit is used"
+            "check user (name@REALM, in capitals) and password, that the control node's krb5.conf knows the realm, "
+            "and that the server is specified by its FQDN; without user and password a ticket from kinit is used"
         )
     elif why == NOT_LET_IN:
-        error.remedy = "see user and password, and that the account is not locked"
+        error.remedy = "check user and password, and that the account is not locked out"
     elif code == COMMAND_GONE:
         error.remedy = (
-            "start the run again, which looks first at what has been done: the server has ended the session, as it does"
-            " when its IIS or the application pool MSExchangePowerShellAppPool is restarted"
+            "rerun, which first checks what was done: the server closed the session, as it does when IIS or the "
+            "application pool MSExchangePowerShellAppPool restarts"
         )
     elif isinstance(error, ConnectionLost):
-        error.remedy = "see whether the server is up and its IIS runs; what was asked may have been done"
+        error.remedy = "check that the server is up and IIS is running; the request may have been carried out"
     elif why != OTHER_SETTINGS:
-        error.remedy = "see whether the server is up and its IIS runs, or name another Exchange server too"
+        error.remedy = "check that the server is up and IIS is running, or specify an additional Exchange server"
     elif PORTS in error.remedy:
         error.remedy = (
-            "correct port and scheme of the remote shell: Exchange's listens on 80 with scheme: http, and on 443 with"
-            " scheme: https"
+            "correct the port and scheme for remote PowerShell: Exchange listens on 80 with scheme: http, and on "
+            "443 with scheme: https"
         )
     return error

@@ -89,7 +89,7 @@ class LocalShell(Runner):
         super().__init__(session.clock, limit, trace)
         if not isinstance(session, WindowsSession):
             raise Refused(
-                f"{session.host} is not reached by WinRM, and has no Exchange Management Shell that could be started",
+                f"{session.host} is not connected over WinRM, so its Exchange Management Shell cannot be started",
                 remedy="use the connection mailops.exchange.winrm",
             )
         # The files of the shell are there in check mode too, and are no change of the host.
@@ -123,9 +123,9 @@ class LocalShell(Runner):
             if is_new or begun:
                 raise ConnectionLost(
                     f"the Exchange Management Shell on {self.server} ended while it was running {cmdlet}",
-                    remedy="start the run again, which reads first what has been done",
+                    remedy="rerun, which first checks what was done",
                 )
-            self.say("opening a new shell, as the last one has ended")
+            self.say("opening a new shell, because the last one ended")
 
     def _open(self) -> WindowsTask:
         """Start the script, and wait until Exchange's cmdlets are loaded. Raises Unreachable if they are not."""
@@ -133,8 +133,8 @@ class LocalShell(Runner):
         session, name = self._session, secrets.token_hex(4)
         if running_on(session, _SETUPS):
             raise Unreachable(
-                f"Exchange's setup is running on {self.server}, and an open PowerShell could make it fail",
-                remedy="wait until it has ended",
+                f"Exchange Setup is running on {self.server}, and an open PowerShell session could make it fail",
+                remedy="wait until it has finished",
             )
         remove_dead_shells(session)
         task = _task(session, name)
@@ -160,18 +160,18 @@ class LocalShell(Runner):
             why = NOT_LET_IN if isinstance(error, PasswordRefused) else ""
             raise Unreachable(error.message, remedy=error.remedy, why=why) from None
         except WaitTimeout as error:
-            raise Unreachable(error.message, remedy="see whether Exchange's services run there") from None
+            raise Unreachable(error.message, remedy="check that the Exchange services are running there") from None
         if found is None:
             raise Unreachable(
-                f"PowerShell has ended on {self.server} before it has read the script{task.last_error()}",
-                remedy=f"see that {self._account} is an administrator of the server, and that its execution policy and"
-                " application control allow the script (docs/security.md has its hash)",
+                f"PowerShell exited on {self.server} before it read the script{task.last_error()}",
+                remedy=f"check that {self._account} is an administrator of the server, and that its execution policy "
+                "and application control allow the script (docs/security.md has its hash)",
             )
         if found["Errors"]:
             reasons = "; ".join(dict.fromkeys(_text(each) for each in reversed(found["Errors"])))
             raise Unreachable(
                 f"the Exchange Management Shell does not open on {self.server}: {reasons}",
-                remedy="open it there by hand; it needs the IIS of an Exchange server",
+                remedy="open it there manually; it needs IIS on an Exchange server",
             )
         return task
 
@@ -201,15 +201,17 @@ class LocalShell(Runner):
         except Exception as error:
             # For a text that is incomplete or no XML, the library raises exceptions of many types.
             raise ConnectionLost(
-                f"a result of {self.server} cannot be read: {type(error).__name__}",
-                remedy="read the state, then try again",
+                f"a result from {self.server} cannot be read: {type(error).__name__}",
+                remedy="check the current state, then rerun",
             ) from None
         return found
 
     def _outcome(self, cmdlet: str, result: Mapping[str, Any]) -> Outcome:
         errors, warnings = result["Errors"], [str(each) for each in result["Warnings"]]
         if lost := next((each for each in errors if each["Reason"] == _SESSION_LOST), None):
-            raise ConnectionLost(f"{cmdlet} on {self.server}: {_text(lost)}", remedy="read the state, then try again")
+            raise ConnectionLost(
+                f"{cmdlet} on {self.server}: {_text(lost)}", remedy="check the current state, then rerun"
+            )
         return Outcome(result["Objects"], warnings, [_record(each) for each in errors], True, result["Failed"])
 
     def leave(self) -> None:
@@ -289,7 +291,7 @@ def _remove(session: WindowsSession, task: WindowsTask) -> None:
 def _write_time(value: Any) -> dict[str, str]:
     """Write a time as JSON, which has no type for it."""
     if not isinstance(value, datetime):
-        raise TypeError(f"{type(value).__name__} is no parameter of a cmdlet")
+        raise TypeError(f"{type(value).__name__} is not a valid type for a cmdlet parameter")
     return {"utc": f"{value.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"}
 
 

@@ -109,7 +109,7 @@ class Conversation:
                 self._take(event)
         except Exception as error:
             # For a message that is incomplete or no XML, the library raises exceptions of many types.
-            raise IncompleteMessage(f"an answer cannot be read: {type(error).__name__}") from None
+            raise IncompleteMessage(f"a response cannot be read: {type(error).__name__}") from None
         return self._outcome
 
     def _check_parts(self, data: bytes) -> None:
@@ -118,10 +118,10 @@ class Conversation:
         while left:
             end = _HEAD + int.from_bytes(left[_HEAD - 4 : _HEAD], "big")
             if len(left) < max(_HEAD, end):
-                raise IncompleteMessage("an answer ends too early")
+                raise IncompleteMessage("a response is truncated")
             message, part = int.from_bytes(left[:8], "big"), int.from_bytes(left[8:16], "big")
             if (message, part) != (self._awaited or (message, 0)):
-                raise IncompleteMessage("a part of an answer is missing")
+                raise IncompleteMessage("part of a response is missing")
             self._awaited = None if left[16] & _LAST else (message, part + 1)
             left = left[end:]
 

@@ -47,7 +47,7 @@ class RemoteShell(Runner):
     ) -> None:
         """Nothing is sent yet. Raises Refused if no server is named."""
         if not endpoints:
-            raise Refused("no Exchange server is named whose remote shell could be asked", remedy="name at least one")
+            raise Refused("no Exchange server is specified for remote PowerShell", remedy="specify at least one")
         super().__init__(clock, limit, trace)
         self._pool = PoolConnection(endpoints, self.clock, limit, self.say)
 
@@ -91,11 +91,11 @@ class RemoteShell(Runner):
             if outcome.ended:
                 return outcome
             if state.endswith(_DONE):
-                raise self._pool.incomplete("the end of an answer is missing")
+                raise self._pool.incomplete("the end of a response is missing")
             if time.monotonic() - started > self.limit:
                 raise WaitTimeout(
-                    f"{cmdlet} on {self.server} did not end within {duration(self.limit)}",
-                    remedy="look at the server's load, and read the state before it is tried again",
+                    f"{cmdlet} on {self.server} did not finish within {duration(self.limit)}",
+                    remedy="check the server's load and the current state before you rerun",
                 )
 
     def leave(self) -> None:

@@ -46,7 +46,7 @@ class Answer(common.Answer):
 
     def _remedy(self, name: str) -> str:
         asked = f"{self._source} | Format-List {name}"
-        return f"look at {asked} in the Exchange Management Shell; where that shows it, {_REMEDY}"
+        return f"run {asked} in the Exchange Management Shell; if that shows it, {_REMEDY}"
 
 
 def parse_results(cmdlet: str, server: str, found: Sequence[Any]) -> tuple[list[Answer], int]:
@@ -59,7 +59,7 @@ def parse_results(cmdlet: str, server: str, found: Sequence[Any]) -> tuple[list[
     if found and not known:
         key = next(iter(fields()[cmdlet]))
         raise NotKnown(
-            f"{cmdlet} on {server} answers in a form that nobody has foreseen: its objects have no {key}",
-            remedy=f"look at {cmdlet} in the Exchange Management Shell; where it shows {key}, {_REMEDY}",
+            f"{cmdlet} on {server} returned an unexpected format: its objects have no {key}",
+            remedy=f"run {cmdlet} in the Exchange Management Shell; if it shows {key}, {_REMEDY}",
         )
     return known, len(found) - len(known)

@@ -125,7 +125,7 @@ class PoolConnection:
             if fault_code(error) != OPERATION_TIMEOUT:
                 raise
             # The server was busy, for example loading what is loaded at the second attempt.
-            self._say(f"asked again after: {error}")
+            self._say(f"retrying after: {error}")
         return self._open_one()
 
     def _open_one(self) -> tuple[Conversation, PoolTransport]:
@@ -146,7 +146,7 @@ class PoolConnection:
         reasons = "; ".join(each.message for each in refusals)
         transient = (each.details for each in refusals if fault_code(each) == OPERATION_TIMEOUT or is_crowded(each))
         raise Unreachable(
-            f"none of the Exchange servers can be asked: {reasons}", remedy=refusals[0].remedy, **next(transient, {})
+            f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, **next(transient, {})
         )
 
     def _open_anew(self) -> tuple[Conversation, PoolTransport]:
@@ -160,7 +160,7 @@ class PoolConnection:
         except Unreachable as error:
             if kept is None or not kept.sent or error.why == NOT_LET_IN:
                 raise
-            self._say(f"asked as a new client after: {error}")
+            self._say(f"retrying as a new client after: {error}")
         self._hang_up()
         return self._open_here()
 
@@ -209,7 +209,7 @@ class PoolConnection:
             except ConnectionLost as error:
                 raise Unreachable(error.message, remedy=error.remedy) from None
             if conversation.is_broken or time.monotonic() - started > self._limit:
-                raise Unreachable(f"{self.server} did not open its remote shell", remedy="try again in some minutes")
+                raise Unreachable(f"{self.server} did not open its remote shell", remedy="try again in a few minutes")
 
     def _connect(self) -> PoolTransport:
         if self._link is None:
@@ -257,7 +257,7 @@ class PoolConnection:
 
     def incomplete(self, what: str) -> ConnectionLost:
         """Return the error for a response that has arrived only in part."""
-        return ConnectionLost(f"{self.server} answered, and {what}", remedy="read the state, then try again")
+        return ConnectionLost(f"{self.server} responded, but {what}", remedy="check the current state, then rerun")
 
     def leave(self) -> None:
         """Leave the pool, which is deleted when the server answers again. Nothing is sent."""

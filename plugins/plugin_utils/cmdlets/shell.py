@@ -64,7 +64,7 @@ class ExchangeShell:
         """
         found, passed_over = parse_results(cmdlet, self.server, self.ask(cmdlet, **parameters))
         if passed_over:
-            self._runner.say(f"{passed_over} objects of {cmdlet} do not say what they are about, and are left out")
+            self._runner.say(f"{passed_over} objects from {cmdlet} have no identity and are ignored")
         return found
 
     def one(self, cmdlet: str, /, **parameters: Any) -> Answer:
@@ -72,7 +72,7 @@ class ExchangeShell:
         found = self.read(cmdlet, **parameters)
         if not found:
             asked = " ".join(str(value) for value in parameters.values())
-            raise NotKnown(f"{cmdlet} on {self.server} tells nothing of {asked}, and no error either")
+            raise NotKnown(f"{cmdlet} on {self.server} returned neither {asked} nor an error")
         return found[0]
 
     def ask(self, cmdlet: str, /, **parameters: Any) -> list[dict[str, Any]]:
@@ -90,7 +90,7 @@ class ExchangeShell:
         try:
             return self._run(cmdlet, parameters, changes=False)
         except ConnectionLost as error:
-            self._runner.say(f"asked again after: {error}")
+            self._runner.say(f"retrying after: {error}")
         try:
             return self._run(cmdlet, parameters, changes=False)
         except ConnectionLost as error:

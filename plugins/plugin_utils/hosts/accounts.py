@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 KEEPING = (
-    "for the time of the updates, set the policy Network access: Do not allow storage of passwords and credentials for"
-    " network authentication to Disabled for the servers; or have a person run setup (mailops_exchange_setup_method:"
-    " operator)"
+    "during the updates, set the policy Network access: Do not allow storage of passwords and credentials for "
+    "network authentication to Disabled for the servers; or have an operator run Setup "
+    "(mailops_exchange_setup_method: operator)"
 )
 """Remedy for a host that may not store passwords, so that no job can run there as a domain account."""
-WITH_DOMAIN = "Write it as 'CONTOSO\\exadmin', with the quotes, without which the backslash is lost"
+WITH_DOMAIN = "Write it as 'CONTOSO\\exadmin': without the quotes, the backslash is lost"
 """Remedy for a name without its domain: in a shell, and in double quotes, a backslash disappears."""
 
 

@@ -50,7 +50,7 @@ def split(uri: str, ports: Mapping[str, int]) -> tuple[str, str, int]:
     if not separator or scheme not in ports:
         raise ValueError(f"it must begin with {' or '.join(f'{each}://' for each in ports)}")
     if any(sign in rest for sign in "/?@#"):
-        raise ValueError("there must be nothing but a name and a port")
+        raise ValueError("it must contain only a host name and a port")
     if rest.count(":") > 1 and not rest.startswith("["):
         address, port = rest.rsplit(":", 1)
         # 2001:db8::5:636 is ambiguous. It is an address without a port, unless it ends with one of the default ports.
@@ -59,5 +59,5 @@ def split(uri: str, ports: Mapping[str, int]) -> tuple[str, str, int]:
     # urlsplit accepts the % before a zone as it is, or as %25.
     parts = urlsplit(f"{scheme}://{rest}")
     if not parts.hostname:
-        raise ValueError("there is no name in it")
+        raise ValueError("it has no host name")
     return scheme, plain(f"[{parts.hostname}]") if rest.startswith("[") else parts.hostname, parts.port or ports[scheme]

@@ -68,7 +68,7 @@ def _authority(certificate: bytes, *, alone: bool) -> Authority:
 
     def name(of: x509.Name) -> str:
         names = of.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
-        return str(names[0].value) if names else of.rfc4514_string() or "somebody without a name"
+        return str(names[0].value) if names else of.rfc4514_string() or "an unnamed issuer"
 
     read = x509.load_der_x509_certificate(certificate)
     store = "Personal" if alone else "Intermediate Certification Authorities"

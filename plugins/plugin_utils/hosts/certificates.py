@@ -66,18 +66,18 @@ def refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] |
     if code == _NOT_YET:
         return "is not valid yet", "compare the clocks of the server and of the control node"
     if code == _REVOKED:
-        return "has been revoked", "have the server get another one"
+        return "has been revoked", "issue a new certificate for the server"
     if code in _OTHER_NAME or any("doesn't match" in str(each) for each in _causes(error)):
         return (
             f"is not for the name {format_address(address)}",
-            "call the server by a name that stands in its certificate, or have one issued for this name",
+            "use a name that is in the server's certificate, or have one issued for this name",
         )
     if code in _UNKNOWN:
-        return "comes from an authority that is not trusted here", f"name the file with the authority's own in {trust}"
+        return "was issued by an untrusted CA", f"specify the CA certificate file in {trust}"
     if code in _WEAK:
-        return "has a key or a signature that is too weak today", "have it issued anew, with SHA-256 and 2048 bits"
+        return "has a key or signature that is too weak", "have it reissued with SHA-256 and 2048 bits"
     if found:
-        return f"is not accepted: {found.verify_message}", f"see the certificate, and the authorities in {trust}"
+        return f"is not accepted: {found.verify_message}", f"check the certificate, and the CAs in {trust}"
     return None
 
 

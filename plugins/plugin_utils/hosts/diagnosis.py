@@ -27,8 +27,8 @@ _TIMEOUT = 10.0
 """Seconds to wait for a port to respond."""
 _HARMLESS = (0, errno.ENETUNREACH, errno.EAFNOSUPPORT, errno.EADDRNOTAVAIL)
 _OTHER_ADDRESS = (
-    "Delete this address from the DNS. If it is that of a replication or backup network, first clear `Register this"
-    " connection's addresses in DNS` in the settings of that network card."
+    "Delete this address from DNS. If it belongs to a replication or backup network, first clear `Register this "
+    "connection's addresses in DNS` in the settings of that network adapter."
 )
 
 
@@ -80,8 +80,8 @@ def knock(address: str, port: int, what: str, timeout: float = _TIMEOUT) -> Find
         # Many control nodes have no route to IPv6 addresses, which costs no time.
         dead = ", ".join(format_address(each) for each, problem in problems.items() if problem not in _HARMLESS)
         if not dead:
-            return Finding("port", title, "ok", f"TCP port {port} answers")
-        seen = f"TCP port {port} answers, but not at {dead}, to which {format_address(address)} also resolves"
+            return Finding("port", title, "ok", f"TCP port {port} responds")
+        seen = f"TCP port {port} responds, but not at {dead}, to which {format_address(address)} also resolves"
         return Finding("port", title, "warning", seen, _OTHER_ADDRESS)
     # What the first address says is as good as any.
     problem = next(iter(problems.values()))

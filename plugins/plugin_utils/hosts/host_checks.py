@@ -98,7 +98,7 @@ def clock(session: Session) -> Finding:
     )
     if abs(skew) < SKEW_WARNING:
         return Finding("clock", "Clock", "ok", seen)
-    remedy = "Synchronise the clocks: w32tm /resync on the host (2000: net time /set), NTP on the control node."
+    remedy = "Synchronize the clocks: w32tm /resync on the host (2000: net time /set), NTP on the control node."
     return Finding("clock", "Clock", "failed" if abs(skew) > SKEW_FAILED else "warning", seen, remedy)
 
 

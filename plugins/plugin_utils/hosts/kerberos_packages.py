@@ -28,7 +28,7 @@ def missing_library() -> str:
             importlib.import_module(module)
         except Exception as error:
             # Compiled libraries fail in many ways, for example if Kerberos' own library is missing.
-            return f"{module} is missing, needed for the logon by Kerberos ({' '.join(str(error).split())[:150]})"
+            return f"{module} is missing, needed for Kerberos authentication ({' '.join(str(error).split())[:150]})"
     return ""
 
 
@@ -36,7 +36,7 @@ def installing_kerberos() -> str:
     """Return a sentence with the commands to run, for the Python that runs Ansible."""
     first = lacking()
     if first is None:
-        return f"Install gcc and the headers of Python and Kerberos, then run `{_PIP}`"
+        return f"Install gcc and the Python and Kerberos headers, then run `{_PIP}`"
     return f"Run `{first}`, then `{_PIP}`" if first else f"Run `{_PIP}`, which compiles it"
 
 

@@ -60,7 +60,7 @@ class LegacyFolder:
         if self._follows(path):
             return self._session.read_text(path)
         if _file(path) != _HINT:
-            self._refuse_what_may_be_ours(path, "It describes the server as it was before a run that was interrupted")
+            self._refuse_what_may_be_ours(path, "It describes the server as it was before an interrupted run")
         return None
 
     def has_job(self, name: str, is_gone: Callable[[], bool] = lambda: False) -> bool:
@@ -79,7 +79,7 @@ class LegacyFolder:
             return not is_gone()
         if not self._has_any(name, {_ENDED, _REPORTED}):
             self._refuse_what_may_be_ours(
-                path, "It belongs to a setup that was started: see whether it is still running"
+                path, "It belongs to an installation that was started: check whether it is still running"
             )
         return False
 
@@ -93,8 +93,8 @@ class LegacyFolder:
         if doubted:
             raise Refused(
                 f"{path} of {self._session.host} is from an earlier release, and {self._doubts[doubted[-1]]}",
-                remedy=f"{what}. If it is right, let nobody but administrators change {ROOT} and all that is in it (in"
-                " the folder's properties on the server), and start again. If it is not, delete it there",
+                remedy=f"{what}. If it is correct, allow only administrators to modify {ROOT} and its contents (in the "
+                "folder's properties on the server), and rerun. Otherwise, delete it",
             )
 
     def _changeable(self, path: str) -> list[str]:
@@ -135,7 +135,7 @@ class LegacyFolder:
         if path not in self._doubts:
             self._doubts[path] = self._looked_at(path, folder=folder)
             if self._doubts[path]:
-                self._session.progress(f"{path} is not believed: {self._doubts[path]}")
+                self._session.progress(f"{path} is not trusted: {self._doubts[path]}")
         return self._doubts[path]
 
     def _looked_at(self, path: str, *, folder: bool) -> str:
@@ -147,7 +147,7 @@ class LegacyFolder:
             found = self._session.services([_WMI]).get(_WMI)
             if found is None or found.state != "running":
                 raise
-            return f"Windows does not tell whose it is ({error.message})"
+            return f"Windows does not report its owner ({error.message})"
         if rights.owner.sid in rights.trusted:
             self._open.add(path)
         return rights.doubt(folder=folder)
@@ -195,7 +195,7 @@ class LegacyFolder:
             if len(jobs) > _MANY or any(self.has_job(job) and not self._has_any(job, over) for job in jobs):
                 return False
         except Refused as error:
-            session.trace(f"left for a person to look at: {error.message}")
+            session.trace(f"left for manual review: {error.message}")
             return False
         day = datetime.fromtimestamp(session.clock.now(), UTC)
         away = session.own(f"{AWAY}{day:%Y-%m-%d}")
@@ -207,7 +207,7 @@ class LegacyFolder:
             return False
         self._moved = True
         self._there.clear()
-        session.progress(f"{ROOT}, which nothing uses any more, was moved to {away}")
+        session.progress(f"{ROOT}, which is no longer used, was moved to {away}")
         return True
 
 

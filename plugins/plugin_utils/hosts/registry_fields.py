@@ -67,13 +67,13 @@ class Key(Answer):
     @property
     def about(self) -> str:
         """The key, for an error message."""
-        return self._source if self.there else f"{self._source}, which is not there,"
+        return self._source if self.there else f"{self._source}, which does not exist,"
 
     def _raw_value(self, name: str) -> Any:
         return self._found.get(name.casefold(), MISSING)
 
     def _remedy(self, name: str) -> str:
-        return f'see what reg query "{self._source}" /v "{name}" says on the host, as the account of the connection'
+        return f'run reg query "{self._source}" /v "{name}" on the host as the connection\'s account'
 
 
 def keys_of(key: str, host: str, tree: Mapping[str, RegistryValues]) -> dict[str, Key]:

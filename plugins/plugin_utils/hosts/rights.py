@@ -96,9 +96,9 @@ class Rights:
         be read and executed.
         """
         if self.owner.sid not in self.trusted:
-            return f"it belongs to {self.owner}"
+            return f"it is owned by {self.owner}"
         if self.entries is None:
-            return "everybody can change it"
+            return "everyone can change it"
         wanted = _REPLACING if folder and not adding else _REPLACING | _WRITING
         others = dict.fromkeys(
             str(each.account)

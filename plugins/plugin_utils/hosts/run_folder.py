@@ -74,14 +74,16 @@ class RunFacts:
 def warn_no_file_rights(session: Session, path: str) -> None:
     """Report what a drive without access rights means."""
     session.progress(
-        f"the drive of {path} has FAT, which knows no rights: whoever can log on there can change what the run does."
-        " Let nobody but administrators log on"
+        f"the drive of {path} uses FAT, which has no permissions: anyone who can log on there can change what the "
+        "run does. Allow only administrators to log on"
     )
 
 
 def warn_unknown_rights(session: Session, path: str, error: Unreadable) -> None:
     """Report that the rights of the folder are unknown and cannot be changed. The run then accepts it."""
-    session.progress(f"users can read what the run writes to {path}, as its rights cannot be changed: {error.message}")
+    session.progress(
+        f"users can read what the run writes to {path}, because its permissions cannot be changed: {error.message}"
+    )
     session.run_facts.note(closed_folder_key(session, path))
 
 
@@ -91,9 +93,9 @@ def secure_folder_advice(path: str) -> str:
     It is not enough to close it, because files of others in it would then count.
     """
     return (
-        "Look at what is in it, and who has made it: notes of a run that was cut off are in its folder roll, and those"
-        " that are right can be copied back later. Put it aside at a command prompt of the server, and start again:"
-        f' ren "{path}" {NAME}-before'
+        "Check its contents and who created it. State files of an interrupted run are in its roll folder, and valid "
+        f'ones can be copied back later. Rename it at a command prompt on the server, then rerun: ren "{path}" '
+        f"{NAME}-before"
     )
 
 
@@ -106,8 +108,8 @@ def _explain_refusal(path: str, rights: Rights) -> str:
     if replace(rights, owner=Account(ADMINISTRATORS)).doubt(folder=True, adding=True):
         return secure_folder_advice(path)
     return (
-        f"If {rights.owner} is an administrator, give the folder to the group of administrators at a command prompt of"
-        f' the server, and start again: takeown /f "{path}" /a. If not: {secure_folder_advice(path)}'
+        f"If {rights.owner} is an administrator, make Administrators the folder's owner at a command prompt on the "
+        f'server, then rerun: takeown /f "{path}" /a. If not: {secure_folder_advice(path)}'
     )
 
 
@@ -129,21 +131,21 @@ def prove(session: Session, path: str) -> None:
         if error.details.get("lasting"):
             warn_unknown_rights(session, path, error)
         else:
-            session.trace(f"whether {path} is the administrators' alone cannot be told now: {error.message}")
+            session.trace(f"the permissions of {path} cannot be checked now: {error.message}")
         return
     if found is None:
         return
     if found.is_link:
         raise Refused(
-            f"{path} of {session.host} is a link to another folder, in which others may write. Nothing there is read"
-            " or run",
-            remedy=f'Take the link away on the server, which leaves that folder as it is: rmdir "{path}"',
+            f"{path} on {session.host} is a link to another folder, which others may be able to write to. Nothing "
+            "there is read or run",
+            remedy=f'Remove the link on the server; its target is not affected: rmdir "{path}"',
         )
     if found.rights is None:
         warn_no_file_rights(session, path)
     elif why := found.rights.doubt(folder=True, adding=True):
         raise Refused(
-            f"{path} of {session.host} is not the administrators' alone: {why}. Nothing there is read or run",
+            f"{path} on {session.host} is not restricted to administrators: {why}. Nothing there is read or run",
             remedy=_explain_refusal(path, found.rights),
         )
     session.run_facts.note(what)

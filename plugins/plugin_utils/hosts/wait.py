@@ -103,8 +103,10 @@ def wait_for(
             return found
         now = clock.now()
         if now >= deadline and asked > 1 and time.monotonic() - begun >= clock.floor:
-            detail = f" (last answer: {last})" if last is not None else ""
-            raise WaitTimeout(f"waited {duration(timeout)} for {what}, in vain{detail}", waited=round(now - start))
+            detail = f" (last response: {last})" if last is not None else ""
+            raise WaitTimeout(
+                f"timed out after {duration(timeout)} waiting for {what}{detail}", waited=round(now - start)
+            )
         word.tell(seen=last is None)
         early = max(_SOON, (now - start) * _PART) if soon else interval
         pause = early if early < interval else max(interval, min((now - start) * _LATE, _SELDOM))

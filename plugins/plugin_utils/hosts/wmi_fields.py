@@ -76,8 +76,8 @@ class Row(Answer):
 
 def _remedy(what: str) -> str:
     return (
-        f"read {what} on the host, with Get-CimInstance or wmic, as the account of the connection; if it is the same"
-        " there, restart the service Winmgmt"
+        f"read {what} on the host, with Get-CimInstance or wmic, as the connection's account; if it is the same "
+        "there, restart the Winmgmt service"
     )
 
 
@@ -90,7 +90,7 @@ def rows(class_: str, host: str, found: Iterable[Mapping[str, Any]]) -> list[Row
     known = [each for each in told if each.has_name]
     if told and not known:
         key = next(iter(fields()[class_]))
-        raise NotKnown(f"WMI of {host} answers in an unknown form: no {class_} has a {key}", remedy=_remedy(class_))
+        raise NotKnown(f"WMI on {host} responded in an unknown format: no {class_} has a {key}", remedy=_remedy(class_))
     return known
 
 

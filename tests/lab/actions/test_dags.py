@@ -287,7 +287,7 @@ def test_databases_move_where_they_are_named() -> None:
         would = perform(lab, database_move, moves=wanted, check=True)
         assert (would["changed"], active(lab)["DB01"]) == (True, "EX1"), would
         done = perform(lab, database_move, moves=wanted)
-        assert (done["failed"], done["msg"]) == (False, "2 databases moved."), done
+        assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
         assert [row["changed"] for row in done["steps"]] == [True, False, True]
         assert active(lab) == {"DB01": "EX2", "DB02": "EX3", "DB03": "EX2", "DB04": "EX3"}
         assert not perform(lab, database_move, moves=wanted)["changed"]
@@ -331,7 +331,7 @@ def test_the_note_of_a_group_is_about_databases_that_are_used() -> None:
 
 @pytest.mark.parametrize(
     ("do", "times", "said"),
-    [("fail", 1, ""), ("fail", 2, "could not be mounted"), ("suppressed", 1, "moved too often lately")],
+    [("fail", 1, ""), ("fail", 2, "could not be mounted"), ("suppressed", 1, "moved too often recently")],
 )
 def test_a_move_that_is_refused_is_explained(do: str, times: int, said: str) -> None:
     moves = [{"database": name, "to": "EX2"} for name in ("DB01", "DB02")]

@@ -108,9 +108,7 @@ def test_what_others_have_paused_is_left_to_them(lab: Lab) -> None:
     lab.world.hosts["edge1"].service_manager.pause(SERVICE)
     for state in ("entered", "left"):
         refused = perform(lab, state)
-        assert (
-            refused["failed"] and "no run of this collection" in refused["msg"] and "sc continue" in refused["remedy"]
-        )
+        assert refused["failed"] and "not by this collection" in refused["msg"] and "sc continue" in refused["remedy"]
     assert lab.world.hosts["edge1"].services[SERVICE].state == "paused"
 
 

@@ -289,4 +289,4 @@ def test_a_domain_that_has_switched_ntlm_off_is_no_wrong_password(
     monkeypatch.setattr(Accounts, "step", Mock(side_effect=SpnegoError(1)))
     with five() as lab:
         said = adhoc(lab, tmp_path, "mailops.exchange.connection_doctor", directory(lab), lab.password("exadmin"))
-    assert len(re.findall(r'"seen": ".*the domain takes the same name and password', said)) == 5, said
+    assert len(re.findall('"seen": ".*the domain accepts the same name and password', said)) == 5, said

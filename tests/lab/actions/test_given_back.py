@@ -71,7 +71,7 @@ def test_a_service_that_does_not_start_holds_nothing_back(service: str) -> None:
         assert not perform(lab, "entered", timeout=60)["failed"] or service == "MSExchangeTransport"
         stop(lab, service)
         back = perform(lab, "left", timeout=60)
-        assert back["failed"] and f"{service} ran before, and does not run now" in back["msg"], back
+        assert back["failed"] and f"{service} ran before, but is not running now" in back["msg"], back
         assert back["details"]["serving"]
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         # A retry that only restores the server does not wait for the service again. One that ends maintenance again
@@ -91,7 +91,7 @@ def test_without_its_topology_service_a_server_is_given_back_and_called_dead() -
         lab.world.faults.load([fault for name in names for fault in broken(name)])
         stop(lab, *names)
         back = perform(lab, "left", timeout=60)
-        assert back["failed"] and "serves no users" in back["msg"] and "serving" not in back.get("details", {})
+        assert back["failed"] and "unavailable to users" in back["msg"] and "serving" not in back.get("details", {})
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
         assert {*names} <= {*noted(lab)["services"]}
         lab.world.faults.faults.clear()
@@ -293,5 +293,5 @@ def test_a_database_that_was_mounted_is_mounted_again() -> None:
             mounted = {each.name: bool(each.mounted) for each in organization.databases}
             assert (mounted["Archive"], mounted["Old"]) == (not faults, False)
             if faults:
-                assert "not mounted, and mounted before the update: Archive" in back["msg"]
+                assert "mounted before the update, but not now: Archive" in back["msg"]
                 assert "Mount-Database Archive" in back["remedy"]

@@ -40,7 +40,7 @@ def test_a_database_that_was_moved_is_reported_as_moved(monkeypatch: pytest.Monk
     with estate() as lab:
         done = perform(lab, database_move, steps=STEPS)
         assert active(lab)["DB01"] == "EX2"
-    assert (done["failed"], done["msg"]) == (False, "2 databases moved."), done
+    assert (done["failed"], done["msg"]) == (False, "2 databases switched over."), done
     told = [(row["changed"], row["before"]["active"], row["after"]["active"]) for row in done["steps"]]
     assert told == [(True, "EX1", "EX2")] * 2
 

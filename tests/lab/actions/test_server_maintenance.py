@@ -100,7 +100,7 @@ def test_a_backup_that_runs_as_the_server_leaves_is_told() -> None:
     with estate(backups={"running": True}) as lab:
         (told,) = perform(lab, "entered")["due"]
         assert told.startswith("A backup of Mailbox Database "), told
-        assert " was running when EX1 was taken out of service" in told
+        assert " was running when EX1 entered maintenance mode" in told
         # A run that continues after an interrupted one reports it, too.
         assert perform(lab, "entered")["due"] == [told]
 
@@ -166,7 +166,7 @@ def test_somebody_elses_maintenance_is_left_alone() -> None:
     with estate(components={"HubTransport": {"Maintenance": "Draining"}}) as lab:
         for state in ("entered", "left"):
             result = perform(lab, state)
-            assert result["failed"] and "no run of this collection" in result["msg"]
+            assert result["failed"] and "this collection did not put it there" in result["msg"]
             assert "-Requester Maintenance -State Active" in result["remedy"]
         assert not any(entry["changes"] for entry in lab.world.journal.entries)
 
@@ -192,7 +192,7 @@ def test_without_redirecting_the_messages_wait_on_the_server(monkeypatch: pytest
         server(lab).queues[:0] = [Queue(str(number)) for number in range(5)]
         gone = perform(lab, "entered", hand_to=["ex2.contoso.example"], timeout=60)
         assert (gone["failed"], gone["messages_left"]) == (False, 3) and server(lab).offline
-        assert "3 messages wait there" in gone["msg"]
+        assert "3 messages are still queued" in gone["msg"]
 
 
 @pytest.mark.parametrize(("more", "left"), [([], 3), (["ex2.contoso.example"], 0)])
@@ -205,7 +205,7 @@ def test_a_server_that_does_not_take_the_messages_stops_nobody(more: list[str], 
 def test_servers_that_do_not_answer_are_no_unreachable_host() -> None:
     with estate() as lab:
         result = perform(lab, "entered", port=1)
-        assert result["failed"] and "unreachable" not in result and "another Exchange server" in result["remedy"]
+        assert result["failed"] and "unreachable" not in result and "an additional Exchange server" in result["remedy"]
 
 
 @pytest.mark.parametrize("others", [[], ["ex2"]])

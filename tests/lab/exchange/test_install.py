@@ -186,7 +186,7 @@ def test_a_setup_log_in_utf_16_is_read_too() -> None:
 def test_no_log_after_a_service_pack_is_said(method: str) -> None:
     session, update = start(described=estate(setup={"log": "none", "minutes": 5}))
     result = run(session, update, method=method)
-    assert result["success"] and "has left no log (C:\\Exchange Server Setup Progress.log)" in result["without_log"]
+    assert result["success"] and " left no log (C:\\Exchange Server Setup Progress.log)" in result["without_log"]
 
 
 def test_no_restart_for_an_update_that_a_file_in_use_has_kept_out() -> None:
@@ -296,7 +296,7 @@ def test_a_host_that_goes_down_meanwhile() -> None:
     session, update = start([{"host": "mbx1", "on": "install", "do": "crash"}])
     result = run(session, update)
     assert result["success"] is False
-    assert "cut off by a restart" in what(result)
+    assert "interrupted by a restart" in what(result)
     assert run(session, update)["success"] is True
 
 
@@ -341,7 +341,7 @@ def test_what_is_missing_is_asked_for_before_anything_is_sent() -> None:
         run(session, update, package=None)
     with pytest.raises(Refused, match="no command line"):
         run(session, load()["exchange2003-sp2"])
-    with pytest.raises(Refused, match="no way to install"):
+    with pytest.raises(Refused, match="is not an installation method"):
         run(session, update, method="magic")
     assert session.changes == []
 
@@ -351,7 +351,7 @@ def test_a_person_installs_it() -> None:
     result = run(session, update, method="operator", account=None, password=None)
     assert (result["changed"], result["success"], result["exit_code"]) == (True, True, None)
     assert result["after"]["service_pack"] == 2
-    assert any("run the setup of" in text for text in session.said)
+    assert any("run Setup for" in text for text in session.said)
     assert session.read_text("C:\\WINDOWS\\mailops\\exchange2003-sp2\\WAITING-FOR-OPERATOR.txt") is None
 
 
@@ -375,8 +375,10 @@ def test_a_service_pack_that_was_installed_by_remote_desktop_needs_a_restart(sea
     result = run(session, update, method="operator", account=None, password=None)
     assert (result["success"], result["restart_required"]) == (True, remote)
     said = " ".join(session.said)
-    assert "take the console session (mstsc /console" in said
-    assert ("needs a restart after Exchange Server 2003 Service Pack 2: its setup ran in a session" in said) is remote
+    assert "use the console session (mstsc /console" in said
+    assert (
+        "needs a restart after Exchange Server 2003 Service Pack 2: Setup ran in a Remote Desktop session" in said
+    ) is remote
     # If the run is interrupted here, the next one still finds this state, until Windows has restarted.
     found = observe(session, update, read_exchange(session))
     assert (found["phase"], found["restart_pending"]) == (("finished", True) if remote else ("none", False))
@@ -404,5 +406,5 @@ def test_nobody_installs_it() -> None:
     session, update = start(described=changed)
     with pytest.raises(WaitTimeout) as caught:
         run(session, update, method="operator", timeout=1800)
-    assert "by hand" in caught.value.remedy
+    assert "manually" in caught.value.remedy
     assert session.read_text("C:\\WINDOWS\\mailops\\exchange2003-sp2\\WAITING-FOR-OPERATOR.txt") is None

@@ -144,8 +144,8 @@ def test_a_service_that_must_run_keeps_what_it_needs_running(session: LabSession
 
 
 REFUSALS = {
-    "denied": "it refuses to be stopped, error 5",
-    "control": "it accepts no request to stop, error 1052",
+    "denied": "it cannot be stopped, error 5",
+    "control": "it does not accept stop requests, error 1052",
     "dependents": "a running service depends on it, error 1051",
     "deaf": "it did not stop in time",
 }
@@ -171,7 +171,7 @@ def test_what_windows_protects_is_known_before_and_not_tried() -> None:
     services = {"ekrn": scanner, "SNMP": "running", "UALSVC": "running"}
     session = LabSession(world_of({**ESTATE, "hosts": {"mbx1": {"services": services}}}), "mbx1")
     seen = interfering_services.observe(session, pick, protected)
-    assert (set(seen["running"]), seen["held"]) == ({"SNMP"}, {"ekrn": "it refuses to be stopped"})
+    assert (set(seen["running"]), seen["held"]) == ({"SNMP"}, {"ekrn": "it cannot be stopped"})
     result = stop(session)
     assert result["after"] == {"SNMP": "stopped", "ekrn": "running"}
     assert not [line for line in session.changes if "ekrn" in line]

@@ -112,7 +112,7 @@ def test_a_server_that_contradicts_the_inventory_is_refused(
     with Renaming((host.address, host.port)) as http:
         found = connection(lab, http, smb, transport, **said)
         with (
-            pytest.raises(Refused, match="but by the inventory it is a later version"),
+            pytest.raises(Refused, match="but the inventory says a later version"),
             found.open_session(read_only=True) as session,
         ):
             session.read_text(session.own(r"roll\services.json"))

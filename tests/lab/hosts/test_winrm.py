@@ -209,7 +209,7 @@ def test_check_mode_sends_nothing(lab: Lab) -> None:
 def test_a_command_that_does_not_end(session: WinrmSession) -> None:
     # Real seconds count as well, so that a fast clock does not turn the time of a message into a timeout.
     session.run("ver", changes=False)
-    with pytest.raises(WaitTimeout, match="did not end within 1 s"):
+    with pytest.raises(WaitTimeout, match="did not finish within 1 s"):
         session.run("ping -n 6000 127.0.0.1 >nul", changes=False, timeout=1)
     assert session.run("echo on again", changes=False).stdout == "on again\n"
 
@@ -312,7 +312,7 @@ def test_a_host_that_stays_down(fresh: Callable[..., Lab]) -> None:
     lab = fresh(faults=[{"host": "n1", "on": "restart", "do": "stay_down"}])
     with opened(lab) as session, pytest.raises(WaitTimeout, match="the restart to finish") as caught:
         restart_and_wait(session, "update", 900)
-    assert "Look at the host's console" in str(caught.value.remedy)
+    assert "Check the server's console" in str(caught.value.remedy)
 
 
 def test_a_call_to_a_host_that_went_down_was_certainly_not_made(fresh: Callable[..., Lab]) -> None:

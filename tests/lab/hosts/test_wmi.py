@@ -139,7 +139,7 @@ def test_services_are_known_and_started_while_wmi_is_off(tmp_path: Path) -> None
         host.service_manager.configure("winmgmt", "disabled")
         host.service_manager.set_at_once("winmgmt", "stopped", "installer")
     with opened(lab, WindowsSession) as session:
-        with pytest.raises(Unreadable, match="WMI of n1 does not answer: error 2147943458"):
+        with pytest.raises(Unreadable, match="WMI on n1 does not respond: error 2147943458"):
             session.boot_time()
         assert session.stop_service("TrendServer", 300)
         assert session.start_service("TrendServer", 300)
@@ -198,9 +198,9 @@ def test_windows_that_does_not_go_down(tmp_path: Path, monkeypatch: pytest.Monke
         if installs:
             assert restart_and_wait(session, "an update", BACK)["seconds"] > 45 * 60
         else:
-            with pytest.raises(WaitTimeout, match="did not go down within 10 min") as caught:
+            with pytest.raises(WaitTimeout, match="did not shut down within 10 min") as caught:
                 restart_and_wait(session, "an update", BACK)
-            assert "Look at the host's console" in str(caught.value.remedy)
+            assert "Check the server's console" in str(caught.value.remedy)
     lab.stop()
 
 
@@ -222,7 +222,7 @@ def test_a_host_that_does_not_tell_when_it_was_started(tmp_path: Path) -> None:
     lab.world.faults.load([{**odd, "times": 999}])
     with opened(lab, WindowsSession) as session:
         began = session.clock.now()
-        with pytest.raises(Unreadable, match="whether it has restarted is not known: LastBootUpTime of") as caught:
+        with pytest.raises(Unreadable, match="it is unknown whether it has restarted: LastBootUpTime of") as caught:
             restart_and_wait(session, "an update", 1800)
         assert caught.value.remedy
         assert session.clock.now() - began < 1200
@@ -252,7 +252,7 @@ def test_nothing_is_changed_read_only_or_in_the_clear(lab: Lab) -> None:
         session.is_modern()
         session.run("ver", changes=False)
         session.endpoint = type(session.endpoint)(**{**vars(session.endpoint), "message_encryption": "never"})
-        with pytest.raises(Refused, match="in the clear"):
+        with pytest.raises(Refused, match="unencrypted"):
             starter.create(*account)
 
 
@@ -369,7 +369,7 @@ def test_a_setup_account_that_one_host_refuses_is_left_out_by_the_next(tmp_path:
         session.trying = partial(try_on_one_host_first, tmp_path, enough=1)
         once = SetupJob(session, r"C:\mailops\x", "mailops-x", "the setup")
         for error, words in (
-            (AccountRefused, "cannot be made"),
+            (AccountRefused, "cannot be created"),
             (Refused, "was not tried here after n1 had refused it"),
         ):
             with pytest.raises(error, match=words):

@@ -195,7 +195,7 @@ def test_an_upgrade_that_fails_stops_the_roll_with_mail_online(tmp_path: Path) -
         assert "n1" not in referee["installations"], "nothing new begins after a failure"
         problem = run.record["problems"][0]
         assert "came back to, N1 and is online" in problem["what"]
-        assert "account of the Cluster service an Exchange Full Administrator" in problem["remedy"]
+        assert "the Cluster service account an Exchange Full Administrator" in problem["remedy"]
         # The next run moves the virtual server again, and installs nothing twice.
         assert levels(done(lab)[1]) == {3}
         assert report(lab)["installations"] == {"n1": 1, "n2": 1}

@@ -56,7 +56,7 @@ def test_a_service_pack_while_exchange_stands_still(tmp_path: Path) -> None:
     ("more", "words"),
     [
         ("    services: {SNMP: running}\n", "rename mdbperf"),
-        ("    services: {Backup Exec Agent: running}\n", "again until it ends without messages"),
+        ("    services: {Backup Exec Agent: running}\n", "again until it finishes without messages"),
     ],
 )
 def test_a_file_in_use_is_told_with_its_remedy(tmp_path: Path, more: str, words: str) -> None:
@@ -87,7 +87,7 @@ def test_the_log_is_found_where_exchange_lies_and_read_in_its_encoding(tmp_path:
 def test_a_service_pack_without_a_log_is_told(tmp_path: Path) -> None:
     with lab_of(tmp_path, "    setup: {log: none}\n") as lab:
         result = installed(lab, SP4, staged(lab))
-    assert result["success"] and "has left no log (C:\\Exchange Server Setup.log)" in result["without_log"]
+    assert result["success"] and " left no log (C:\\Exchange Server Setup.log)" in result["without_log"]
 
 
 def test_a_server_monitor_is_told_as_the_cause(tmp_path: Path) -> None:
@@ -153,7 +153,7 @@ def test_no_other_installer_beside_one_that_goes_on(tmp_path: Path) -> None:
     busy = "    processes: [Q894689.exe]\n"
     with (
         lab_of(tmp_path, busy, update=FIX, service_pack=4) as lab,
-        pytest.raises(Refused, match=r"Q894689\.exe runs on this host"),
+        pytest.raises(Refused, match=r"Q894689\.exe is running on this host"),
     ):
         installed(lab, FIX, staged(lab, FIX))
 

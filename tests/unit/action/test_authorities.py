@@ -54,5 +54,5 @@ def test_a_file_in_the_right_form_is_taken_where_it_is(tmp_path: Path) -> None:
 @pytest.mark.parametrize("data", [b"", b"a certificate", b"-----BEGIN PRIVATE KEY-----\n", bytes(range(256))])
 def test_a_file_without_one_is_refused_by_its_setting(tmp_path: Path, data: bytes) -> None:
     (tmp_path / "ca.pem").write_bytes(data)
-    with pytest.raises(Refused, match=r"ca_file names .*ca\.pem, in which there is no certificate"):
+    with pytest.raises(Refused, match=r"ca_file names .*ca\.pem, which contains no certificate"):
         authorities(str(tmp_path / "ca.pem"), "ca_file")

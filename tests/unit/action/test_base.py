@@ -155,11 +155,13 @@ def test_step_is_recorded_without_its_states() -> None:
 
 def test_unreachable_before_a_change_is_unreachable() -> None:
     """The result has the remedy as data, so that it can be used in a summary."""
-    session = standing_on("N1", where=Unreachable("no answer", remedy="see whether the host is up"))
+    session = standing_on("N1", where=Unreachable("no answer", remedy="check that the host is up"))
     result = run(Move, {"node": "N2"}, session)
     assert (result["unreachable"], result["failed"], result["changed"]) == (True, False, False)
     assert result["msg"] == "no answer."
-    assert result["remedy"].startswith("See whether the host is up. ") and "mailops.exchange.doctor" in result["remedy"]
+    assert (
+        result["remedy"].startswith("Check whether the host is up. ") and "mailops.exchange.doctor" in result["remedy"]
+    )
     assert session.closed == 1
 
 
@@ -167,7 +169,7 @@ def test_lost_after_a_change_is_a_failure_that_says_so() -> None:
     session = standing_on("N1", move=ConnectionLost("the connection broke"))
     result = run(Move, {"node": "N2"}, session)
     assert (result["failed"], result["changed"]) == (True, True)
-    assert "had begun to change it" in result["msg"]
+    assert "started making changes" in result["msg"]
     assert result["remedy"]
     assert result["progress"][0] == result["progress"][2] == "n1: moving with None"
     assert "Checking what was done" in result["progress"][1]

@@ -57,7 +57,7 @@ def test_the_result_is_that_of_the_module() -> None:
 def test_what_is_wrong_is_named_and_no_secret(arguments: dict[str, Any]) -> None:
     session = FakeSession()
     result = run(ActionModule, arguments, session)
-    assert result["failed"] and "cannot be done as it is written" in result["msg"] and not session.sent
+    assert result["failed"] and "cannot run as written" in result["msg"] and not session.sent
     assert "hunter2" not in json.dumps(result)
 
 

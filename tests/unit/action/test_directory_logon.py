@@ -128,7 +128,7 @@ def test_begin_warns_if_the_libraries_are_missing(tmp_path: Path, monkeypatch: p
     found = first_inventory.Found({"EX1": server("EX1")}, {}, "a@contoso.example", "ldap://192.0.2.1")
     monkeypatch.setattr(first_inventory.ActionModule, "_read", lambda *unused: found)
     assert run(first_inventory, {"controller": found.uri, "user": found.user, "password": "any"})["changed"]
-    assert len(said) == 1 and "Kerberos' libraries are missing" in said[0] and "pypsrp[kerberos]" in said[0]
+    assert len(said) == 1 and "The Kerberos libraries are missing" in said[0] and "pypsrp[kerberos]" in said[0]
 
 
 @pytest.mark.parametrize("named", [{}, {"mailops_exchange_hosts": "mail"}])

@@ -318,7 +318,7 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
         assert doctor.directory(options, old=old).result == result, "Exchange 5.5 has a directory of its own"
         monkeypatch.undo()
     for there, words in (
-        (True, "an Exchange organisation without any server"),
+        (True, "an Exchange organization without any server"),
         (False, "has no Exchange organisation"),
     ):
         monkeypatch.setattr(doctor.Directory, "servers", lambda self: {})
@@ -386,7 +386,7 @@ def test_a_password_that_the_domain_takes_is_not_called_wrong() -> None:
     refused = Finding("logon", "Logon", "failed", "ex1 does not accept user exadmin (ntlm)", "See ansible_password.")
     read = Finding("directory", "Directory", "ok", "it shows 2 Exchange servers")
     (told, unchanged) = doctor.without_ntlm([refused, read])
-    assert "password, so they are right" in scrub(told.seen) and "Kerberos" in told.remedy and unchanged is read
+    assert "password, so they are correct" in scrub(told.seen) and "Kerberos" in told.remedy and unchanged is read
     unread = Finding("directory", "Directory", "failed", "the password is wrong")
     assert doctor.without_ntlm([refused, unread]) == [refused, unread]
 

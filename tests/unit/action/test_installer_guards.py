@@ -76,7 +76,7 @@ def test_active_directory_is_not_prepared_beside_a_running_setup(lab: Lab, progr
 def test_active_directory_does_not_count_as_prepared_without_a_domain_controller(lab: Lab) -> None:
     with unchanged(lab.world):
         result = run(directory_preparation.ActionModule, {"update": CUMULATIVE}, session_to(lab))
-    assert result["failed"] and "cannot be seen without a domain controller" in result["msg"], result
+    assert result["failed"] and "cannot be checked without a domain controller" in result["msg"], result
 
 
 def test_active_directory_does_not_count_as_prepared_if_its_numbers_are_hidden(tmp_path: Path) -> None:
@@ -92,7 +92,7 @@ def test_active_directory_does_not_count_as_prepared_if_its_numbers_are_hidden(t
         with unchanged(lab.world):
             options = {"update": CUMULATIVE, "directory": directory}
             result = run(directory_preparation.ActionModule, options, session_to(lab))
-    assert result["failed"] and "is prepared cannot be seen: " in result["msg"], result
+    assert result["failed"] and "preparation cannot be checked: " in result["msg"], result
 
 
 def test_a_running_job_is_neither_started_again_nor_removed(lab: Lab) -> None:

@@ -47,7 +47,7 @@ def test_it_is_delivered_on_another_server(lab: Lab) -> None:
 def test_it_stays_on_its_way(lab: Lab) -> None:
     lab.world.faults = Faults(lab.world)
     lab.world.faults.load([{"host": "ex1", "on": "mail", "do": "stay"}])
-    assert through(lab, "ex1", timeout=30) == {"result": "stuck", "why": "30 s after it was taken, last seen on EX1"}
+    assert through(lab, "ex1", timeout=30) == {"result": "stuck", "why": "30 s after it was accepted, last seen on EX1"}
 
 
 def test_logs_that_tell_nothing_are_no_failure(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:

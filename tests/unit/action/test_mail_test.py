@@ -117,7 +117,7 @@ def test_a_message_gets_through_in_any_weather(lab: Lab, monkeypatch: pytest.Mon
 
 @pytest.mark.parametrize(
     ("do", "result", "why"),
-    [("refuse", "refused", "452 4.3.1"), ("stay", "stuck", "after it was taken")],
+    [("refuse", "refused", "452 4.3.1"), ("stay", "stuck", "after it was accepted")],
 )
 def test_mail_that_does_not_flow_is_a_failure_unless_the_site_wants_to_go_on(
     lab: Lab, do: str, result: str, why: str
@@ -125,7 +125,7 @@ def test_mail_that_does_not_flow_is_a_failure_unless_the_site_wants_to_go_on(
     lab.world.faults.load([{"host": "mbx1", "on": "mail", "do": do, "times": 999}])
     found = on(lab, "mbx1", timeout=30)
     assert found["failed"] and found["mail"][0]["result"] == result and why in found["mail"][0]["why"]
-    assert "mbx1" in found["remedy"] and "The update itself is done" in found["remedy"]
+    assert "mbx1" in found["remedy"] and "The update itself is installed" in found["remedy"]
     found = on(lab, "mbx1", timeout=30, failure="continue")
     assert not found["failed"] and why in found["warnings"][0]
 
@@ -151,7 +151,7 @@ def test_where_a_service_that_nobody_listens_for_is_stopped(lab: Lab) -> None:
     with lab.world.clock.lock:
         lab.world.hosts["mbx1"].service_manager.set_at_once("SMTPSVC", "stopped", "command")
     try:
-        assert "does not answer on port" in on(lab, "mbx1", timeout=10)["mail"][0]["why"]
+        assert "does not respond on port" in on(lab, "mbx1", timeout=10)["mail"][0]["why"]
     finally:
         with lab.world.clock.lock:
             lab.world.hosts["mbx1"].service_manager.set_at_once("SMTPSVC", "running", "command")

@@ -74,7 +74,7 @@ def after_the_check(monkeypatch: pytest.MonkeyPatch, lab: Lab, event: Callable[[
 @pytest.mark.parametrize("state", ["entered", "left"])
 def test_maintenance_mode_of_somebody_else_is_left_alone(state: str) -> None:
     with lab_of(hosts={"ex1": {"product": "2019", "components": DRAINING}}) as lab:
-        refused(lab, server_maintenance, "no run of this collection has begun it", state=state)
+        refused(lab, server_maintenance, "but this collection did not put it", state=state)
 
 
 @pytest.mark.parametrize("state", ["entered", "left"])
@@ -82,7 +82,7 @@ def test_an_edge_server_that_somebody_else_has_paused_is_left_alone(state: str) 
     with lab_of(hosts={**SINGLE, "edge1": {"product": "2019", "role": "edge"}}) as lab:
         with lab.world.clock.lock:
             lab.world.hosts["edge1"].service_manager.set_at_once("MSExchangeTransport", "paused", "command")
-        refused(lab, server_maintenance, "is paused, and no run of this collection", host="edge1", state=state)
+        refused(lab, server_maintenance, "is paused, but not by this collection", host="edge1", state=state)
 
 
 @pytest.mark.parametrize(
@@ -138,9 +138,9 @@ def test_a_member_with_the_last_healthy_copy_stays() -> None:
     [
         (
             {"host": "ex1", "on": "answer Get-MailboxServer DatabaseAvailabilityGroup", "do": "null"},
-            "EX1 takes part in a cluster",
+            "EX1 is a cluster node",
         ),
-        ({"host": "ex2", "on": "answer Get-MailboxServer", "do": "missing"}, "Get-MailboxServer does not show it"),
+        ({"host": "ex2", "on": "answer Get-MailboxServer", "do": "missing"}, "Get-MailboxServer does not list it"),
     ],
 )
 def test_a_member_stays_if_exchange_hides_a_part_of_its_dag(fault: dict[str, Any], message: str) -> None:
@@ -178,7 +178,7 @@ def test_a_member_whose_database_does_not_move_is_not_taken_offline(monkeypatch:
     with lab_of(**dag()) as lab:
         after_the_check(monkeypatch, lab, lambda: setattr(database(lab).copy_on("ex2"), "lasting", "Failed"))
         result = perform(lab, server_maintenance, state="entered")
-        assert result["failed"] and "DB01 did not leave EX1" in result["msg"], result
+        assert result["failed"] and "DB01 did not switch over from EX1" in result["msg"], result
         assert (database(lab).server, server(lab).offline) == ("EX1", False)
 
 
@@ -197,7 +197,7 @@ def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> N
     with lab_of(**dag()) as lab:
         with session_to(lab) as session:
             write_entries(session, {GROUP: {"dag": "OLD", "databases": {}, "moves_home_every": 3600}})
-        refused(lab, dag_hold, "is about the group OLD", dag="DAG1")
+        refused(lab, dag_hold, "belongs to DAG OLD", dag="DAG1")
 
 
 @pytest.mark.parametrize(
@@ -205,7 +205,7 @@ def test_a_dag_is_not_held_by_a_member_with_the_state_file_of_another_one() -> N
     [
         ("DB09", "ex2", "there is no database DB09"),
         ("DB01", "ex9", "EX9 has no copy of DB01"),
-        ("DB01", "ex2", "DB01 stays where it is: its copy on EX2 is Failed"),
+        ("DB01", "ex2", "DB01 was not switched over: its copy on EX2 is Failed"),
     ],
 )
 def test_a_database_moves_to_a_healthy_copy_only(name: str, to: str, message: str) -> None:

@@ -74,7 +74,7 @@ def test_there_is_nothing_to_take_out_of_service(lab: Lab) -> None:
     for state in ("entered", "left"):
         found = maintenance(lab, state)
         assert (found["failed"], found["changed"], found["after"]) == (False, False, {"serving": True})
-        assert "has the management tools alone" in found["msg"]
+        assert "has only the management tools" in found["msg"]
 
 
 def test_what_an_installer_has_stopped_there_runs_again(lab: Lab) -> None:

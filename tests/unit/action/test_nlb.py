@@ -80,7 +80,9 @@ def test_out_and_in_again() -> None:
 
 def test_the_message_says_when_connections_were_ended() -> None:
     result = on(lab(), nlb_node.ActionModule, {"state": "out", "timeout": 30})
-    assert result["forced"] and result["msg"].endswith("Connections were left at the deadline and were ended.")
+    assert result["forced"] and result["msg"].endswith(
+        "The drain timed out, and the remaining connections were closed."
+    )
 
 
 def test_check_mode_answers_from_the_plan_or_from_the_host_and_changes_nothing() -> None:

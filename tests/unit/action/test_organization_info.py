@@ -76,7 +76,7 @@ def test_which_security_update_is_the_last_for_a_server(site: Site) -> None:
     servers = found["organization"]["servers"]
     assert servers["EX1"]["newest_update"] == {"name": "exchange-2026-12-su", "build": "15.2.2562.58"}
     assert servers["EX3"]["newest_update"] is None
-    assert [each["what"] for each in found["problems"]] == ["EX3: CU13 gets no security updates any more"]
+    assert [each["what"] for each in found["problems"]] == ["EX3: CU13 no longer receives security updates"]
 
 
 def test_what_wants_looking_after(site: Site) -> None:
@@ -101,8 +101,8 @@ def test_what_wants_looking_after(site: Site) -> None:
         "EX1: ServerWideOffline is Inactive by request of Maintenance",
         "EX1: HubTransport is Inactive by request of Maintenance",
         "EX2: Monitoring is Inactive by request of Functional; the server's registry and the directory differ",
-        "EX2: needed services do not run: MSExchangeTransport",
-        "EX3: not healthy: OWA",
+        "EX2: required services are not running: MSExchangeTransport",
+        "EX3: unhealthy: OWA",
         "EX3: the certificate CN=old for SMTP has expired",
         "EX3: the certificate CN=late, whose use is unknown, expires in 9 days",
         "EX3: database Archive is not mounted",
@@ -174,10 +174,10 @@ def test_one_server_and_one_aspect(site: Site) -> None:
     ("options", "text", "remedy"),
     [
         ({"only": ["ex7"]}, "no server ex7", "EX1, EX2, EX3"),
-        ({"transport": "basic", "scheme": "http"}, "everybody on the way", "https"),
+        ({"transport": "basic", "scheme": "http"}, "send the password unencrypted", "https"),
         ({"password": None}, "needs user and password", "kinit"),
         ({"password": "not-this-one"}, "does not accept user", "user and password"),
-        ({"servers": []}, "no Exchange server is named", "at least one"),
+        ({"servers": []}, "no Exchange server is specified", "at least one"),
         ({"user": READER}, "Get-ExchangeServer", "role group"),
     ],
 )

@@ -158,4 +158,4 @@ def test_the_new_build_alone_is_no_success(monkeypatch: pytest.MonkeyPatch) -> N
         monkeypatch.setattr(host, "log_event", lambda *event, **more: event[1] == "MsiInstaller" or log(*event, **more))
         done = install(lab, file=EXE)
         assert (done["failed"], done["after"]["build"]) == (True, "15.2.2562.56")
-        assert "was cut off by a restart" in done["msg"]
+        assert "was interrupted by a restart" in done["msg"]

@@ -106,9 +106,9 @@ def test_what_is_worse_since_the_update(lab: Lab) -> None:
     assert (told["failed"], told["warnings"]) == (False, [worse["msg"].removesuffix(".")])
     # After an interrupted run, the state before the update is unknown.
     cut_off = on(lab, before={})
-    assert not cut_off["failed"] and "whether that was so before is not known" in cut_off["due"][0]
+    assert not cut_off["failed"] and "it is unknown whether this is new" in cut_off["due"][0]
     (other,) = on(lab, before={**worse["look"], "certificate": "AB" * 20})["due"]
-    assert "clients are shown another certificate than before, CN=" in other
+    assert "clients get a different certificate than before, CN=" in other
 
 
 def test_an_older_server_has_its_event_logs(lab: Lab) -> None:
@@ -176,7 +176,7 @@ def test_what_falls_ill_between_two_updates_is_told(lab: Lab) -> None:
     mail.mounted, mail.dismounted = True, False
     (due,) = look["due"]
     assert due.startswith(
-        "ex1, fallen ill between its last update and this one: the database DB01 is not mounted. On EX1"
+        "ex1 became unhealthy between its last update and this one: the database DB01 is not mounted. On EX1"
     )
     assert "Mount-Database DB01" in due and "OLD" not in due and "Outlook" not in due
     # No update has caused it, so it stops none.
@@ -194,7 +194,7 @@ def test_silence_is_trouble_where_the_web_was_reached_before(lab: Lab) -> None:
     silent = {"web_port": lab.web_port + 1, "servers": [lab.world.hosts["ex1"].address]}
     assert on(lab, before={"at": 0, "found": {"web": {"owa": ""}}}, **silent)["failed"]
     closed = on(lab, before={"at": 0, "found": {"web": None}}, **silent)
-    assert not closed["failed"] and "gives no answer" in closed["look"]["unknown"]["web"]
+    assert not closed["failed"] and "does not respond" in closed["look"]["unknown"]["web"]
 
 
 def test_what_does_not_tell_stops_nobody(lab: Lab) -> None:

@@ -43,7 +43,7 @@ def test_why_a_setup_stopped(lab: Lab, encoding: str) -> None:
     assert (found["setup"]["result"], found["setup"]["version"]) == ("broken_off", "15.2.1748.10")
     assert [each["id"] for each in found["troubles"]] == ["services_disabled"]
     assert found["msg"].startswith("The setup of Exchange Server 2019 15.2.1748.10 (upgrade, begun 12/13/2026 22:00:0")
-    assert "continues where it failed" in found["msg"]
+    assert "resumes where it failed" in found["msg"]
 
 
 def test_a_setup_that_has_warned_and_not_ended(lab: Lab) -> None:
@@ -52,7 +52,7 @@ def test_a_setup_that_has_warned_and_not_ended(lab: Lab) -> None:
         lab.world.hosts["ex2"].files.make_dirs(path.rpartition("\\")[0])
         lab.world.hosts["ex2"].files.write(path, "".join(log(HEAD, INSTALLING, "[WARNING] It drips.")).encode())
     found = ask(lab, "ex2", path=path)
-    assert found["troubles"] == [] and "Its last warning: It drips. Where ExSetup.exe" in found["msg"]
+    assert found["troubles"] == [] and "Its last warning: It drips. If ExSetup.exe" in found["msg"]
 
 
 def test_a_server_without_such_a_log(lab: Lab) -> None:

@@ -48,7 +48,7 @@ def test_a_run_is_gone_with_its_process() -> None:
 
 def test_a_job_of_awx_is_its_users() -> None:
     run = this_run(folder(1), {"awx_job_id": 42, "awx_user_name": "rossi", "tower_job_id": 42})
-    assert (run.user, run.job, run.whence) == ("rossi", "42", "by job 42 of AWX")
+    assert (run.user, run.job, run.whence) == ("rossi", "42", "in AWX job 42")
 
 
 @pytest.mark.parametrize(
@@ -82,10 +82,13 @@ def test_what_is_said_of_another_run() -> None:
     found = other_run(ObservedClaim(claim, 80160.0, 80.0), own)
     assert found is not None
     # The time is ours, although the server's clock is ahead.
-    assert found["words"] == "rossi is at work by a run on ctl1, since 22:12 UTC"
+    assert found["words"] == "rossi is working there in a run on ctl1, since 22:12 UTC"
     assert (found["quiet"], found["over"]) == (60.0, False)
     kept = other_run(ObservedClaim(replace(claim, out="ex1"), 80160.0 + 86400, 0.0), own)
-    assert kept is not None and kept["words"] == "rossi has ex1 in maintenance by a run on ctl1, since 01 Jan 22:13 UTC"
+    assert (
+        kept is not None
+        and kept["words"] == "rossi has ex1 in maintenance mode in a run on ctl1, since 01 Jan 22:13 UTC"
+    )
     assert other_run(ObservedClaim(replace(claim, run=own.run), 80160.0, 0.0), own) is other_run(None, own) is None
 
 

@@ -71,10 +71,10 @@ def yaml_inventory(**variables: str) -> str:
     [
         ("ansible_password", "0123456", "was read as a number"),
         ("ansible_password", "yes", "was read as yes or no"),
-        ("ansible_password", "'secret '", "begins or ends with a blank"),
-        ("ansible_user", r'"CONTOSO\exadmin"', "a control character, made of a backslash in double quotes"),
+        ("ansible_password", "'secret '", "begins or ends with a space"),
+        ("ansible_user", r'"CONTOSO\exadmin"', "a control character, caused by a backslash in double quotes"),
         ("ansible_user", r"CONTOSO\\exadmin", "two backslashes"),
-        ("ansible_user", "CONTOSO/exadmin", "a slash where Windows has a backslash"),
+        ("ansible_user", "CONTOSO/exadmin", "a slash instead of a backslash"),
     ],
 )
 def test_what_yaml_made_of_it(tmp_path: Path, name: str, value: str, words: str) -> None:

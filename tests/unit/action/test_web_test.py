@@ -47,7 +47,7 @@ def test_what_was_well_before_has_to_be_so_again(lab: Lab) -> None:
         install(lab.world, "ex1", "exchange2019-cu15-kb5128896")
     missed = on(lab, before=WELL)
     assert missed["failed"]
-    assert missed["msg"].startswith("clients do not reach Outlook on the web on ex1 since the update: 500")
+    assert missed["msg"].startswith("clients cannot reach Outlook on the web on ex1 since the update: 500")
     assert "https://ex1/owa/healthcheck.htm" in missed["remedy"]
     told = on(lab, before=WELL, failure="continue")
     assert (told["failed"], len(told["warnings"])) == (False, 1)

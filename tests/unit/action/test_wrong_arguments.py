@@ -50,7 +50,7 @@ def told(**arguments: Any) -> tuple[str, str]:
     """Return the message and the remedy for wrong arguments, next to a correct password."""
     result = run(Asks, {"servers": "ex1", "password": SECRET, **arguments})
     assert result["failed"] and not result["changed"] and SECRET not in json.dumps(result)
-    begin = "mailops.exchange.tested (/site/night.yml:7) cannot be done as it is written: "
+    begin = "mailops.exchange.tested (/site/night.yml:7) cannot run as written: "
     assert result["msg"].startswith(begin)
     return result["msg"].removeprefix(begin), result["remedy"]
 

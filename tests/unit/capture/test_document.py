@@ -72,7 +72,7 @@ def test_the_file_is_for_its_owner_and_replaces_nothing_but_a_capture(tmp_path: 
     assert stat.S_IMODE(path.stat().st_mode) == 0o600
     other = tmp_path / "inventory.yml"
     other.write_text("all: {}\n", encoding="utf-8")
-    with pytest.raises(Refused, match="is no capture"):
+    with pytest.raises(Refused, match="is not a capture"):
         save(other, text)
     with pytest.raises(Refused, match="no such folder"):
         save(tmp_path / "missing" / "file", text)

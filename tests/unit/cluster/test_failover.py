@@ -70,7 +70,7 @@ def test_how_it_stands_and_changing_it() -> None:
         with lab.world.clock.lock:
             lab.world.hosts["n3"].stop_service("ClusSvc")
             lab.world.clock.sleep(30)
-        with pytest.raises(Refused, match="N3 takes no part in its cluster: it is down"):
+        with pytest.raises(Refused, match="N3 is not active in its cluster: it is down"):
             cluster.pause("n3")
         # if two nodes are left without a witness, only the first one has a vote
         assert not cluster.keeps_majority_without("n1")
@@ -163,7 +163,7 @@ def test_a_cluster_that_does_not_answer_or_obey(monkeypatch: pytest.MonkeyPatch)
     with cluster_of() as (cluster, lab):
         monkeypatch.setattr(Simulated, "pause", lambda *unused, drain: None)
         with pytest.raises(
-            CommandFailed, match="pausing N2 in its cluster: the cluster accepted it, but has not changed"
+            CommandFailed, match="pausing N2 in its cluster: the cluster accepted the request, but nothing changed"
         ):
             cluster.pause("n2")
         with lab.world.clock.lock:

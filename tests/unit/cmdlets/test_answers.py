@@ -33,7 +33,7 @@ def test_each_field_by_its_kind(cmdlet: str, name: str) -> None:
 
 def test_an_answer_without_any_known_object_is_no_empty_one() -> None:
     assert parse_results("Get-Queue", "ex2", []) == ([], 0)
-    with pytest.raises(NotKnown, match="Get-Queue on ex2 answers in a form that nobody has foreseen"):
+    with pytest.raises(NotKnown, match="Get-Queue on ex2 returned an unexpected format"):
         parse_results("Get-Queue", "ex2", [{"value": "Welcome"}, None])
 
 

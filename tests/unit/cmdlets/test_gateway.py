@@ -75,7 +75,7 @@ def test_an_answer_of_a_gateway_is_none(site: Site, status: int, page: str) -> N
 
 @pytest.mark.parametrize("page", PAGES)
 @pytest.mark.parametrize(
-    ("status", "text"), [(404, "no remote shell of Exchange"), (503, "application pool is stopped")]
+    ("status", "text"), [(404, "no Exchange remote PowerShell"), (503, "application pool is stopped")]
 )
 def test_what_is_not_there_is_told_whatever_the_page_is(site: Site, status: int, text: str, page: str) -> None:
     with Gateway(site) as gateway, through(gateway, site) as opened:

@@ -44,7 +44,7 @@ def test_not_for_ever(monkeypatch: pytest.MonkeyPatch) -> None:
             raise soap.timed_out()
 
         monkeypatch.setitem(site.endpoints["ex1"].shells._actions, f"{soap.TRANSFER}/Create", never)
-        with shell(site) as opened, pytest.raises(Unreachable, match="needs more time"):
+        with shell(site) as opened, pytest.raises(Unreachable, match="did not finish the operation in time"):
             opened.ask("Get-ExchangeServer")
         assert len(tried) == 2
 

@@ -46,7 +46,7 @@ def test_too_many_shells_are_recognised_behind_what_is_for_a_log() -> None:
 def test_a_front_end_that_reaches_nobody_is_no_stopped_pool(status: int) -> None:
     said = f"{BEFORE.partition(' [Auth')[0]} [FailureCategory=Cafe-SendFailure]"
     error = told(WinRMTransportError("http", status, said))
-    assert "ex2 hands its remote shell to ex1.contoso.example, which does not take it" in error.message
+    assert "ex2 proxies remote PowerShell to ex1.contoso.example, which does not accept it" in error.message
 
 
 def test_a_limit_that_others_have_reached_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -159,7 +159,7 @@ def test_an_error_that_lacks_something_is_an_error(
 
 def test_what_has_ended_without_a_word(site: Site) -> None:
     ended = from_error_records([], "Get-Queue", "ex1")
-    assert "does not say why" in ended.message and ended.remedy
+    assert "gives no reason" in ended.message and ended.remedy
 
 
 @pytest.mark.parametrize(("older", "knows"), [(2, True), (9, False)])
@@ -332,7 +332,7 @@ def test_logons_that_exchange_does_not_offer(tmp_path: Path) -> None:
             mistyped = shell(site, name, **secure, cert_validation=False, password="wrong", trying=trying)
             with mistyped as opened, pytest.raises(Unreachable, match=words):
                 opened.ask("Get-ExchangeServer")
-        with shell(site, **secure) as opened, pytest.raises(Unreachable, match="not trusted here") as unknown:
+        with shell(site, **secure) as opened, pytest.raises(Unreachable, match="an untrusted CA") as unknown:
             opened.ask("Get-ExchangeServer")
         assert "ca_file" in unknown.value.remedy
         with shell(site, path="owa") as opened, pytest.raises(Unreachable, match="no remote shell"):

@@ -96,7 +96,7 @@ def test_a_package_and_its_hash_beside_the_inventory(site: Path, tmp_path: Path)
         ("package: {size: 108 MB}", ".package.size", "a number of bytes"),
         (r"package: {path: '\files\updates\a.exe'}", ".package.path", r"'\\files\updates\a.exe' in single quotes"),
         ("package: {path: a.exe}", ".package.path", "is not in"),
-        ("package: {path: '{{ share }}/a.exe'}", ".package.path", "variables are not filled in"),
+        ("package: {path: '{{ share }}/a.exe'}", ".package.path", "variables are not expanded"),
         ('package: {path: "\\\\files\\e3.exe"}', ".package.path", r"single quotes: '\\files\e3.exe'"),
     ],
 )

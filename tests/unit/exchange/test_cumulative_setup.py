@@ -53,7 +53,7 @@ def test_what_was_chosen_stands_on_the_command_line(tmp_path: Path, choices: str
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        (r"{package: {path: '\\fs1\iso\ExchangeServer2019-x64-CU15.ISO'}}", "mounts an ISO file"),
+        (r"{package: {path: '\\fs1\iso\ExchangeServer2019-x64-CU15.ISO'}}", "cannot mount an ISO file"),
         ("{choices: {diagnostic_data: perhaps}}", "true or false"),
         ("{choices: {telemetry: true}}", "diagnostic_data and extended_protection"),
     ],
@@ -79,9 +79,9 @@ def test_success_needs_all_three() -> None:
         (verdict(0, *HEAD, *SUCCESS, build="15.2.1544.25"), "the server shows build 15.2.1544.25"),
         (verdict(1, *HEAD, *SUCCESS), "exit code 1"),
         (verdict(0, HEAD[0], "Setup version: 15.2.1544.4.", *SUCCESS), "version 15.2.1544.4 has run"),
-        (verdict(1), "written nothing"),
-        (verdict(1, *HEAD, *FAILED), "continues where it failed"),
+        (verdict(1), "wrote nothing"),
+        (verdict(1, *HEAD, *FAILED), "resumes where it failed"),
         (verdict(1, *HEAD, *REFUSED, build="15.2.1544.25"), "Setup has changed nothing"),
-        (verdict(None, *HEAD, cut="by a restart of the host"), "cut off by a restart"),
+        (verdict(None, *HEAD, cut="by a restart of the host"), "interrupted by a restart"),
     ):
         assert not told[0] and words in told[1]

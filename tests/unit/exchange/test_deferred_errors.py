@@ -20,6 +20,6 @@ def test_a_response_that_comes_too_late_is_no_failure() -> None:
     wrong = DeferredErrors()
     assert wrong.attempt(Mock()) and not wrong.attempt(Mock(side_effect=CommandFailed("the service does not start")))
     with pytest.raises(ConnectionLost):
-        wrong.attempt(Mock(side_effect=ConnectionLost("it needs more time for its answer")))
+        wrong.attempt(Mock(side_effect=ConnectionLost("it did not finish the operation in time")))
     with pytest.raises(CommandFailed, match="ex1 serves, but: the service does not start"):
         wrong.check("ex1 serves, but")

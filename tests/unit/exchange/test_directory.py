@@ -111,7 +111,7 @@ def test_where_a_server_stands(dn: str, organization: str | None, group: str | N
 
 
 def test_a_certificate_of_an_unknown_authority_is_refused(lab: Lab) -> None:
-    with pytest.raises(DirectoryError, match="an authority that is not trusted") as caught:
+    with pytest.raises(DirectoryError, match="an untrusted CA") as caught:
         Directory(ldaps(lab), USER, lab.password("exadmin")).servers()
     assert "ca_file" in caught.value.remedy
     assert Directory(ldaps(lab), USER, lab.password("exadmin"), validate_certs=False).servers()
@@ -256,7 +256,7 @@ def test_a_step_waits_for_the_directory_as_for_its_host(lab: Lab, ca_file: str) 
         ("ldaps://dc1", 636, TlsFailed("Connection reset by peer"), "no certificate"),
         ("ldaps://dc1", 636, ConnectionBroken("Connection reset by peer"), "cannot be read"),
         ("ldap://dc1", 389, TlsFailed(8, "EOF occurred in violation of protocol"), "no certificate"),
-        ("ldaps://dc1:389", 389, TlsFailed(8, "EOF occurred in violation of protocol"), "speaks no TLS"),
+        ("ldaps://dc1:389", 389, TlsFailed(8, "EOF occurred in violation of protocol"), "does not use TLS"),
     ],
 )
 def test_a_connection_that_is_closed_as_tls_begins(uri: str, port: int, error: OSError, words: str) -> None:
@@ -292,14 +292,14 @@ def test_nobody_answers(lab: Lab, ca_file: str) -> None:
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"uri": "http://dc1"}, "no LDAP address"),
-        ({"uri": "dc1"}, "no LDAP address"),
-        ({"uri": "ldap://"}, "no LDAP address"),
-        ({"uri": "ldaps://dc1:x"}, "no LDAP address"),
+        ({"uri": "http://dc1"}, "not an LDAP address"),
+        ({"uri": "dc1"}, "not an LDAP address"),
+        ({"uri": "ldap://"}, "not an LDAP address"),
+        ({"uri": "ldaps://dc1:x"}, "not an LDAP address"),
         ({"user": ""}, "are needed"),
         ({"password": ""}, "are needed"),
         ({"ca_file": "/nowhere/ca.pem"}, "is not there"),
-        ({"tls_minimum": "3"}, "no TLS version"),
+        ({"tls_minimum": "3"}, "not a TLS version"),
     ],
 )
 def test_arguments(change: dict[str, Any], message: str) -> None:

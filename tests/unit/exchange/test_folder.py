@@ -64,9 +64,9 @@ def test_which_update_it_is(name: str, labels: tuple[str, ...], key: str) -> Non
     [
         (
             "Exchange2019-KB5049233-x64-en.msp",
-            "does not say for which cumulative update it is: KB5049233 has packages for Exchange 2019 CU13 and",
+            "does not say which cumulative update it is for: KB5049233 has packages for Exchange 2019 CU13 and",
         ),
-        ("Exchange2019-KB5999999-x64-en.msp", "is an update for Exchange (KB5999999) that the catalogue does not know"),
+        ("Exchange2019-KB5999999-x64-en.msp", "is an update for Exchange (KB5999999) that is not in the catalogue"),
     ],
 )
 def test_one_that_cannot_be_told_is_refused(name: str, said: str) -> None:
@@ -230,7 +230,9 @@ def test_its_security_update_comes_with_its_build() -> None:
 def test_a_medium_that_is_older_than_the_catalogue(packages: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(signatures, "signature_problem", lambda path: "")
     medium((15, 2, 529, 5), packages / "ExchangeServer2019-x64-CU4.iso")
-    with pytest.raises(package_folder.PackageError, match=r"a medium of Exchange with 15\.2\.529\.5, which is older"):
+    with pytest.raises(
+        package_folder.PackageError, match=r"Exchange installation media with 15\.2\.529\.5, which is older"
+    ):
         load([str(packages)])
 
 
@@ -286,7 +288,7 @@ def test_the_next_one_is_the_newest(packages: Path) -> None:
 def test_a_cabinet_of_the_catalog_is_to_be_unpacked(packages: Path) -> None:
     (packages / "exchange2019-kb5128896-x64-en_1a2b.cab").write_bytes(b"MSCF")
     (packages / "driver.cab").write_bytes(b"MSCF")
-    with pytest.raises(package_folder.PackageError, match="is a cabinet: the update is a file inside"):
+    with pytest.raises(package_folder.PackageError, match="is a cabinet file that contains the update"):
         load([str(packages)])
     (packages / "Exchange2019-KB5128896-x64-en.msp").write_bytes(b"a package")
     assert load([str(packages)])

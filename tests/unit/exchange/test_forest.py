@@ -134,7 +134,7 @@ def test_each_domain_is_asked_for_itself(lab: Lab, forest: Forest) -> None:
         "mute.contoso.example": (None, None, None),
     }
     problems = {each["name"].partition(".")[0]: each["problem"] for each in found}
-    assert problems["lost"] == "no domain controller of it is known"
+    assert problems["lost"] == "none of its domain controllers is known"
     assert "cannot be read" in problems["mute"]
 
 
@@ -155,7 +155,7 @@ def test_a_mailbox_of_exchange_that_has_lost_its_database(
     add_domain(lab, "lost")
     assert forest.lost_mailboxes(addresses(lab)) == lost
     mailbox["homeMDB"] = ["CN=DB01"]
-    problem = "lost.contoso.example: no domain controller of it is known"
+    problem = "lost.contoso.example: none of its domain controllers is known"
     assert forest.lost_mailboxes(addresses(lab)) == {"names": None, "problem": problem}
 
 

@@ -49,7 +49,7 @@ class Copying(LabSession):
         disk = self.world.hosts["ex1"].files
         for path, source in files.items():
             if not self.left:
-                raise Unreachable("the connection by SMB broke again and again")
+                raise Unreachable("the SMB connection dropped repeatedly")
             self.left -= 1
             disk.make_dirs(path.rpartition("\\")[0])
             with source.open() as file:
@@ -77,7 +77,7 @@ def test_a_copy_is_made_anew_and_proved_as_a_whole(session: Copying, tmp_path: P
         medium.stage(session, update, source, FOLDER)
     assert not disk.exists(rf"{FOLDER}\medium\Setup\Common\version.dll"), "what was there is no part of the medium"
     session.left, first = 99, session.sent[:2]
-    with pytest.raises(CommandFailed, match=r"differs from the medium: setup\\common\\setup.dll$"):
+    with pytest.raises(CommandFailed, match=r"differs from the original: setup\\common\\setup.dll$"):
         medium.stage(session, update, source, FOLDER)
     assert not {name for name in first if name != "License.rtf"} & set(session.sent), "its programs are not sent again"
     session.spoilt = ""
@@ -86,7 +86,7 @@ def test_a_copy_is_made_anew_and_proved_as_a_whole(session: Copying, tmp_path: P
     assert medium.stage(session, update, source, FOLDER)["changed"] is False
     medium.prove_again(session, update, path, FOLDER)
     disk.write(rf"{FOLDER}\medium\Setup\Common\version.dll", b"MZ")
-    with pytest.raises(CommandFailed, match="have changed since the medium of"):
+    with pytest.raises(CommandFailed, match="have changed since the installation media for"):
         medium.prove_again(session, update, path, FOLDER)
     assert medium.stage(session, update, source, FOLDER)["changed"] is True
     assert not disk.exists(rf"{FOLDER}\medium\Setup\Common\version.dll")

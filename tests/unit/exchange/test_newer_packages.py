@@ -63,9 +63,9 @@ def test_of_two_packages_with_one_kb_article_the_later_build_counts(tmp_path: Pa
     ("file", "labels", "said"),
     [
         (f"{NEXT.lower()}_0a1b.cab", "", "is a cabinet"),
-        ("KB5140002.exe", "Microsoft Exchange Server", "does not say its build"),
-        ("january.exe", "Hotfix Update for Exchange Server Subscription Edition", "does not say its build"),
-        ("ExchangeServer.msp", "", "does not say its build"),
+        ("KB5140002.exe", "Microsoft Exchange Server", "does not show its build"),
+        ("january.exe", "Hotfix Update for Exchange Server Subscription Edition", "does not show its build"),
+        ("ExchangeServer.msp", "", "does not show its build"),
     ],
 )
 def test_an_update_that_cannot_be_placed_is_refused(tmp_path: Path, file: str, labels: str, said: str) -> None:

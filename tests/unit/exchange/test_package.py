@@ -124,7 +124,7 @@ def test_a_host_that_cannot_make_a_hash(lacks: str) -> None:
         host.lacks.append(lacks)
     with pytest.raises(Refused, match="cannot compute the SHA-256") as caught:
         bring(session, update, folder)
-    assert "Install the hotfix KB 938397" in caught.value.remedy
+    assert "Install hotfix KB 938397" in caught.value.remedy
     update["package"]["verify"] = "size"
     assert bring(session, update, folder)["after"]["staged"] is True
 
@@ -177,5 +177,5 @@ def test_a_package_of_the_control_node_that_is_not_there_is_told_with_whose_path
     def told(path: str | None) -> str:
         return missing_here({"id": "exchange2003-sp2", "package": {"path": path, "file": "E3SP2ENG.EXE"}})
 
-    assert "/srv/E3SP2ENG.EXE is a path of the control node" in told("/srv/E3SP2ENG.EXE")
+    assert "/srv/E3SP2ENG.EXE is a path on the control node" in told("/srv/E3SP2ENG.EXE")
     assert [told(path) for path in (None, r"D:\E3SP2ENG.EXE", str(tmp_path))] == [""] * 3

@@ -97,7 +97,7 @@ def test_a_setup_that_broke_off() -> None:
         "step": "BridgeheadRoleSetterComponent___115c1108",
     }
     assert [each["id"] for each in explain(run)] == ["services_disabled"]
-    assert "continues where it failed" in way_on(run)
+    assert "resumes where it failed" in way_on(run)
 
 
 def test_only_the_last_run_counts() -> None:
@@ -116,7 +116,7 @@ def test_prerequisites_that_do_not_hold() -> None:
 def test_a_setup_that_runs() -> None:
     run = read(HEAD, INSTALLING)
     assert (run.result, run.at, run.exit_code, explain(run)) == ("unfinished", "Bridgehead Role Setter", None, [])
-    assert "Where ExSetup.exe does not run any more" in way_on(run)
+    assert "If ExSetup.exe is no longer running" in way_on(run)
 
 
 def test_the_graphical_setup_ends_with_0_after_an_error() -> None:
@@ -233,16 +233,16 @@ GRAPHICAL = HEAD.replace("'Upgrade'", "'Install'")
 @pytest.mark.parametrize(
     ("parts", "way"),
     [
-        ((HEAD, INSTALLING, DISABLED), "run the same setup again"),
+        ((HEAD, INSTALLING, DISABLED), "run the same Setup again"),
         ((HEAD, PREREQUISITES), "changed nothing"),
-        ((HEAD, WATERMARK), "Start the graphical setup"),
-        ((GRAPHICAL, INSTALLING, DISABLED), "Start the graphical setup"),
+        ((HEAD, WATERMARK), "Setup wizard"),
+        ((GRAPHICAL, INSTALLING, DISABLED), "Setup wizard"),
         (
             (GRAPHICAL, "The installation mode is set to: 'BuildToBuildUpgrade'.", INSTALLING, DISABLED),
-            "run the same setup again",
+            "run the same Setup again",
         ),
         ((HEAD, UNSUPPORTED % "AllRolesMidFileCopyComponent", STOPS), "/Mode:RecoverServer"),
-        ((HEAD, UNSUPPORTED % "AllRolesPreFileCopyComponent", STOPS), "run the same setup again"),
+        ((HEAD, UNSUPPORTED % "AllRolesPreFileCopyComponent", STOPS), "run the same Setup again"),
         # The end of this log is missing.
         ((HEAD, UNSUPPORTED % "AllRolesMidFileCopyComponent"), "/Mode:RecoverServer"),
         ((HEAD, INSTALLING, "[ERROR] The pipe is clogged."), "run it again with the same command"),

@@ -75,7 +75,7 @@ def test_an_image_is_neither_an_inventory_nor_a_capture(tmp_path: Path) -> None:
     assert "larger than 4 MB" in hint("exchange", [], [str(file)], tmp_path)
 
     def check() -> None:
-        with pytest.raises(Refused, match="is no capture"):
+        with pytest.raises(Refused, match="is not a capture"):
             capture.check(file)
 
     assert peak(check) < limits.MB
@@ -245,7 +245,7 @@ class Server:
 )
 def test_a_state_file_that_no_run_has_written_is_refused(entries: str) -> None:
     server: Any = Server(f'{{"format": 2, {entries}}}')
-    with pytest.raises(Unreadable, match=r"server\.json of mbx1 does not hold what a run of this collection writes"):
+    with pytest.raises(Unreadable, match=r"server\.json on mbx1 is not a valid state file entry"):
         server_record.read_record(server)
 
 

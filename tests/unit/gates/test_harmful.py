@@ -45,7 +45,7 @@ def test_windows_of_october_2026(build: str | None, articles: list[str], value: 
     assert bool(found) is harmed
     if found:
         ((what, remedy),) = found
-        assert "databases cannot be moved" in what
+        assert "databases cannot be switched over" in what
         assert remedy.startswith("Install KB51310") and "EpmapSavedContextCap" in remedy
 
 

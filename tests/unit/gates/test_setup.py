@@ -115,7 +115,7 @@ def test_what_an_edge_transport_server_does_without() -> None:
     ("seen", "words"),
     [
         ({"script_policy": True}, "Group Policy"),
-        ({"event_log_closed": True}, "event log Application"),
+        ({"event_log_closed": True}, "Application log"),
         ({"deleted_services": ["MSExchangeRPC"]}, "delete the service MSEx"),
     ],
 )
@@ -144,7 +144,7 @@ def test_transport_agents_of_other_makers_are_named() -> None:
 
 @pytest.mark.parametrize("update", [None, CU15[0]])
 @pytest.mark.parametrize(
-    ("lost", "words"), [("lost_packages", "FixInstallerCache.ps1 and the medium"), ("lost_patches", ".msp file")]
+    ("lost", "words"), [("lost_packages", "FixInstallerCache.ps1 and the media"), ("lost_patches", ".msp file")]
 )
 def test_any_update_needs_the_packages_of_what_is_installed(update: str | None, lost: str, words: str) -> None:
     """A security update (None) patches installed products, which Windows can only do if it still has their packages."""

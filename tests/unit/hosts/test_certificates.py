@@ -90,7 +90,7 @@ def test_each_fault_of_a_certificate_has_its_own_sentence(ask: Callable[[int, st
     cases = {
         "has expired": ours.server(days=-3),
         "is not for the name 127.0.0.1": ours.server("127.0.0.2"),
-        "an authority that is not trusted": other.server(),
+        "an untrusted CA": other.server(),
         # This one is accepted, so the error comes later and does not mention a certificate.
         "": ours.server(),
     }

@@ -121,7 +121,7 @@ def test_a_note_of_somebody_without_rights_is_not_believed(lab: Lab) -> None:
     with session(lab, said) as found:
         assert read_json(found, "services.json") is None
         assert read_json(found, "maintenance.json") == {}
-    assert said == [rf"n1: {ROOT}\roll\services.json is not believed: it belongs to {SCANNER}"]
+    assert said == [rf"n1: {ROOT}\roll\services.json is not trusted: it belongs to {SCANNER}"]
 
 
 def test_a_note_of_the_own_account_is_believed(lab: Lab) -> None:
@@ -144,7 +144,7 @@ def test_a_folder_of_somebody_else_has_nothing_that_counts(lab: Lab) -> None:
         assert read_json(found, "services.json") is None
         put_earlier_away(found)
     assert host.files.exists(ROOT), "it is none of ours"
-    assert said == [rf"n1: {ROOT} is not believed: it belongs to {SCANNER}"]
+    assert said == [rf"n1: {ROOT} is not trusted: it belongs to {SCANNER}"]
 
 
 def test_what_lies_behind_a_link_is_not_believed(lab: Lab) -> None:

@@ -22,9 +22,9 @@ class Krb5Error(Exception):
     ("error", "what"),
     [
         (Krb5Error(-1765328353), "the password is wrong"),
-        (Krb5Error(-1765328347), "the clocks differ by too much"),
+        (Krb5Error(-1765328347), "the clock skew is too great"),
         (Krb5Error(-1765328372), "certain computers"),
-        (Krb5Error(-1765328370), "kind of encryption"),
+        (Krb5Error(-1765328370), "no encryption type in common"),
         (Exception("Major (851968): Unspecified GSS failure, Minor (2529638919): Server not found"), "server"),
         (Exception("Major (851968): Unspecified GSS failure, Minor (2529639107): No credentials"), "no ticket"),
     ],

@@ -33,7 +33,7 @@ def test_a_key_that_is_not_there() -> None:
     windows = Key(WINDOWS, "ex2", None)
     assert not windows.there and Key(WINDOWS, "ex2", {}).there
     assert windows["CSDVersion"] is None
-    with pytest.raises(NotKnown, match="which is not there"):
+    with pytest.raises(NotKnown, match="which does not exist"):
         windows["CurrentVersion"]
 
 

@@ -97,7 +97,7 @@ def test_no_logon_to_exchange_goes_elsewhere(site: Site, status: int, passing: i
             error = refused(lambda: [opened.ask("Get-ExchangeServer") for _again in range(4)], elsewhere)
             front.redirect = None
     assert f"to http://127.0.0.1:{elsewhere.port}/PowerShell (HTTP status {status})" in error.message
-    assert "virtual directory PowerShell" in error.remedy
+    assert "PowerShell virtual directory" in error.remedy
 
 
 @pytest.mark.parametrize("auth", ["ntlm", "basic"])

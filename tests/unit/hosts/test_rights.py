@@ -44,7 +44,7 @@ def test_only_administrators_can_have_written_it(found: Rights) -> None:
     [
         (rights(owner=SCANNER), r"it belongs to CONTOSO\scanner"),
         (rights(owner=Account("S-1-5-21-9-9-9-1000")), "it belongs to S-1-5-21-9-9-9-1000"),
-        (Rights(OURS, None), "everybody can change it"),
+        (Rights(OURS, None), "everyone can change it"),
         (rights(Entry(USERS, FULL), Entry(SCANNER, FULL)), r"BUILTIN\Users and CONTOSO\scanner can change it"),
         (rights(Entry(USERS, 0x10000000)), r"BUILTIN\Users can change it"),
         *((rights(Entry(USERS, right)), r"BUILTIN\Users can change it") for right in (0x10000, 0x40000, 0x80000)),

@@ -364,13 +364,13 @@ def test_a_service_that_never_settles_is_named_and_not_waited_for() -> None:
     text = "\nSERVICE_NAME: Slow\nDISPLAY_NAME: A slow one\n        TYPE : 10  OWN\n        STATE : 2  START_PENDING\n"
     session = Scripted(lambda line: Output(0, text), progress=said.append)
     assert settle(session, 60) == ["Slow"]
-    assert said[-1] == "n1: going on although services are still starting or stopping: Slow"
+    assert said[-1] == "n1: continuing, although services are still starting or stopping: Slow"
     session.answer = lambda line: Output(0, text.replace("2  START_PENDING", "4  RUNNING"))
     assert settle(session, 60) == []
     # If the state of the services is unknown, the restart has not failed, either.
     session.answer = lambda line: Output(1, "", "[SC] OpenSCManager FAILED 1722:\n")
     assert settle(session, 60) == []
-    assert said[-1].startswith("n1: going on although it is not known whether the services have settled: ")
+    assert said[-1].startswith("n1: continuing, although it is unknown whether the services have settled: ")
 
 
 def test_without_pypsrp_a_sentence_says_what_to_install() -> None:

@@ -46,7 +46,7 @@ def test_services_are_asked_of_another_program(lab: Lab) -> None:
 def test_one_that_does_not_answer_at_all_is_no_host_that_is_away(lab: Lab) -> None:
     lab.world.hosts["n1"].slow_wmi = {"win32_service": 9999.0}
     with opened(lab, WindowsSession) as session:
-        with pytest.raises(Unreadable, match="WMI of n1 does not answer in time") as caught:
+        with pytest.raises(Unreadable, match="WMI on n1 does not respond in time") as caught:
             session.all_services()
         assert "mailops_exchange_operation_timeout" in caught.value.remedy
         assert session.boot_time()

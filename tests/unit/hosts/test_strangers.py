@@ -63,7 +63,7 @@ def to_host(front: Front, lab: Lab, kind: type[WinrmSession] = WinrmSession) -> 
 @pytest.mark.parametrize("page", [SITE, PAGE], ids=["site", "page"])
 @pytest.mark.parametrize(
     ("status", "told"),
-    [(200, "answers as a web site does, and asks for no logon"), (404, "HTTP status 404"), (502, "HTTP status 502")],
+    [(200, "responds like a website and does not ask for a logon"), (404, "HTTP status 404"), (502, "HTTP status 502")],
 )
 def test_a_web_site_is_told_as_one(lab: Lab, status: int, told: str, page: str) -> None:
     with Stranger() as front:
@@ -73,7 +73,7 @@ def test_a_web_site_is_told_as_one(lab: Lab, status: int, told: str, page: str) 
                 with pytest.raises(Unreachable) as caught:
                     ask()
                 assert told in caught.value.message
-                assert "see what listens there, or correct ansible_port" in caught.value.remedy
+                assert "check what is listening there, or correct ansible_port" in caught.value.remedy
 
 
 def test_a_page_in_the_midst_of_a_session(lab: Lab) -> None:

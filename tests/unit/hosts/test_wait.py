@@ -58,7 +58,7 @@ def test_it_says_so_at_growing_distances() -> None:
     assert said == [
         f"waiting for the move: {words} of at most 3 min 20 s" for words in ("10 s", "30 s", "1 min", "2 min", "3 min")
     ]
-    assert str(caught.value) == "waited 3 min 20 s for the move, in vain"
+    assert str(caught.value) == "timed out after 3 min 20 s waiting for the move"
     assert clock.time == 1200.0
 
 

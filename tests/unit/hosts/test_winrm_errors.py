@@ -57,12 +57,12 @@ def test_an_answer_that_says_it_was_not_begun(error: Exception) -> None:
 @pytest.mark.parametrize("error", [KeyError("Name"), AttributeError("no text"), TypeError("None"), ValueError("x")])
 def test_an_answer_that_lacks_what_the_library_reads(error: Exception) -> None:
     assert type(ours(error)) is ConnectionLost
-    assert "is no message of WS-Management" in ours(error, may_have_run=False).message
+    assert "is not a WS-Management" in ours(error, may_have_run=False).message
 
 
 def test_an_answer_that_came_too_late_says_what_helps() -> None:
     found = ours(fault(OPERATION_TIMEOUT))
-    assert "needs more time for its answer than it was given" in found.message
+    assert "did not finish the operation in time" in found.message
     assert "mailops_exchange_operation_timeout" in found.remedy
     assert fault_code(found) == OPERATION_TIMEOUT
 

@@ -71,7 +71,7 @@ def test_a_limit_of_todays_windows_is_explained(tmp_path: Path) -> None:
         session.run("ver", changes=False)
     with pytest.raises(Unreachable) as caught:
         sessions[-1].run("ver", changes=False)
-    assert "shells of earlier runs may still be open" in caught.value.remedy
+    assert "shells from earlier runs may still be open" in caught.value.remedy
     for session in sessions:
         session.close()
     lab.stop()

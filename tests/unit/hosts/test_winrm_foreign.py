@@ -56,7 +56,7 @@ def test_what_means_the_same_is_taken_over(theirs: dict[str, Any], means: dict[s
 @pytest.mark.parametrize(
     ("theirs", "name", "words"),
     [
-        ({"transport": "basic"}, "transport", "would give the password to the server"),
+        ({"transport": "basic"}, "transport", "would send the password to the server"),
         ({"transport": "credssp"}, "transport", "set mailops_exchange_transport"),
         ({"transport": "ssl"}, "transport", "set mailops_exchange_transport"),
         ({"server_cert_validation": "no"}, "server_cert_validation", "write validate or ignore"),

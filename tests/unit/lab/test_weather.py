@@ -143,7 +143,7 @@ def test_the_server_behind_the_front_end_is_named(lab: Lab, monkeypatch: pytest.
         with monkeypatch.context() as away:
             away.setattr(second, "_state", lambda: "down")
             assert shell.ask("Get-ExchangeServer"), "another one takes the shell"
-    assert any("hands its remote shell to N2.contoso.example" in line for line in told), told
+    assert any("proxies remote PowerShell to N2.contoso.example" in line for line in told), told
 
 
 def test_a_front_end_is_asked_again_as_by_a_new_client(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -135,7 +135,7 @@ def test_what_cannot_be_stopped_cannot_be_stopped_on_the_model() -> None:
 
     names = {"ekrn": "ESET Antivirus", "SmcService": "SmcService", "SNMP": "SNMP", "WinDefend": "Defender Antivirus"}
     services = {name: found(display) for name, display in names.items()}
-    read = {"facts": {"services": services}, "interfering": {"held": {"ekrn": "it refuses to be stopped"}}}
+    read = {"facts": {"services": services}, "interfering": {"held": {"ekrn": "it cannot be stopped"}}}
     assert machines.services(read, modern=True) == {
         "ekrn": {"state": "running", "display_name": "ESET Antivirus", "refuses": "protected"},
         "SmcService": {"state": "running", "refuses": "protected"},

@@ -107,7 +107,7 @@ def test_a_setup_that_has_broken_off_goes_on() -> None:
     chain, problems = needs("2019", "15.2.1748.10", *OCTOBER, **broken)
     assert "Name that cumulative update" in problems[0]
     chain, problems = needs("2019", "15.2.1748.10", "exchange2019-cu15", unfinished_setup="install")
-    assert "graphical setup" in problems[0]
+    assert "Setup wizard" in problems[0]
     assert chain
 
 

@@ -118,21 +118,21 @@ def store_difference(
     found = version_tuple(version)
     entry = products().get(product)
     if entry is None or len(found) != 4:
-        return f"store.exe has the version {version}, which is none of Exchange {product}"
+        return f"store.exe has version {version}, which is not an Exchange {product} version"
     if ".".join(map(str, found[:2])) != entry["version"]:
-        return f"store.exe has the version {version}, which is none of Exchange {product} ({entry['version']})"
+        return f"store.exe has version {version}, which is not an Exchange {product} version ({entry['version']})"
     least = [(entry["store"].get(service_pack), f"service pack {service_pack}" if service_pack else "no service pack")]
     known = entry["store_hotfixes"].get(service_pack, {})
     least += [(known.get(hotfix), hotfix) for hotfix in hotfixes]
     for wanted, name in least:
         if wanted and found < version_tuple(str(wanted)):
-            return f"store.exe has the version {version}, and {name} brings {wanted}"
+            return f"store.exe has version {version}, but {name} installs {wanted}"
     first = max(first_build(product, service_pack) or 0, build or 0)
     if found[2] < first:
-        return f"store.exe has the version {version}, and build {first} or later is expected"
+        return f"store.exe has version {version}, but build {first} or later is expected"
     following = first_build(product, service_pack + 1)
     if following is not None and found[2] >= following:
-        return f"store.exe has the version {version}, which is of a later service pack than {service_pack}"
+        return f"store.exe has version {version}, which belongs to a later service pack than {service_pack}"
     return None
 
 

@@ -56,7 +56,7 @@ class CatalogueFile:
     def not_as(self, place: str, expected: str) -> CatalogueError:
         """Return the error for a value that is not as expected, with the text that is there instead."""
         found = self.content.texts.get(plain_name(place))
-        return self.mistake(place, f"{expected}, and not '{found}'" if found else expected)
+        return self.mistake(place, f"{expected}, not '{found}'" if found else expected)
 
     def mistake(self, place: str, expected: str) -> CatalogueError:
         """Return the error for a key, with the line on which it stands."""
@@ -100,7 +100,7 @@ def normalise_content(path: str, content: Content, known: tuple[str, ...] = ()) 
             continue
         key = _id(found, str(written), known, new=isinstance(entry, dict) and "title" in entry)
         if key in entries:
-            raise found.mistake(str(written), f"{key} stands here twice, in different spellings")
+            raise found.mistake(str(written), f"{key} appears twice, in different spellings")
         if not isinstance(entry, dict):
             raise found.mistake(str(written), "a mapping is expected")
         entries[key] = _entry(found, key, entry)
@@ -117,7 +117,8 @@ def _id(file: CatalogueFile, written: str, known: tuple[str, ...], *, new: bool)
         return same[0]
     if not good:
         raise file.mistake(
-            written, f"an update id of small letters, digits, dots and hyphens is expected{suggest_key(written, known)}"
+            written,
+            f"an update id of lowercase letters, digits, dots and hyphens is expected{suggest_key(written, known)}",
         )
     return written
 
@@ -183,7 +184,7 @@ def _rename_keys(
                 f"{place}.{key}", f"this key is unknown{hint or '; ' + ', '.join(sorted(known)) + ' are known'}"
             )
         if name in found:
-            raise file.mistake(f"{place}.{key}", f"{name} stands here twice, in different spellings")
+            raise file.mistake(f"{place}.{key}", f"{name} appears twice, in different spellings")
         found[name] = value
     return found
 
@@ -224,7 +225,7 @@ def _hash(value: Any) -> str:
 
 def _path(value: Any) -> Any:
     if isinstance(value, str) and "{{" in value:
-        raise ValueError("variables are not filled in here: the path itself is expected")
+        raise ValueError("variables are not expanded here: a literal path is expected")
     return normalise_path(value, "it") if isinstance(value, str) else value
 
 

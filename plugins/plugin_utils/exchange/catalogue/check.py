@@ -98,7 +98,7 @@ class Mistake(Exception):
 class CatalogueError(Exception):
     """A mistake in a catalogue: in which file and line, at which key, and what is expected there."""
 
-    remedy = "Correct the file, and start again."
+    remedy = "Correct the file, and rerun."
 
     def __init__(self, file: str, key: str, expected: str, line: int | None = None) -> None:
         where = file if line is None else f"{file}, line {line}"
@@ -122,7 +122,7 @@ def check(key: str, update: dict[str, Any]) -> None:
     def text_or_null(value: Any) -> bool:
         return value is None or (isinstance(value, str) and bool(value))
 
-    must(isinstance(update.get("title"), str), "title", "a text is expected")
+    must(isinstance(update.get("title"), str), "title", "a string is expected")
     must(update.get("kind") in NAMES, "kind", f"{', '.join(NAMES[:-1])} or {NAMES[-1]} is expected")
     kind = kind_of(update)
     must(
@@ -133,7 +133,7 @@ def check(key: str, update: dict[str, Any]) -> None:
     must(
         update["kb"] is None or _is_hotfix(update["kb"]),
         "kb",
-        "KB and the article's number, or null, is expected",
+        "KB and the article number, or null, is expected",
     )
     must(
         update["release"] is None or (isinstance(update["release"], str) and is_release(update["release"])),
@@ -147,14 +147,14 @@ def check(key: str, update: dict[str, Any]) -> None:
         "windows is expected for a windows_hotfix, and only there",
     )
     must(update["edition"] in EDITIONS[: 1 if windows else None], "edition", "small_business or null is expected")
-    must(text_or_null(update["afterwards"]), "afterwards", "a text is expected")
+    must(text_or_null(update["afterwards"]), "afterwards", "a string is expected")
     must(update["restart"] in RESTARTS, "restart", "asked, always or never is expected")
     must(_whole(update["minutes"]) and update["minutes"] > 0, "minutes", "a number of minutes is expected")
     if kind.packaged or update["applies"] is not None:
         _check_applies(key, windows, update["applies"])
     for name in TASK_FILES:
         given = update.get(name)
-        must(kind.by_tasks or given is None, name, "only an update with tasks, and without a package, has it")
+        must(kind.by_tasks or given is None, name, "it is only valid for an update with tasks and no package")
         must(text_or_null(given) and (given or name != "tasks" or not kind.by_tasks), name, "a task file is expected")
     if not kind.packaged:
         return
@@ -185,7 +185,8 @@ def check(key: str, update: dict[str, Any]) -> None:
         must(
             good,
             f"exit_codes.{code}",
-            "meaning (a text), success, perhaps restart and again (true or false) and remedy (a text) are expected",
+            "meaning (a string) and success are expected, and optionally restart and again (true or false) and "
+            "remedy (a string)",
         )
     must(isinstance(update["databases"], bool), "databases", "true or false is expected")
     must(_whole(update["database_minutes"]), "database_minutes", "a number of minutes is expected")
@@ -209,7 +210,7 @@ def without_package(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
         return found
     for name in entry:
         if name not in (*_WITHOUT_PACKAGE, *TASK_FILES):
-            raise Mistake(f"{key}.{name}", "only an update with a package, and without tasks, has it")
+            raise Mistake(f"{key}.{name}", "it is only valid for an update with a package and no tasks")
     if isinstance(found.get("applies"), dict):
         found["applies"] = {"os_service_pack": [0], **found["applies"]}
     nothing: dict[str, Any] = {"from": [], "result": {}, "exit_codes": {}, "processes": []}
@@ -224,34 +225,34 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
     upgrades = update["upgrades"]
     good = isinstance(upgrades, dict) and bool(upgrades) == whole and all(map(parts, upgrades.values()))
     if not good:
-        raise Mistake(f"{key}.upgrades", "products with the lowest build are expected, of a cumulative update alone")
+        raise Mistake(f"{key}.upgrades", "products with the lowest build are expected (cumulative updates only)")
     choices = update["choices"]
     for name, chosen in choices.items() if isinstance(choices, dict) else [("", None)]:
         if name not in CHOICES or not whole:
-            raise Mistake(f"{key}.choices", f"{' and '.join(CHOICES)} are expected, of a cumulative update alone")
+            raise Mistake(f"{key}.choices", f"{' and '.join(CHOICES)} are expected (cumulative updates only)")
         # 1 and 0 are no valid choices, although Python considers them equal to true and false.
         if chosen is not None and not any(chosen is each or (chosen == each == "except_ews") for each in CHOICES[name]):
             raise Mistake(f"{key}.choices.{name}", f"{_one_of(CHOICES[name])} is expected")
     if whole != isinstance(update["licence"], str):
-        raise Mistake(f"{key}.licence", "the switch that accepts it is expected, of a cumulative update alone")
+        raise Mistake(f"{key}.licence", "the switch that accepts it is expected (cumulative updates only)")
     numbers = update["directory"]
     if numbers is not None:
         good = whole and isinstance(numbers, dict) and set(numbers) == set(PARTS) and all(map(_whole, numbers.values()))
         if not good:
-            expected = f"the numbers of {', '.join(PARTS)} are expected, of a cumulative update alone"
+            expected = f"the numbers of {', '.join(PARTS)} are expected (cumulative updates only)"
             raise Mistake(f"{key}.directory", expected)
     tenant = update["tenant_configuration"]
     if tenant is not None and not (whole and isinstance(tenant, str) and tenant):
-        expected = "the path of a file with the settings of Exchange Online is expected, of a cumulative update alone"
+        expected = "the path of a file with the Exchange Online settings is expected (cumulative updates only)"
         raise Mistake(f"{key}.tenant_configuration", expected)
     path = str(update["package"].get("path") or "")
     # An image is allowed on the control node, which can read it and copies its files in any case.
     fitting = r"[\\/]setup\.exe$" if is_of_windows(path) else r"([\\/]setup\.exe|\.iso)$"
     if whole and path and not re.search(fitting, path, re.IGNORECASE):
         expected = (
-            "Setup.exe in the unpacked medium is expected, by its full path. No program of Windows' command line mounts"
-            r" an ISO file: unpack it on a share, and name \\SERVER\SHARE\FOLDER\Setup.exe, or name its path on the"
-            " control node"
+            "the full path of Setup.exe in the extracted installation media is expected. The Windows command line "
+            "cannot mount an ISO file: extract it to a share and specify \\\\SERVER\\SHARE\\FOLDER\\Setup.exe, or "
+            "specify its path on the control node"
         )
         raise Mistake(f"{key}.package.path", expected)
 
@@ -266,13 +267,13 @@ def _check_result(key: str, kind: Kind, upgrades: bool, result: Any) -> None:
         needed = {"service_pack", "build"}
         good = isinstance(result, dict) and needed <= set(result) <= needed | _PARTS
         expected = (
-            "service_pack and build, both whole numbers, are expected (and windows_service_pack, suite_service_pack"
-            " where it brings these)"
+            "service_pack and build, both whole numbers, are expected (and windows_service_pack, suite_service_pack "
+            "if it installs these)"
         )
     else:
         good = isinstance(result, dict) and {"hotfix"} <= set(result) <= {"hotfix", "build"}
         good = good and _is_hotfix(result["hotfix"]) and ("build" in result or not upgrades)
-        expected = "hotfix: KB and its number is expected (and build where the hotfix upgrades virtual servers)"
+        expected = "hotfix: KB and its number is expected (and build if the hotfix upgrades virtual servers)"
     if not good or not all(_whole(value) for name, value in result.items() if name != "hotfix"):
         raise Mistake(f"{key}.result", expected)
 
@@ -280,7 +281,7 @@ def _check_result(key: str, kind: Kind, upgrades: bool, result: Any) -> None:
 def _check_applies(key: str, windows: bool, value: Any) -> None:
     if not windows:
         if value is not None:
-            raise Mistake(f"{key}.applies", "null is expected for an update of Exchange")
+            raise Mistake(f"{key}.applies", "null is expected for an Exchange update")
         return
     good = isinstance(value, dict) and set(value) == {"os", "os_service_pack"}
     good = good and all(isinstance(value[name], list) and value[name] for name in value)
@@ -330,7 +331,7 @@ def _check_log(
 ) -> None:
     for name in ("path", "folder", "in_use", "ignore"):
         if not text_or_null(log[name]):
-            raise Mistake(f"{key}.log.{name}", "a text or null is expected")
+            raise Mistake(f"{key}.log.{name}", "a string or null is expected")
     for name in ("success", "failure", "final"):
         if not texts(log[name]):
             raise Mistake(f"{key}.log.{name}", "a list of phrases is expected")
@@ -343,7 +344,7 @@ def _check_placeholders(key: str, template: str, known: frozenset[str]) -> None:
     try:
         fields = [(name, spec, conversion) for unused, name, spec, conversion in string.Formatter().parse(template)]
     except ValueError as error:
-        raise Mistake(key, f"{expected} (and a brace itself is written twice)") from error
+        raise Mistake(key, f"{expected} (double any literal brace)") from error
     for name, spec, conversion in fields:
         if name is not None and (name not in known or spec or conversion):
             raise Mistake(key, expected)

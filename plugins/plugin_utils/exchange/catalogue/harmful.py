@@ -16,7 +16,7 @@ from .catalogue_file import CatalogueFile, read
 
 PART = "harmful"
 """Key of these updates in a catalogue file."""
-_FORM = "harm (a text) and updates (article: {until: the first build without that problem}) are expected"
+_FORM = "harm (a string) and updates (article: {until: the first build without that problem}) are expected"
 
 
 def harmful(paths: Sequence[str] = ()) -> dict[str, Any]:
@@ -47,6 +47,6 @@ def _update(file: CatalogueFile, place: str, row: Any) -> dict[str, Any]:
     found = {name: file.text(f"{place}.{name}", row.get(name)) for name in ("from", "until")}
     for name, build in found.items():
         if (build or name == "until") and not number(build):
-            raise file.mistake(f"{place}.{name}", "a build is expected, as 20348.5870 for Windows or 15.2.2562.56")
+            raise file.mistake(f"{place}.{name}", "a build is expected, such as 20348.5870 for Windows or 15.2.2562.56")
     repaired = row.get("repaired_by")
     return {**found, "repaired_by": str(repaired) if repaired else None}

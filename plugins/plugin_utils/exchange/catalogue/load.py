@@ -82,9 +82,7 @@ def load(
             source = next((file for file in reversed(having) if file.has(error.key) and file is not own), having[-1])
             if key not in own.entries and not {"title", "tasks"} & set(entry) and not tells_build(entry):
                 needed = "a new one needs title, kind, product, from, result and exit_codes"
-                raise source.mistake(
-                    key, f"this update is not known{suggest_key(key, own.entries)}; {needed}"
-                ) from None
+                raise source.mistake(key, f"this update is unknown{suggest_key(key, own.entries)}; {needed}") from None
             raise source.not_as(error.key, error.expected) from None
         source = next((file for file in reversed(having) if file.has(f"{key}.package.path")), (hashed or having)[-1])
         updates[key] = with_files(source, update, folders or Folders(), needed=key in needed)
@@ -161,15 +159,15 @@ def fill_folder(line: str | None, folder: str, title: str, variable: str) -> str
     """
     if not line:
         raise Refused(
-            f"no command line is known that upgrades {title} without a person",
-            remedy=f"Use the method operator, or give a command line of your own ({variable}).",
+            f"no command line is known for an unattended upgrade of {title}",
+            remedy=f"Use the method operator, or specify your own command line ({variable}).",
         )
     try:
         return line.format(folder=folder)
     except (KeyError, IndexError, ValueError, AttributeError) as error:
         raise Refused(
-            f"the command line for the setup of {title} holds an unknown placeholder: {error}",
-            remedy="Write {folder} only, and a brace itself twice.",
+            f"the Setup command line for {title} contains an unknown placeholder: {error}",
+            remedy="Use only {folder}, and double any literal brace.",
         ) from error
 
 
@@ -201,6 +199,6 @@ def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> dict[str, 
     check(key, update)
     for index, need in enumerate(update["requires"]):
         if need["update"] not in known or need["update"] == key:
-            raise Mistake(f"{key}.requires[{index}].update", "the id of another update of the catalogue is expected")
+            raise Mistake(f"{key}.requires[{index}].update", "the id of another update in the catalogue is expected")
     update["exit_codes"] = {code: {"restart": False, **meaning} for code, meaning in update["exit_codes"].items()}
     return update

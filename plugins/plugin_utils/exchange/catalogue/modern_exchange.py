@@ -177,10 +177,10 @@ def read_installed(session: Session) -> Installed | None:
     if product and version is None and not unfinished:
         unread = "the version of ExSetup.exe" if folder else "MsiInstallPath"
         raise NotKnown(
-            f"the build of Exchange on {session.host} is not known: {unread} cannot be read, and the registry names"
-            f" {build}, without its security updates",
-            remedy=f"see whether {folder or 'the folder of Exchange'}\\Bin\\ExSetup.exe is there, and what"
-            f' reg query "{SETUP_KEY}" says on the host, as the account of the connection',
+            f"the Exchange build on {session.host} is unknown: {unread} cannot be read, and the registry shows "
+            f"{build}, which does not reflect security updates",
+            remedy=f"check whether {folder or 'the Exchange folder'}\\Bin\\ExSetup.exe exists, and run reg query "
+            f'"{SETUP_KEY}" on the server as the connection\'s account',
         )
     return Installed(product, build, unfinished, _role(setup, roles)) if product else None
 

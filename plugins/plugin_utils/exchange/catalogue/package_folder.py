@@ -123,8 +123,8 @@ def _proved_hash(file: Path, found: PackageInfo, *, legacy: bool) -> str:
 def _remedy(found: PackageInfo) -> str:
     if found.unsound.endswith((SHA1_ONLY, MD5_ONLY)):
         return (
-            "Download it from Microsoft again. If it stays so, move it out of the folder, and specify it in a catalogue"
-            " file (package.path and package.sha256)."
+            "Download it from Microsoft again. If the error persists, move it out of the folder, and specify it in "
+            "a catalogue file (package.path and package.sha256)."
         )
     return "Download it from Microsoft again, or remove it from the folder."
 
@@ -148,8 +148,8 @@ def _check_cabinets(folder: Path, packages: Sequence[Path], updates: Iterable[Ma
         if each.suffix.lower() == ".cab" and "exchange" in each.name.lower() and (new or not unpacked):
             raise PackageError(
                 each,
-                "is a cabinet: the update is a file inside",
-                f"Unpack it in its folder, and leave the .msp there: cabextract {quote(each.name)}",
+                "is a cabinet file that contains the update",
+                f"Extract it in its folder, and leave the .msp there: cabextract {quote(each.name)}",
             )
 
 
@@ -168,7 +168,7 @@ def _examine_medium(medium: Path, memory: str) -> PackageInfo | None:
     try:
         found = examine_medium(medium, memory)
     except ValueError as error:
-        raise PackageError(medium, str(error), "Get it again, or remove it from the folder.") from None
+        raise PackageError(medium, str(error), "Download it again, or remove it from the folder.") from None
     if found and found.unsound:
         raise PackageError(medium, f"has a program {found.unsound}", _remedy(found))
     return found
@@ -197,9 +197,9 @@ def _cumulative(medium: Path, found: PackageInfo, known: Mapping[str, Mapping[st
         return key, cumulative_updates.new(new, update if number else None)
     raise PackageError(
         medium,
-        f"is a medium of Exchange with {', '.join(builds) or 'no version'}, which is older than all cumulative updates"
-        " that the catalogue knows of its product",
-        "Remove it from the folder, and get the newest one.",
+        f"is Exchange installation media with {', '.join(builds) or 'no version'}, which is older than every "
+        "cumulative update in the catalogue for its product",
+        "Remove it from the folder, and download the newest one.",
     )
 
 
@@ -247,8 +247,8 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
         made = " and ".join(sorted(made_for(str(known[key]["result"]["build"])) for key in fitting))
         raise PackageError(
             file,
-            f"does not say for which cumulative update it is: {articles[0]} has packages for {made}",
-            "Add that to the file's name, for example CU15, as on the page from which it was downloaded.",
+            f"does not say which cumulative update it is for: {articles[0]} has packages for {made}",
+            "Add that to the file name, for example CU15, as shown on its download page.",
         )
     text = f"{said}\n{name}"
     modern = of_exchange or (_SERVER.search(text) and not _OLDER.search(text))
@@ -256,7 +256,7 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
         which = f" ({articles[0]})" if articles else ""
         raise PackageError(
             file,
-            f"is an update for Exchange{which} that the catalogue does not know, and does not say its build",
+            f"is an update for Exchange{which} that is not in the catalogue and does not show its build",
             f"Rename it to BUILD-{name}, with its build from Microsoft's table of build numbers (four numbers, the"
             " first is 15), or remove it from the folder.",
         )
@@ -285,8 +285,8 @@ def recognise_windows(
     if not systems and not stacks:
         raise PackageError(
             file,
-            f"does not say for which Windows it is ({articles[0]})",
-            f"Add that to the file's name, for example {MODERN_WINDOWS[14393]}-{articles[0].lower()}.msu.",
+            f"does not say which Windows version it is for ({articles[0]})",
+            f"Add that to the file name, for example {MODERN_WINDOWS[14393]}-{articles[0].lower()}.msu.",
         )
     if not systems:
         return "", {}

@@ -13,8 +13,8 @@
 # V: Microsoft's posts on these updates; from of KB5126655: its Security Update Guide.
 rpc-endpoint-mapper-2026-10:
   harm: >-
-    loses databases about a day after each start: its RPC endpoint mapper keeps 512 contexts alone (MapiExceptionMdbOffline,
-    ec=1142), queues grow, and databases cannot be moved away before the update
+    loses databases about a day after each restart: its RPC endpoint mapper keeps only 512 contexts (MapiExceptionMdbOffline,
+    ec=1142), queues grow, and databases cannot be switched over before the update
   updates:
     KB5126646: {from: "26100.33650", until: "26100.33822", repaired_by: KB5131080}
     KB5126655: {from: "20348.5761", until: "20348.5870", repaired_by: KB5131090}
@@ -26,7 +26,7 @@ rpc-endpoint-mapper-2026-10:
       advises against removing the update
     registry: {key: 'HKLM\SOFTWARE\Microsoft\Rpc', value: EpmapSavedContextCap, data: 65536}
 published-calendars-2026-08:
-  harm: answers with HTTP 500 where somebody opens a published calendar (.ics)
+  harm: returns HTTP 500 when someone opens a published calendar (.ics)
   updates:
     KB5121573: {from: 15.2.2562.46, until: 15.2.2562.56, repaired_by: KB5128895}
     KB5121574: {from: 15.2.1748.49, until: 15.2.1748.55, repaired_by: KB5128896}

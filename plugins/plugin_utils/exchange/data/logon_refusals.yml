@@ -15,21 +15,21 @@
   about: circumstances
   why: a restriction allows it only Kerberos, as for members of Protected Users
   remedy: >-
-    Write ldap:// and the full name of the domain controller, without ca_file (mailops_exchange_directory, uri), which
-    logs on by Kerberos; or give an account that only reads and is not restricted.
+    Use ldap:// and the domain controller's FQDN, without ca_file (mailops_exchange_directory, uri), which logs on with
+    Kerberos, or specify an unrestricted read-only account.
   by_kerberos: true
 "530": {about: circumstances, why: it may not log on at this hour}
 "531":
   about: circumstances
   why: it may not log on from this computer
-  remedy: Allow it there (Log On To, userWorkstations), or give an account that is not kept to some computers.
+  remedy: Allow it there (Log On To, userWorkstations), or specify an account without this restriction.
 "532": {about: account, why: its password has expired}
 "533": {about: account, why: it is disabled}
 # V: a read-only domain controller of Samba answers so (winerror.h: 1359, an internal error).
 "54f":
   about: circumstances
-  why: this domain controller is a read-only one without its password, and reaches none that has it
-  remedy: Name a domain controller that can be written to (mailops_exchange_directory, uri).
+  why: this domain controller is read-only, has not cached the password, and cannot reach a writable one
+  remedy: Specify a writable domain controller (mailops_exchange_directory, uri).
 "701": {about: account, why: it has expired}
 "773": {about: account, why: its password has to be changed at the next logon}
 "775": {about: account, why: it is locked out}

@@ -13,9 +13,9 @@ from: []
 command: wusa.exe "{package}" /quiet /norestart
 exit_codes:
   0: {meaning: success, success: true}
-  3010: {meaning: "success, a restart is asked for", success: true, restart: true}
-  2359301: {meaning: "success, a restart is asked for", success: true, restart: true}       # V: 0x240005, WU_S_REBOOT_REQUIRED
-  2359302: {meaning: it is installed already, success: true}                               # V: 0x240006, KB 949545
+  3010: {meaning: "success, a restart is required", success: true, restart: true}
+  2359301: {meaning: "success, a restart is required", success: true, restart: true}       # V: 0x240005, WU_S_REBOOT_REQUIRED
+  2359302: {meaning: it is already installed, success: true}                               # V: 0x240006, KB 949545
   2149842967:   # V: 0x80240017
     meaning: it is not for this Windows, needs another update first, or a newer one is installed
     remedy: See the prerequisites in its KB article. If the server has a newer update, remove this one from mailops_exchange_update.

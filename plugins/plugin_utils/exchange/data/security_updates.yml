@@ -29,34 +29,33 @@ every:
   processes: []
   exit_codes:
     0: {meaning: success, success: true}
-    3010: {meaning: "success, a restart is asked for", success: true, restart: true}
+    3010: {meaning: "success, a restart is required", success: true, restart: true}
     1641: {meaning: "success, a restart was started", success: true, restart: true}
     1:
-      meaning: its account does not have the full rights of an administrator, so that nothing was begun
+      meaning: its account lacks full administrator rights, so nothing was started
       success: false
-      remedy: Take mailops_exchange_setup_user into the local administrators of the server, and start again.
-    1602: {meaning: it was cancelled, success: false}
+      remedy: Add mailops_exchange_setup_user to the server's local Administrators group, and rerun.
+    1602: {meaning: it was canceled, success: false}
     1603:
-      meaning: it failed and was rolled back, often as a service did not stop in time
+      meaning: it failed and was rolled back, often because a service did not stop in time
       success: false
       # V: Microsoft's support page on failed updates
       remedy: >-
-        See at the end of the log which service or file was in the way; pause antivirus and backup agents on the server, and
-        start again.
+        Check the end of the log for the service or file that blocked it; pause antivirus and backup agents on the server,
+        and rerun.
     1612:
       meaning: 'the package of the installed Exchange is missing in C:\Windows\Installer'
       success: false
       # V: microsoft/CSS-Exchange
-      remedy: >-
-        Put it back with Microsoft's FixInstallerCache.ps1 and the medium of the installed cumulative update, and start again.
+      remedy: Restore it with Microsoft's FixInstallerCache.ps1 and the media of the installed cumulative update, and rerun.
     1618:
       meaning: another installation is running
       success: false
       again: true
-      remedy: See which one it is (the Application log, source MsiInstaller), and start again when it has ended.
+      remedy: Find it in the Application log (source MsiInstaller), and rerun when it has finished.
     1635: {meaning: the package cannot be opened, success: false}
-    1636: {meaning: the package is no valid update, success: false}
-    1638: {meaning: another version is installed already, success: false}
+    1636: {meaning: the package is not a valid update, success: false}
+    1638: {meaning: another version is already installed, success: false}
     1642: {meaning: it is for another cumulative update or another product, success: false}
     1648: {meaning: a newer update is installed, success: false}
 

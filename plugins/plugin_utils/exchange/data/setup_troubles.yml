@@ -16,51 +16,51 @@
 
 restart_pending:
   rules: [RebootPending, PendingRebootWindowsComponents]
-  explanation: Windows still waits for a restart that an earlier installation has asked for.
+  explanation: A restart from an earlier installation is pending.
   remedy: >-
-    Restart the server, then run setup again. Where it says so for ever, something asks anew after each restart: look at
-    PendingFileRenameOperations below HKLM\SYSTEM\CurrentControlSet\Control\Session Manager.
+    Restart the server, then run Setup again. If the error persists, something requests a restart after each boot: check
+    PendingFileRenameOperations under HKLM\SYSTEM\CurrentControlSet\Control\Session Manager.
   source: "V: logs; places in the registry: V, the support's Get-ServerRebootPending"
 
 open_files:
   rules: [ProcessNeedsToBeClosedOnUpgrade]
   text: [[has open files]]
-  explanation: A program holds files of Exchange open; setup names it, with its process number.
+  explanation: A program has Exchange files open. Setup shows its name and process ID.
   remedy: >-
-    Close that program (an open management shell, a monitoring agent), or wait until mscorsvw has ended. Then run setup
+    Close that program (an open management shell, a monitoring agent), or wait until mscorsvw has finished. Then run Setup
     again.
   source: "V: logs"
 
 other_installation:
   text: [[Error code is 1618]]
   again: true
-  explanation: Windows Installer was at work for another installation, and setup does not wait for that.
-  remedy: See in the Application log which installation it was (source MsiInstaller), and let it end. Then run setup again.
+  explanation: Windows Installer was busy with another installation, and Setup does not wait for it.
+  remedy: Find the installation in the Application log (source MsiInstaller), and let it finish. Then run Setup again.
   source: "V: the code, Windows Installer; how setup writes such a code: logs"
 
 scripts_refused:
   step: AllRolesPreFileCopy
   text: [[AuthorizationManager check failed]]
   rather_than: [files_removed]
-  explanation: Group Policy says which scripts of PowerShell may run, and refuses those of setup.
+  explanation: Group Policy sets the PowerShell execution policy, which blocks Setup's scripts.
   remedy: &without_policy >-
-    Take the server out of the policy "Turn on Script Execution" (Windows PowerShell, for computers and for users) first, and
-    run gpupdate there.
+    Exclude the server from the policy "Turn on Script Execution" (Windows PowerShell, for computers and for users) first,
+    and run gpupdate there.
   source: "V: Microsoft's page on the rule PowerShellExecutionPolicyCheckSet; that no file is removed yet: R"
 
 files_removed:
   text: [[AuthorizationManager check failed]]
   way: recover
   explanation: >-
-    Group Policy says which scripts of PowerShell may run. Setup has stopped WMI, without which no script runs then, and has
-    removed files of Exchange already.
+    Group Policy sets the PowerShell execution policy, so scripts cannot run without WMI. Setup has stopped WMI, and has
+    already removed Exchange files.
   remedy: *without_policy
   source: "V: Microsoft's article 2810617, which says that this setup cannot be resumed"
 
 server_incomplete:
   text: [[Only disaster recovery mode is available]]
   way: recover
-  explanation: Active Directory knows this server as one with Exchange, and too little of Exchange is left on it.
+  explanation: Active Directory lists this server as an Exchange server, but too little of Exchange is left on it.
   remedy: Do not delete the server's object in Active Directory, which holds its settings and databases.
   source: "L: several reports of this sentence; Microsoft's page on recovering Exchange servers"
 
@@ -70,11 +70,11 @@ directory_not_prepared:
   # Without the organisation's objects setup can read nothing else there, and does not find the roles of the server.
   rather_than: [domain_not_prepared, directory_state, directory_unreachable, role_missing]
   explanation: >-
-    Active Directory is not prepared for this version, and the account that setup ran with, or the place of this server,
-    does not allow setup to do that by itself.
+    Active Directory is not prepared for this version, and Setup cannot prepare it with this account or from this server's
+    domain or site.
   remedy: >-
-    Have it prepared with the same medium (Setup.exe /PrepareAD) by a member of Schema Admins and Enterprise Admins, on a
-    computer in the domain and site of the schema master. Wait until it has replicated, then run setup again.
+    Have it prepared with the same installation media (Setup.exe /PrepareAD) by a member of Schema Admins and Enterprise
+    Admins, on a computer in the domain and site of the schema master. Wait until it has replicated, then run Setup again.
   source: "V: logs; Microsoft's document on preparing Active Directory"
 
 domain_not_prepared:
@@ -82,8 +82,8 @@ domain_not_prepared:
   text: [[needs to be prepared using Setup /PrepareDomain]]
   explanation: The domain of this server is not prepared for this version.
   remedy: >-
-    Run Setup.exe /PrepareDomain of the same medium there as a member of Domain Admins and Organization Management, wait
-    until it has replicated, then run setup again.
+    Run Setup.exe /PrepareDomain from the same installation media there as a member of Domain Admins and Organization
+    Management, wait until it has replicated, then run Setup again.
   source: "V: logs; Microsoft's document on preparing Active Directory"
 
 no_exchange_rights:
@@ -95,59 +95,58 @@ no_exchange_rights:
     - DelegatedFrontendTransportFirstInstall
     - DelegatedMailboxFirstInstall
     - DelegatedUnifiedMessagingFirstInstall
-  explanation: The account that setup ran with is not a member of Organization Management.
-  remedy: Make it a member of that role group, log on with it again, and run setup again.
+  explanation: The setup account is not a member of Organization Management.
+  remedy: Add it to that role group, log on with it again, and run Setup again.
   source: "V: logs"
 
 directory_unreachable:
   rules: [CannotAccessAD]
   rather_than: [forest_level, directory_state]
   text: [[Unable to set shared config DC], [TopologyClientTcpEndpoint]]
-  explanation: Setup has lost the domain controller, or the service through which Exchange finds one.
+  explanation: Setup lost its connection to the domain controller, or to the Active Directory Topology service.
   remedy: >-
-    See that MSExchangeADTopology runs and is not disabled, and that a domain controller with the global catalog answers
-    in the server's own site. Then run setup again.
+    Check that MSExchangeADTopology is running and not disabled, and that a global catalog server responds in the server's
+    own site. Then run Setup again.
   source: "V: logs, reviewer"
 
 directory_state:
   rules: [AdInitErrorRule]
   explanation: Setup could not read the state of Active Directory.
   remedy: >-
-    Correct what the sentence after the colon says; mostly a domain controller does not answer, or the account may not read
-    there. Then run setup again.
+    Fix the error shown after the colon. Usually a domain controller does not respond, or the account lacks read access. Then
+    run Setup again.
   source: "V: logs; the remedy: R"
 
 forest_level:
   rules: [ForestLevelNotWin2003Native, ForestLevelNotWin2012R2]
-  explanation: The functional level of the forest is lower than this version asks for.
-  remedy: >-
-    Raise it when no domain controller is older than that (Active Directory Domains and Trusts), then run setup again.
+  explanation: The forest functional level is lower than this version requires.
+  remedy: Raise it when no domain controller is older than that (Active Directory Domains and Trusts), then run Setup again.
   source: "V: logs; Microsoft's supportability matrix"
 
 site_unknown:
   rules: [InvalidADSite, PrimaryDNSTestFailed, HostRecordMissing]
-  explanation: The server does not find its own name in DNS, or its site in Active Directory.
+  explanation: The server cannot find its own name in DNS, or its site in Active Directory.
   remedy: >-
-    See that its DNS servers are those of the domain and answer, that it has a record there (ipconfig /registerdns), and that
-    its address belongs to a subnet of a site. Then run setup again.
+    Check that it uses the domain's DNS servers and they respond, that it has a DNS record (ipconfig /registerdns), and that
+    its address belongs to a subnet of a site. Then run Setup again.
   source: "V: the rules in logs; the remedy: R"
 
 controller_in_other_site:
   rules: [DomainControllerIsOutOfSite]
-  explanation: Setup was given, or has chosen, a domain controller of another site.
-  remedy: Name one of the server's own site (/DomainController), or see which site the server's address belongs to.
+  explanation: Setup was given, or chose, a domain controller in another site.
+  remedy: Specify one in the server's own site (/DomainController), or check which site the server's address belongs to.
   source: "V: logs, reviewer"
 
 remote_registry:
   rules: [RemoteRegException]
-  explanation: The server does not let setup read its own registry over the network.
-  remedy: Start the service RemoteRegistry, and see that the server finds itself by its full name in DNS.
+  explanation: Setup cannot read the server's registry over the network.
+  remedy: Start the RemoteRegistry service, and check that the server's FQDN resolves in DNS.
   source: "V: reviewer; the service: R"
 
 transactions_stopped:
   rules: [MSDTCStopped]
-  explanation: The Distributed Transaction Coordinator does not run.
-  remedy: Start the service MSDTC, then run setup again.
+  explanation: The Distributed Transaction Coordinator is not running.
+  remedy: Start the MSDTC service, then run Setup again.
   source: "V: reviewer"
 
 service_stopped:
@@ -158,89 +157,88 @@ service_stopped:
     - W3SVCDisabledOrNotInstalled
     - WinRMServiceDisabledOrNotInstalled
     - WindowsInstallerServiceDisabledOrNotInstalled
-  explanation: A service of Windows does not run, or does not start with Windows, as setup asks for it.
-  remedy: Give it its usual start type (NetTcpPortSharing has to start automatically), start it, and run setup again.
+  explanation: A Windows service that Setup requires is not running, or does not start automatically.
+  remedy: Restore its default start type (NetTcpPortSharing has to start automatically), start it, and run Setup again.
   source: "V: the rules in logs"
 
 services_deleted:
   rules: [ServicesAreMarkedForDeletion]
-  explanation: Windows is still about to delete services that an earlier setup has removed.
-  remedy: Close what shows or holds services (services.msc, monitoring), restart the server, and run setup again.
+  explanation: Services that an earlier Setup removed are still marked for deletion.
+  remedy: Close programs that have services open (services.msc, monitoring), restart the server, and run Setup again.
   source: "V: the rule in logs; the remedy: R"
 
 script_policy:
   rules: [PowerShellExecutionPolicyCheckSet]
-  explanation: Group Policy says which scripts of PowerShell may run, and would make setup fail halfway.
+  explanation: Group Policy sets the PowerShell execution policy, which would make Setup fail halfway.
   remedy: *without_policy
   source: "V: Microsoft's page on this rule"
 
 old_servers:
   rules: [E16E12CoexistenceMinVersionRequirement, E16E14CoexistenceMinVersionRequirement, E19E14CoexistenceRequirement,
           E16E15CoexistenceMinVersionRequirement, Exchange2000or2003PresentInOrg]
-  explanation: The organisation has a server that is too old beside this version.
-  remedy: >-
-    Update it, or move what it still holds and uninstall Exchange there; the log names it. Then run setup again.
+  explanation: The organization has a server that is too old to coexist with this version.
+  remedy: Update it, or move its remaining data and uninstall Exchange there; the log names it. Then run Setup again.
   source: "V: the rules in logs; Microsoft's pages on them"
 
 url_rewrite_missing:
   rules: [IISURLRewriteNotInstalled]
-  explanation: IIS lacks the module URL Rewrite, which this version needs.
-  remedy: Install URL Rewrite 2.1 for IIS, then run setup again.
+  explanation: IIS lacks the URL Rewrite module, which this version needs.
+  remedy: Install URL Rewrite 2.1 for IIS, then run Setup again.
   source: "V: reviewer"
 
 watermark:
   rules: [InstallWatermark]
   text: [[Setup previously failed while performing the action, "resume setup by performing the action"]]
   way: graphical
-  explanation: The first installation of a role failed, and unattended setup does not continue it.
-  remedy: Start the graphical setup of the same medium, which does. Do not delete the watermark from the registry.
+  explanation: The first installation of a role failed, and unattended Setup cannot resume it.
+  remedy: Start the Setup wizard from the same installation media, which can. Do not delete the watermark from the registry.
   source: "V: the support's page on this rule"
 
 command_line:
   text: [[Invalid command line arguments]]
-  explanation: Setup does not know a switch of its command line, or misses one.
+  explanation: A switch on Setup's command line is unknown or missing.
   remedy: >-
-    Compare it with Setup.exe /help:install; since Exchange 2016 CU22 and 2019 CU11 the switch for the licence ends in
+    Compare it with Setup.exe /help:install; since Exchange 2016 CU22 and 2019 CU11 the license terms switch ends in
     _DiagnosticDataON or _DiagnosticDataOFF.
   source: "V: logs; the switches: Microsoft's document on unattended setups"
 
 event_log_closed:
   text: [["Cannot open log for source"]]
-  explanation: Administrators may not write to the event log Application, and setup begins with an entry there.
+  explanation: Administrators cannot write to the Application log, which Setup does first.
   remedy: >-
-    Give them that right again: it stands in CustomSD below HKLM\SYSTEM\CurrentControlSet\Services\EventLog\Application,
-    mostly by a policy for the access to event logs.
+    Restore that permission. It is set in CustomSD under HKLM\SYSTEM\CurrentControlSet\Services\EventLog\Application, usually
+    by a policy for event log access.
   source: "V: Microsoft's article on error messages when upgrading cumulative updates"
 
 scripting_agent:
   text: [[ScriptingAgentConfig.xml]]
   rather_than: [folder_missing]
-  explanation: The Scripting Agent is switched on in the organisation, and this server lacks its file.
+  explanation: The Scripting Agent is enabled in the organization, and this server lacks its file.
   remedy: >-
-    Copy ScriptingAgentConfig.xml to Bin\CmdletExtensionAgents of Exchange's folder from another server, or switch the agent
-    off for the time (Disable-CmdletExtensionAgent "Scripting Agent").
+    Copy ScriptingAgentConfig.xml to Bin\CmdletExtensionAgents in the Exchange folder from another server, or disable the
+    agent temporarily (Disable-CmdletExtensionAgent "Scripting Agent").
   source: "V: Microsoft's page on recovering Exchange servers"
 
 hybrid_settings:
   rules: [DidOnPremisesSettingCreatedAnException]
-  explanation: An organisation relationship has no ApplicationUri, so that setup fails when it checks hybrid settings.
-  remedy: Give it one (Set-OrganizationRelationship -TargetApplicationUri); the log names it near TargetApplicationUri.
+  explanation: An organization relationship has no ApplicationUri, so Setup fails when it checks hybrid settings.
+  remedy: Set one (Set-OrganizationRelationship -TargetApplicationUri); the log names it near TargetApplicationUri.
   source: "V: reviewer"
 
 services_disabled:
   text: [[either because it is disabled], [service, cannot be started due to the following error]]
   explanation: >-
-    A service cannot be started, because it is disabled: setup disables Exchange's services while it works, and an
-    earlier run that failed has left them so.
+    A service cannot be started, because it is disabled: Setup disables Exchange's services while it runs, and an earlier
+    failed run left them disabled.
   remedy: >-
-    Give the services their start types back (automatic, for those that were), move the folder C:\ExchangeSetupLogs away,
-    because setup takes old notes from it, and run the same setup again.
+    Restore the services' start types (automatic, if they were), move the folder C:\ExchangeSetupLogs away, because Setup
+    reads old service states from it, and run the same Setup again.
   source: "V: logs; Microsoft's article on failed updates of Exchange"
 
 service_notes:
   text: [[Exception calling, Reverse]]
-  explanation: No service of Exchange was running, and setup fails on the empty list of services to stop.
-  remedy: Enable and start one of them, for example MSExchangeADTopology, and run setup again.
+  explanation: No Exchange service was running, and Setup fails on the empty list of services to stop.
+  remedy: Enable and start one of them, for example MSExchangeADTopology, and run Setup again.
   source: "V: logs; cause and remedy: diecknet.de, 2022-06-23"
 
 installer_packages_missing:
@@ -251,60 +249,59 @@ installer_packages_missing:
     - [Installing a new product. Package, Object reference not set to an instance of an object]
     - [Couldn't remove product with code]
   explanation: >-
-    Windows Installer lacks the package of the installed version in C:\Windows\Installer, or cannot use it, so that it
-    can neither be removed nor upgraded.
+    Windows Installer lacks the package of the installed version in C:\Windows\Installer, or cannot use it, so that version
+    cannot be removed or upgraded.
   remedy: >-
-    Restore the packages with Microsoft's FixInstallerCache.ps1 and the medium of the installed cumulative update, not of
-    the new one. Then run the same setup again.
+    Restore the packages with Microsoft's FixInstallerCache.ps1 and the media of the installed cumulative update, not of the
+    new one. Then run the same Setup again.
   source: "V: logs, reviewer"
 
 connector_conflict:
   text: [[Receive connectors assigned to different Transport roles]]
   explanation: Receive connectors of two transport services are bound to the same address and port; the log names one.
   remedy: >-
-    Give that one the TransportRole of the other, or another port: Set-ReceiveConnector, in the Exchange Management Shell of
-    another server. Without one, delete it with ADSI Edit, below the server's SMTP Receive Connectors. Then run the same
-    setup again.
+    Give that connector the other one's TransportRole, or another port: Set-ReceiveConnector, in the Exchange Management
+    Shell of another server. If there is no other server, delete it with ADSI Edit, under the server's SMTP Receive
+    Connectors. Then run the same Setup again.
   source: "V: practical365.com on receive connector conflicts; the way without another server: R"
 
 transport_not_started:
   text: [["Service 'MSExchangeTransport' failed to reach status 'Running'"]]
   rather_than: [service_not_started]
-  explanation: Transport did not start. Mostly a transport agent of another maker does not load in the new version.
+  explanation: Transport did not start. Usually a third-party transport agent does not load in the new version.
   remedy: >-
-    The Application log names it (event 4999). Switch it off (Disable-TransportAgent), run the same setup again, and
-    ask its maker for a newer one.
+    The Application log names it (event 4999). Disable it (Disable-TransportAgent), run the same Setup again, and ask its
+    vendor for a newer version.
   source: "V: Microsoft's article 2938053, reports on dkim-exchange"
 
 service_not_started:
   text: [[failed to reach status]]
-  explanation: A service of Exchange did not start in time, or did not stop.
-  remedy: >-
-    See in the Application and System logs why. Bring it there by hand, and run the same setup again.
+  explanation: An Exchange service did not start or stop in time.
+  remedy: Check the Application and System logs for the cause. Start or stop it manually, and run the same Setup again.
   source: "V: published errors of setups for a start; for a stop: R"
 
 certificate_expired:
   text: [[The certificate is expired]]
   explanation: A certificate that Exchange uses has expired.
-  remedy: Renew it, give the new one its services (Enable-ExchangeCertificate), and run the same setup again.
+  remedy: Renew it, assign its services to the new one (Enable-ExchangeCertificate), and run the same Setup again.
   source: "V: reviewer"
 
 certificate_without_key:
   text: [[Insufficient rights to grant Network Service access to the certificate]]
-  explanation: The account of setup cannot read the private key of a certificate that Exchange uses, or it is gone.
+  explanation: The setup account cannot read the private key of a certificate that Exchange uses, or the key is missing.
   remedy: >-
-    Import that certificate again with its key and as this account, or bind another one in IIS Manager and give it the
-    services (Enable-ExchangeCertificate). Then run the same setup again.
+    Import that certificate again with its key and as this account, or bind another one in IIS Manager and assign the
+    services to it (Enable-ExchangeCertificate). Then run the same Setup again.
   source: "V: a report of 2019 CU14, community.certifytheweb.com/t/2173"
 
 system_mailbox:
   text:
     - [Database is mandatory on UserMailbox]
     - [UPN value provided for addition/modification is not unique forest-wide]
-  explanation: A system or arbitration mailbox has no database, or a logon name that another account has as well.
+  explanation: A system or arbitration mailbox has no database, or a logon name that another account also has.
   remedy: >-
-    Give the mailbox a database (homeMDB), or its account a logon name of its own; do not delete it. The log names the
-    object. Then run setup again.
+    Give the mailbox a database (homeMDB), or its account a unique logon name; do not delete it. The log names the object.
+    Then run Setup again.
   source: "V: logs, reviewer"
 
 group_missing:
@@ -312,40 +309,39 @@ group_missing:
     - [otherWellKnownObjects, points to an invalid DN or a deleted object]
     - [otherWellKnownObjects attribute, of the wrong group type]
     - [CreateOrMoveEWPGroup]
-  explanation: A group of Exchange in Active Directory was deleted, moved or changed, and setup still needs it.
+  explanation: An Exchange group in Active Directory was deleted, moved or changed, and Setup still needs it.
   remedy: >-
-    Restore the group, or have the support's SetupAssist.ps1 take the broken reference out; the organisational unit
-    Microsoft Exchange Security Groups belongs at the root of the domain. Then prepare the directory again.
+    Restore the group, or remove the broken reference with Microsoft's SetupAssist.ps1. The organizational unit Microsoft
+    Exchange Security Groups belongs at the root of the domain. Then prepare the directory again.
   source: "V: reviewer"
 
 public_folder_tree:
   rather_than: [object_exists]
   text: [["The object 'CN=Folder Hierarchies", already exists]]
-  explanation: The hierarchy of public folders is missing in Active Directory, though its container is there.
+  explanation: The public folder hierarchy is missing from Active Directory, although its container exists.
   remedy: >-
     Create an object of class msExchPFTree with msExchPFTreeType 1 in the container that the log names, wait until it has
-    replicated, and run setup again.
+    replicated, and run Setup again.
   source: "V: logs, reviewer"
 
 object_exists:
   text: [[Active Directory operation failed on, already exists]]
-  explanation: Setup does not see an object in Active Directory that is there, mostly for lack of a right to it.
-  remedy: See that the object named in the log inherits its permissions and denies nothing. Then run setup again.
+  explanation: Setup cannot see an existing Active Directory object, usually because of missing permissions.
+  remedy: Check that the object named in the log inherits its permissions and denies nothing. Then run Setup again.
   source: "V: reviewer"
 
 schema_import:
   text: [[error while running 'ldifde.exe' to import the schema file]]
-  explanation: Active Directory has refused a part of the schema.
-  remedy: >-
-    Read the file ldif.err that the log names: it says which object; repair that, and prepare the schema again.
+  explanation: Active Directory rejected part of the schema.
+  remedy: Find the object in the ldif.err file that the log names, repair it, and prepare the schema again.
   source: "V: reviewer"
 
 directory_rights:
   text: [[INSUFF_ACCESS_RIGHTS], [The user has insufficient access rights]]
-  explanation: Active Directory has refused a change for lack of a right.
+  explanation: Active Directory rejected a change because of missing permissions.
   remedy: >-
-    Run this part with a member of Enterprise Admins (of Schema Admins too, for the schema), and see that nothing denies
-    the account the object that the log names.
+    Run this part as a member of Enterprise Admins (of Schema Admins too, for the schema), and check that nothing denies the
+    account access to the object that the log names.
   source: "V: logs, reviewer"
 
 virtual_directories:
@@ -356,71 +352,69 @@ virtual_directories:
     - [Process execution failed with exit code 50]
     - [Configuration.Tasks.VirtualDirectoryIdParameter]
     - ["parameter 'RequireSSL' because it is null"]
-  explanation: >-
-    IIS and Active Directory do not have the same virtual directories of Exchange, or one of them twice.
+  explanation: IIS and Active Directory have different Exchange virtual directories, or a duplicate one.
   remedy: >-
-    Compare them with the support's SetupAssist.ps1; remove what is doubled, create what is missing. Then run the same
-    setup again.
+    Compare them with Microsoft's SetupAssist.ps1; remove duplicates, and create missing ones. Then run the same Setup again.
   source: "V: logs, reviewer"
 
 folder_rights:
   text: [[insufficient privileges to access this directory]]
-  explanation: Setup may not write into a folder of Exchange.
+  explanation: Setup cannot write to an Exchange folder.
   remedy: >-
-    Switch inheritance on for the folder that the log names, give SYSTEM and Administrators full control, and run the
-    same setup again.
+    Enable inheritance for the folder that the log names, give SYSTEM and Administrators full control, and run the same Setup
+    again.
   source: "V: Microsoft's article on failed updates of Exchange"
 
 filter_configuration:
   step: BridgeheadComponent___9FAA17C4
   text: [[Access to the path is denied]]
-  explanation: Setup may not write the configuration of the malware filter (FIP-FS\Data\Configuration.xml).
-  remedy: See who may write to that file, and whether a virus scanner holds it. Then run the same setup again.
+  explanation: Setup cannot write the malware filter's configuration (FIP-FS\Data\Configuration.xml).
+  remedy: Check that file's permissions, and whether antivirus software has it open. Then run the same Setup again.
   source: "V: reviewer"
 
 firewall_stopped:
   text: [[no more endpoints available from the endpoint mapper], ["0x800706D9"]]
-  explanation: The service of Windows' firewall does not run, and setup cannot add its rules.
-  remedy: Set MpsSvc to start automatically, start it, and run the same setup again. The firewall itself may stay off.
+  explanation: The Windows Firewall service is not running, so Setup cannot add its rules.
+  remedy: Set MpsSvc to start automatically, start it, and run the same Setup again. The firewall itself may stay off.
   source: "V: logs"
 
 search_foundation:
   text: [[Failure configuring SearchFoundation]]
-  explanation: Remains of an earlier search installation are in the way.
+  explanation: Leftovers from an earlier search installation block Setup.
   remedy: >-
-    Stop HostControllerService, remove the nodes below Bin\Search\Ceres\HostController\Data of Exchange's folder, and run
-    the same setup again.
+    Stop HostControllerService, remove the nodes under Bin\Search\Ceres\HostController\Data in the Exchange folder, and run
+    the same Setup again.
   source: "V: logs, reviewer"
 
 search_path:
   step: AdminToolsComponent___99aa0a89
   explanation: >-
-    The account that setup ran with has an unusual PATH: a program of Windows was not found there, or found twice.
-  remedy: Give it the PATH that Windows has by default, with one mmc.exe, and run the same setup again.
+    The setup account has an unusual PATH: a Windows program was not found there, or found twice.
+  remedy: Restore the default Windows PATH, with one mmc.exe, and run the same Setup again.
   source: "L: reports in Microsoft's forum"
 
 started_from_bin:
   text: [["\\Bin\\ManageScheduledTask.ps1' is not recognized"], ["Couldn't open package", "\\bin\\Setup"]]
-  explanation: The setup of the installed version was started, and not that of the medium.
-  remedy: Start the medium's Setup.exe by its full path.
+  explanation: The installed version's Setup was started instead of the one on the installation media.
+  remedy: Start Setup.exe on the media by its full path.
   source: "V: reviewer"
 
 database_not_mounted:
   text: [[Failed to mount database]]
-  explanation: A database that setup needs does not mount.
-  remedy: Find out why from the server's Application log, mount it, and run the same setup again.
+  explanation: A database that Setup needs does not mount.
+  remedy: Find the cause in the server's Application log, mount the database, and run the same Setup again.
   source: "V: reviewer"
 
 folder_missing:
   text: [["Cannot find path '", because it does not exist]]
-  explanation: A folder of Exchange is missing.
-  remedy: Create the folder that the log names, and run the same setup again.
+  explanation: An Exchange folder is missing.
+  remedy: Create the folder that the log names, and run the same Setup again.
   source: "V: logs, reviewer"
 
 role_missing:
   rules: [BridgeheadRoleNotInstalled, UnifiedMessagingRoleNotInstalled, MailboxRoleNotInstalled]
-  explanation: Setup misses a role on this server that it is to upgrade.
+  explanation: A role that Setup has to upgrade is missing on this server.
   remedy: >-
-    See which roles an earlier run has left unfinished (below HKLM\SOFTWARE\Microsoft\ExchangeServer\v15), and whether the
-    medium is of the same product.
+    Check which roles an earlier run left unfinished (under HKLM\SOFTWARE\Microsoft\ExchangeServer\v15), and whether the
+    media is for the same product.
   source: "V: logs; the remedy: R"

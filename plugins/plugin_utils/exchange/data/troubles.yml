@@ -22,12 +22,12 @@ version_mismatch:
     - {text: c1037b44}
     - {code: 0xC1037B44}
   explanation: >-
-    Error c1037b44: the version on this computer does not match the version on the server. The virtual server stands
-    on, or its upgrade was run from, a node that does not have its version of Exchange.
+    Error c1037b44: the version on this computer does not match the version on the server. The virtual server is on, or its
+    upgrade was run from, a node that does not have its version of Exchange.
   remedy: >-
-    Start the run again: it brings the virtual server to an updated node once more, and sees what has to hold before the
-    upgrade (its System Attendant offline, only IP Address, Network Name and Physical Disk online in its group, the
-    Distributed Transaction Coordinator online). Open Cluster Administrator on that node itself, on no other computer.
+    Rerun: the run moves the virtual server to an updated node again, and checks the prerequisites for the upgrade (its
+    System Attendant offline, only IP Address, Network Name and Physical Disk online in its group, the Distributed
+    Transaction Coordinator online). Open Cluster Administrator on that node itself, not on another computer.
   source: "V: KB 328839; the event's text beside the code: R"
 
 resource_upgrade_failed:
@@ -36,10 +36,10 @@ resource_upgrade_failed:
     - {event: [2146], source: MSExchangeCluster}
   explanation: >-
     Event 2146 of MSExchangeCluster: the System Attendant could not upgrade the virtual server as it came online on the
-    updated node, because the account of the Cluster service lacks rights.
+    updated node, because the Cluster service account lacks rights.
   remedy: >-
-    Make the account of the Cluster service an Exchange Full Administrator and a member of the local administrators of
-    every node. Then start the run again: it moves the virtual server to the updated node once more.
+    Make the Cluster service account an Exchange Full Administrator and a member of the local administrators of every node.
+    Then rerun to move the virtual server to the updated node again.
   source: "V: KB 887722"
 
 evicted_node:
@@ -52,8 +52,8 @@ evicted_node:
     the menu entry "Upgrade Exchange Virtual Server" is missing there, too. (Where the node has another version of
     Exchange than the virtual server, that is the cause instead.)
   remedy: >-
-    Run Exchange setup with Reinstall on this node. Its service pack is due again after that: start the run again, which
-    installs it where it is among the updates of the run; else install it first.
+    Run Exchange setup with Reinstall on this node. The node then needs its service pack again: rerun if it is one of the
+    run's updates; otherwise install it first.
   source: "V: KB 328839; that the registration is each node's own: V for Exchange 2007 (timmcmic, 2009-06-09)"
 
 database_too_new:
@@ -65,8 +65,8 @@ database_too_new:
     Event 1197 of MSExchangeIS Private or Public (the database is too new to be upgraded), with event 1005: a node with a
     later service pack has upgraded the databases, and the store of this node is older.
   remedy: >-
-    Move the Exchange group back, offline, to the node that has the service pack and bring it online there; then update
-    this node. The group of Exchange 5.5 is not moved to a node that is not updated.
+    Move the Exchange group back, offline, to the node that has the service pack and bring it online there; then update this
+    node. An Exchange 5.5 group is not moved to a node that is not updated.
   source: "V: Q244976"
 
 store_not_started:
@@ -75,11 +75,11 @@ store_not_started:
     - {event: [1005], source: MSExchangeIS Private}
     - {event: [1005], source: MSExchangeIS Public}
   explanation: >-
-    Event 1005 of MSExchangeIS Private or Public: the Information Store could not be started; the error's number in the
-    event says why.
+    Event 1005 of MSExchangeIS Private or Public: the Information Store could not be started; the error number in the event
+    shows the cause.
   remedy: >-
-    Read the events of MSExchangeIS in the Application log of the node, remove the cause, and bring the group online
-    again where it stands.
+    Read the events of MSExchangeIS in the Application log of the node, fix the cause, and bring the group online again on
+    its current node.
   source: "V: Q244976 for the number and the source"
 
 resource_not_online:
@@ -88,8 +88,8 @@ resource_not_online:
   explanation: >-
     Event 2065 of MSExchangeCluster: a resource of the virtual server could not be brought online on this node.
   remedy: >-
-    Read the other events of MSExchangeCluster in the Application log of the node (with 2146: the account of the
-    Cluster service lacks rights), remove the cause, and bring the virtual server online again.
+    Read the other events of MSExchangeCluster in the Application log of the node (with 2146: the Cluster service account
+    lacks rights), fix the cause, and bring the virtual server online again.
   source: "V: KB 887722, Q314266"
 
 missing_upgrade_entry:
@@ -100,7 +100,7 @@ missing_upgrade_entry:
     The virtual server was not upgraded in time. If that was tried, and the menu entry "Upgrade Exchange Virtual
     Server" is not there, the node was evicted from the cluster and added again.
   remedy: >-
-    Start the run again when an operator is there to choose the entry: it continues from here and shows it again. If the
+    Rerun when an operator is available to choose the entry: the run resumes here and shows the instructions again. If the
     entry is missing, run Exchange setup with Reinstall on the node first; the run then installs its service pack again.
   source: "V: KB 328839"
 
@@ -109,11 +109,11 @@ attendant_restarted:
   signs:
     - {file: address.dll}
   explanation: >-
-    The System Attendant was started while the service pack was being installed: a server monitor that runs anywhere does
-    that, even one that watches nothing of it.
+    The System Attendant was started while the service pack was being installed: any running server monitor does that, even
+    one that watches none of its services.
   remedy: >-
     Close every server monitor that watches this server, in the Administrator program (admin.exe) of every computer, then
-    start the run again.
+    rerun.
   source: "V: Q177221"
 
 performance_library_in_use:
@@ -131,9 +131,9 @@ performance_library_in_use:
     A performance library is held by something that reads Exchange's counters: Performance Monitor (also one on another
     computer that watches this server), SNMP, or a monitoring agent.
   remedy: >-
-    Close Performance Monitor everywhere and stop what reads the counters (mailops_exchange_interfering_services), then
-    start the run again. Where it stays in use, rename mdbperf, msefperf, mtaperf, perfdsa, gwperf, imsperf, mseperf and
-    eseperf (.dll) in Exchsrvr\bin to .old first.
+    Close Performance Monitor everywhere and stop whatever reads the counters (mailops_exchange_interfering_services), then
+    rerun. If it is still in use, rename mdbperf, msefperf, mtaperf, perfdsa, gwperf, imsperf, mseperf and eseperf (.dll) in
+    Exchsrvr\bin to .old first.
   source: "V: Q320097, Q246337, Q167635"
 
 backup_agent_loaded:
@@ -141,9 +141,9 @@ backup_agent_loaded:
   signs:
     - {file: edbbcli.dll}
   explanation: >-
-    The library for backups is held by a backup agent that is loaded, or by a backup that runs. Never go on without the
-    file: the directory would not start (entry point not valid).
+    The backup library is held by a loaded backup agent or a running backup. Never continue without the file: the directory
+    would not start (entry point not valid).
   remedy: >-
     Stop the services of the backup program (mailops_exchange_interfering_services) and end NTBackup, then run the service
-    pack again until it ends without messages.
+    pack again until it finishes without messages.
   source: "V: Q246337"

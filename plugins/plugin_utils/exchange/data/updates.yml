@@ -43,9 +43,9 @@ exchange55-sp1:
   package: {file: SP1_550I.EXE}
   exit_codes: &setup_codes
     0: {meaning: success, success: true}
-    3010: {meaning: "success, a restart is asked for", success: true, restart: true}
+    3010: {meaning: "success, a restart is required", success: true, restart: true}
     1641: {meaning: "success, a restart has been started", success: true, restart: true}
-    1602: {meaning: cancelled by the user, success: false}
+    1602: {meaning: canceled by the user, success: false}
     1603: {meaning: fatal error during installation, success: false}
     1618: {meaning: another installation is running, success: false, again: true}
   log: &log55
@@ -266,9 +266,9 @@ exchange2003-sp2-kb912442: &kb912442_on_sp2
   command: &quiet '"{package}" /quiet /norestart /log:"{log}"'
   exit_codes: &hotfix_codes
     0: {meaning: success, success: true}
-    3010: {meaning: "success, a restart is asked for", success: true, restart: true}
+    3010: {meaning: "success, a restart is required", success: true, restart: true}
     1641: {meaning: "success, a restart has been started", success: true, restart: true}
-    1602: {meaning: cancelled by the user, success: false}
+    1602: {meaning: canceled by the user, success: false}
     1603: {meaning: "fatal error during installation (extended codes are masked to this one)", success: false}
     1618: {meaning: another installation is running, success: false, again: true}
   log: &hotfix_log
@@ -431,7 +431,7 @@ exchange55-kb894689:
   returns_early: true
   restart: never
   exit_codes:
-    0: {meaning: "accepted, which says nothing of how it ends", success: true}
+    0: {meaning: "accepted, but the outcome is still unknown", success: true}
   log:
     path: '{exchange}\894689\INSTALL.LOG'
     success: ["installation completed"]

@@ -72,4 +72,4 @@ class Entry(Answer):
         return values if self._fields[name].startswith("texts") else values[0]
 
     def _remedy(self, name: str) -> str:
-        return f"Check whether the account may read {name} there. Without that right it is missing in the response."
+        return f"Check that the account can read {name} there. Without that permission, the attribute is not returned."

@@ -125,19 +125,19 @@ class Directory:
         try:
             scheme, host, port = split(uri, PORTS)
         except ValueError as error:
-            raise DirectoryError(f"{uri} is no LDAP address: {error}", remedy=_ADDRESS) from error
+            raise DirectoryError(f"{uri} is not an LDAP address: {error}", remedy=_ADDRESS) from error
         if not user or not password:
             raise DirectoryError(
                 "a user and a password are needed to read the directory",
-                remedy="Add -k to the command, which asks for the password, or give both in the inventory.",
+                remedy="Add -k to the command, which prompts for the password, or set both in the inventory.",
                 missing_option="-k",
             )
         if tls_minimum not in _TLS_VERSIONS:
-            raise DirectoryError(f"{tls_minimum} is no TLS version", remedy=f"Use one of {', '.join(_TLS_VERSIONS)}.")
-        if ca_file and not Path(ca_file).is_file():
             raise DirectoryError(
-                f"the file of trusted certificates {ca_file} is not there", remedy="Correct the path of ca_file."
+                f"{tls_minimum} is not a TLS version", remedy=f"Use one of {', '.join(_TLS_VERSIONS)}."
             )
+        if ca_file and not Path(ca_file).is_file():
+            raise DirectoryError(f"the CA file {ca_file} does not exist", remedy="Correct the path of ca_file.")
         self.uri = uri
         self.host = host
         self.name = host.partition("%")[0]
@@ -405,8 +405,8 @@ class Directory:
         context = Entry("rootDSE", found[0], self.uri).value(which) if found else None
         if context is None:
             raise DirectoryError(
-                f"{self.uri} does not tell its {which}",
-                remedy="Give the address of a domain controller of the forest that Exchange is in.",
+                f"{self.uri} does not report its {which}",
+                remedy="Specify a domain controller in the Exchange forest.",
             )
         return str(context)
 
@@ -438,7 +438,7 @@ class Directory:
             raise DirectoryError(
                 f"the directory at {self.uri} does not show {f'all of {base}' if base else 'its root entry'}:"
                 f" {result_text(found.result)}",
-                remedy=f"See whether {self.user} may read {base} there, and whether the server limits its responses."
+                remedy=f"Check that {self.user} can read {base} there, and whether the server limits its responses."
                 if base
                 else _ROOT.format(self.user),
             )
@@ -446,10 +446,8 @@ class Directory:
 
 
 _ROOT = (
-    "A domain controller shows it to everybody: see whether one answers there and takes the logon of {}, or name"
-    " another one."
+    "Anyone can read it on a domain controller: check that one responds there and accepts the logon of {}, or "
+    "specify another one."
 )
-_ADDRESS = "Write ldap://dc1.example.com, or ldaps://dc1.example.com for TLS."
-_OTHER_LOGON = (
-    "See that Kerberos works on the control node, or write ldaps:// and the authority of the certificate (ca_file)."
-)
+_ADDRESS = "Use ldap://dc1.example.com, or ldaps://dc1.example.com for TLS."
+_OTHER_LOGON = "Make sure that Kerberos works on the control node, or use ldaps:// with the CA certificate (ca_file)."

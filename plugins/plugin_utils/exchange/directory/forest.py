@@ -323,7 +323,7 @@ def _another_domain(numbers: Mapping[str, int | None], controllers: Sequence[For
 
 def _ask_first(controllers: Sequence[Forest], read: Callable[[Forest], T]) -> tuple[T | None, str]:
     """Return the result from the first domain controller of a domain that responds, or None and the reason."""
-    problem = "no domain controller of it is known"
+    problem = "none of its domain controllers is known"
     for other in controllers[:_ENOUGH]:
         try:
             return read(other), ""

@@ -109,7 +109,7 @@ class LdapConnection:
     def log_on_by_password(self, user: str, password: str) -> LDAPResult:
         """Send the password itself, which only TLS allows. Return the server's answer."""
         if not isinstance(self._socket, ssl.SSLSocket):
-            raise ValueError("a password is sent inside TLS only")
+            raise ValueError("passwords are only sent over TLS")
         self._session.bind_simple(user, password)
         result: LDAPResult = self._exchange()[-1].result
         return result
@@ -142,7 +142,7 @@ class LdapConnection:
             if result.result_code == LDAPResultCode.SUCCESS:
                 break
         else:
-            raise ConnectionBroken("the server does not end the logon")
+            raise ConnectionBroken("the server does not complete the logon")
         if not logon.complete or _SEALED & ~logon.context_attr:
             raise ConnectionBroken("the server has not proved its identity, or does not encrypt its messages")
         self._keys = logon
@@ -269,7 +269,7 @@ def _next_token(logon: spnego.ContextProxy, received: bytes | None) -> bytes | N
         return logon.step(received)
     except Exception as error:
         # The library raises any kind of exception for a malformed token.
-        raise ConnectionBroken(f"the server's part of the logon is wrong: {error}") from error
+        raise ConnectionBroken(f"the server's part of the logon is invalid: {error}") from error
 
 
 def _length(received: bytearray) -> int:

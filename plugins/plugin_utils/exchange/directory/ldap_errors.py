@@ -87,20 +87,19 @@ def from_ldap_error(error: OSError, uri: str, host: str, port: int, *, ldaps: bo
     if isinstance(error, TlsFailed):
         if any(word in text for word in _OTHER_VERSION):
             return DirectoryError(
-                f"the domain controller at {uri} speaks none of the TLS versions that are allowed: {text}",
-                remedy="Set tls_minimum (mailops_exchange_directory) to what it speaks; Server 2003 knows 1.0 alone.",
+                f"the domain controller at {uri} supports none of the allowed TLS versions: {text}",
+                remedy="Set tls_minimum (mailops_exchange_directory) to a version that it supports; Windows Server "
+                "2003 supports only 1.0.",
             )
         if any(word in text for word in _CLOSED) and (port in _TLS_PORTS or not ldaps):
-            return without_certificate(uri, "closes the connection as TLS begins")
+            return without_certificate(uri, "closes the connection during the TLS handshake")
         if ldaps and any(word in text for word in (*_NO_TLS, *_CLOSED)):
             return DirectoryError(
-                f"{uri} speaks no TLS on this port, or has no certificate for it",
-                remedy="Write ldap://, which needs no certificate, or the port 636.",
+                f"{uri} does not use TLS on this port, or has no certificate for it",
+                remedy="Use ldap://, which needs no certificate, or port 636.",
             )
     elif not ldaps and "refused" not in text and (port in _TLS_PORTS or tls_probe.speaks_tls(host, port)):
-        return NoLdapOnPort(
-            f"{uri} speaks TLS from the beginning on this port", remedy=f"Write ldaps:// with the port {port}."
-        )
+        return NoLdapOnPort(f"{uri} requires TLS on this port", remedy=f"Use ldaps:// with port {port}.")
     kind = NoLdapOnPort if isinstance(error, NoConnection) else DirectoryError
     return kind(f"the directory at {uri} cannot be read: {text or 'no response'}", remedy=_REACH)
 
@@ -109,8 +108,8 @@ def without_certificate(uri: str, how: str) -> DirectoryError:
     """Return the error for a domain controller that cannot speak TLS."""
     return DirectoryError(
         f"the domain controller at {uri} {how}: it has no certificate for that",
-        remedy="Write ldap:// without ca_file, which needs no certificate (mailops_exchange_directory), or give it one"
-        " for server authentication with its full name.",
+        remedy="Use ldap:// without ca_file, which needs no certificate (mailops_exchange_directory), or install a "
+        "server authentication certificate for its FQDN.",
     )
 
 
@@ -126,8 +125,8 @@ def raise_if_busy(result: LDAPResult, uri: str) -> None:
     """Raise ServerBusy if a result says so."""
     if result.result_code in _LATER:
         raise ServerBusy(
-            f"the domain controller at {uri} is too busy to answer: {result_text(result)}",
-            remedy="See what it is working on, or name another domain controller.",
+            f"the domain controller at {uri} is too busy to respond: {result_text(result)}",
+            remedy="Check its load, or specify another domain controller.",
         )
 
 
@@ -137,7 +136,7 @@ def bind_refused_error(
     """Return the error for a refused logon. ``kerberos_error``: why it was not made by Kerberos."""
     found = re.search(r"\bdata ([0-9a-f]+)\b", result.diagnostics_message, re.IGNORECASE)
     known = load_data("logon_refusals.yml").get(found[1].lower(), {}) if found else {}
-    remedy = "Set the account right in Active Directory, or give another one."
+    remedy = "Fix the account in Active Directory, or specify another one."
     kind: type[LdapBindRefused] = LdapBindRefused
     # A refusal of Active Directory that is not in the table need not concern the password.
     if known.get("about", "name" if found is None else "") == "name":
@@ -157,8 +156,8 @@ def _no_ticket(error: Exception) -> str:
     """Return why Kerberos gave no ticket, with its remedy."""
     if isinstance(error, ImportError):
         return f"Kerberos was not tried, because its libraries are missing. {installing_kerberos()}."
-    said, remedy = cause(error) or (" ".join(str(error).split())[:200], "see krb5.conf, DNS, and the clocks")
-    return f"Kerberos gave no ticket: {said}; {remedy}."
+    said, remedy = cause(error) or (" ".join(str(error).split())[:200], "check krb5.conf, DNS, and the clocks")
+    return f"Kerberos issued no ticket: {said}; {remedy}."
 
 
 def no_ticket_error(uri: str, user: str, error: Exception) -> DirectoryError:
@@ -176,7 +175,7 @@ def wrong_password_error(uri: str, user: str) -> WrongPassword:
     """Return the error for a password that the domain has refused before the domain controller was asked."""
     refused = WrongPassword(
         f"{uri} does not accept the logon of {user}: the password is wrong",
-        remedy="Correct the password; each attempt counts towards a lockout.",
+        remedy="Correct the password; each attempt counts toward a lockout.",
     )
     refused.why = "the password is wrong"
     return refused

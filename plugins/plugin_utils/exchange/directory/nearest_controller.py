@@ -25,8 +25,8 @@ def controller_of(session: Session) -> str:
     domain = session.registry_key(NETWORK_KEY).value("Domain", "").strip()
     if not domain:
         raise Refused(
-            f"{session.host} is in no domain, as an Edge Transport server is",
-            remedy="Name a server with mailboxes, or a domain controller: -e controller=dc1.contoso.example",
+            f"{session.host} is not a domain member; it may be an Edge Transport server",
+            remedy="Specify a Mailbox server or a domain controller: -e controller=dc1.contoso.example",
         )
     output = session.run(command("nltest", f"/dsgetdc:{domain}"), changes=False, timeout=60)
     named = re.search(rf"\\\\([\w-]+\.{re.escape(domain)})\b", output.stdout, re.IGNORECASE)

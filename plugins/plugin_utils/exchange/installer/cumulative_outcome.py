@@ -18,12 +18,12 @@ from .outcome import Outcome, exit_code_text
 from .setup_log import PATH, SetupRun, read_setup_log
 from .setup_troubles import explain, other_way
 
-_AGAIN = "Start the run again: the same setup continues where it failed."
+_AGAIN = "Then rerun: Setup resumes where it failed."
 _WAY_ON = {
-    "prerequisites": "Setup has changed nothing. Remove the cause, then start the run again.",
-    "broken_off": f"Exchange does not work until its setup has completed. {_AGAIN}",
+    "prerequisites": "Setup has changed nothing. Fix the cause, then rerun.",
+    "broken_off": f"Exchange does not work until Setup has completed. {_AGAIN}",
 }
-_MENDED = "The next run restores the start types of the services, and starts one of them, before it starts setup."
+_MENDED = "The next run restores the start types of the services, and starts one of them, before it starts Setup."
 _BY_THE_RUN = {"services_disabled", "service_notes"}
 """Problems that the next run solves before it starts setup again (``service_snapshot``)."""
 
@@ -38,14 +38,14 @@ def judge_setup(
     run = read_setup_log(lines)
     there = levels.has(update, levels.Level.of(after))
     if cut:
-        return Outcome(False, False, [_problem(f"the setup was cut off {cut}", _AGAIN)])
+        return Outcome(False, False, [_problem(f"Setup was interrupted {cut}", _AGAIN)])
     problems = _of_log(update, run, exit_code, serves=after.get("role") != "tools")
     if not problems and exit_code:
-        what = f"setup ended with exit code {exit_code_text(exit_code)}, and its log says nothing of a failure"
+        what = f"Setup ended with exit code {exit_code_text(exit_code)}, but its log shows no failure"
         problems = [_problem(what, _AGAIN)]
     if not problems and not there:
-        what = f"setup reports success, and the server shows build {after.get('build')} instead of"
-        remedy = f"Read {PATH}, and see whether package.path names the Setup.exe of the new medium."
+        what = f"Setup reports success, but the server shows build {after.get('build')} instead of"
+        remedy = f"Read {PATH}, and check that package.path points to Setup.exe on the new installation media."
         problems = [_problem(f"{what} {update['result']['build']}", remedy)]
     return Outcome(success=not problems, restart_required=not problems, problems=problems)
 
@@ -62,12 +62,12 @@ def _of_log(
     """Return the problems in the log. ``serves``: whether it is a server, whose users wait for it."""
     if run is None:
         ended = f" and ended with exit code {exit_code_text(exit_code)}" if exit_code else ""
-        what = f"setup has written nothing to {PATH}{ended}"
-        remedy = "See whether the setup account may read the medium (package.path), and start again."
+        what = f"Setup wrote nothing to {PATH}{ended}"
+        remedy = "Check that the setup account can read the installation media (package.path), then rerun."
         return [_problem(what, remedy)]
     if run.version and parts(run.version)[:3] != parts(update["result"]["build"])[:3]:
-        what = f"the setup of version {run.version} has run, and not that of {update['title']}"
-        return [_problem(what, "Name the Setup.exe of the new medium as package.path, and start again.")]
+        what = f"Setup version {run.version} ran instead of Setup for {update['title']}"
+        return [_problem(what, "Set package.path to Setup.exe on the new installation media, then rerun.")]
     if run.result == "succeeded":
         return []
     told = [
@@ -79,7 +79,7 @@ def _of_log(
     if told and run.result in _WAY_ON:
         way_on = _WAY_ON[run.result] if serves or run.result == "prerequisites" else _AGAIN
         told[-1]["remedy"] = f"{told[-1]['remedy']} {other_way(run) or way_on}"
-    return told or [_problem("the log of setup does not show how it ended", _AGAIN)]
+    return told or [_problem("the Setup log does not show how Setup ended", _AGAIN)]
 
 
 def _problem(what: str, remedy: str) -> dict[str, str]:

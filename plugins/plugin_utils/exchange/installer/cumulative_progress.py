@@ -31,10 +31,10 @@ class SetupProgress:
         try:
             lines = self._session.search_lines(PATH, [BEGINS, COMES_TO])[1]
         except (CommandFailed, Unreadable) as error:
-            self._session.trace(f"the log of setup was not read: {error}")
+            self._session.trace(f"the Setup log could not be read: {error}")
             return
         run = read_setup_log(text for unused, text in lines)
         where = (run.role or run.at) if run and run.result == "unfinished" else ""
         if where and where != self._told:
             self._told = where
-            self._session.progress(f"setup is at: {where}")
+            self._session.progress(f"current Setup step: {where}")

@@ -29,7 +29,7 @@ from .setup_log import PATH, read_setup_log
 from .setup_troubles import explain, phrases, way_on
 
 FOLDER = "directory"
-_WHAT = "the preparation of Active Directory"
+_WHAT = "Active Directory preparation"
 
 Look = Callable[[], Mapping[str, Any]]
 """Returns what the domain controllers show now: ``preparation`` of directory_info."""
@@ -120,8 +120,8 @@ def _by_job(
         busy = running_on(session, set(update["processes"]))
         if busy:
             raise Refused(
-                f"{_WHAT} is not started: {', '.join(busy)} runs on {session.host}",
-                remedy="Let it end, and start again.",
+                f"{_WHAT} was not started: {', '.join(busy)} is running on {session.host}",
+                remedy="Wait until it finishes, then rerun.",
             )
         # Only one copy is made, which the update's own setup uses, too.
         folder = session.own(str(update["id"]) if files else FOLDER)
@@ -139,11 +139,11 @@ def _by_job(
     if state.phase != "finished" or run is None:
         return once.problems(state) or [
             {
-                "what": f"setup has written nothing to {PATH}",
-                "remedy": "See whether the setup account may read the medium (package.path), and start again.",
+                "what": f"Setup wrote nothing to {PATH}",
+                "remedy": "Check that the setup account can read the installation media (package.path), then rerun.",
             }
         ]
-    found = explain(run) or [{"explanation": f"setup ended with exit code {state.exit_code}", "evidence": PATH}]
+    found = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": PATH}]
     return [
         {
             "what": f"{each['explanation']} ({each['evidence']})",
@@ -157,7 +157,7 @@ def _wait_until_ended(once: SetupJob, state: JobState, limit: Limit) -> JobState
     try:
         return once.wait(state, limit, SetupProgress(once.session).look)
     except WaitTimeout as error:
-        error.remedy = f"Setup was not ended. See {PATH} on the host; start again to go on waiting."
+        error.remedy = f"Setup was not stopped. See {PATH} on the server, or rerun to keep waiting."
         raise
 
 
@@ -170,7 +170,7 @@ def _by_person(
         about=("directory", str(due.update["id"])),
         computer=session.host,
         task=f"prepare Active Directory for {title}",
-        away="All servers stay in service meanwhile; none is updated before this is done.",
+        away="All servers stay in service meanwhile. None is updated until this is done.",
         steps=(
             f"Log on to {due.place} as a member of {due.rights}.",
             "Open a command prompt with Run as administrator, and run:",
@@ -178,8 +178,8 @@ def _by_person(
         ),
         trouble=(f"Setup logs its steps and errors to {PATH} on that computer.",),
         given={"command": due.commands(source or "")[0]},
-        after="stops before it has changed any server",
-        remedy="Have it prepared, then start again.",
+        after="stops without changing any server",
+        remedy="Have it prepared, then rerun.",
     )
 
     def is_prepared() -> bool | None:
@@ -209,8 +209,8 @@ def _wait_for_all(session: Session, update: Mapping[str, Any], look: Look, timeo
             raise
         names = "; ".join(f"{name}: {why}" for name, why in behind.items())
         raise CommandFailed(
-            f"Active Directory is prepared for {update['title']}, and not every domain controller shows it: {names}",
-            remedy="See whether replication to it works (repadmin /showrepl), then start again: the run continues "
-            "to wait. If Exchange does not use that domain controller, list those that it uses in "
-            "mailops_exchange_directory_controllers.",
+            f"Active Directory is prepared for {update['title']}, but this has not replicated to every domain "
+            f"controller: {names}",
+            remedy="Check replication (repadmin /showrepl), then rerun to keep waiting. If Exchange does not use that "
+            "domain controller, list the ones it uses in mailops_exchange_directory_controllers.",
         ) from error

@@ -153,7 +153,7 @@ def install(
     the end of the turn.
     """
     if method not in ("command", "operator"):
-        raise Refused(f"{method} is no way to install an update", remedy="Use command or operator.")
+        raise Refused(f"{method} is not an installation method", remedy="Use command or operator.")
     limit, since = Limit(session, timeout), session.clock.now()
     before = read_exchange(session)
     alone = before["role"] in (EDGE, TOOLS)
@@ -224,7 +224,7 @@ def install(
         state = once.wait(state, limit, watch, word)
         retries = Limit(session, min(_RETRY_TIMEOUT, limit.rest))
         while retries.rest and met_another(installer, state, lambda: _read_setup_log(once, installer)):
-            session.progress(f"another installation is running; {installer.title} is tried again in a minute")
+            session.progress(f"another installation is running; {installer.title} will be retried in a minute")
             session.clock.sleep(_PAUSE)
             once.forget()
             installer_backup.note_services(session, installer)
@@ -239,7 +239,7 @@ def install(
     # Some installers restart the host when they end.
     return session.wait(
         lambda: _conclude(once, installer, before, state, limit, database_timeout, since),
-        what=f"{session.host} to be back after its installation",
+        what=f"{session.host} to come back after the installation",
         timeout=BACK,
         tolerate=GONE,
     )
@@ -255,7 +255,7 @@ def _start(
     once: SetupJob, installer: Installer, lines: Sequence[str], account: str | None, password: str | None
 ) -> JobState:
     end = datetime.fromtimestamp(once.session.clock.now() + installer.minutes * 60).astimezone()
-    once.session.progress(f"starting {installer.title} as {account}; it should end at about {end:%H:%M}")
+    once.session.progress(f"starting {installer.title} as {account}; it should finish at about {end:%H:%M}")
     return once.start(lines, account, password, rights=installer.kind.rights, log=installer.log)
 
 
@@ -302,7 +302,7 @@ def _conclude(
         error.remedy = _still_running(session, installer)
         if installer.returns_early:
             # Its job has ended, so the next run starts anew once the program has ended.
-            once.report("not ended in time")
+            once.report("timed out")
         raise
     written, lines = once.job.log_since(phrases(installer))
     # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
@@ -334,7 +334,7 @@ def _serving_again(session: Session, installer: Installer, outcome: Outcome) -> 
     try:
         installer_backup.start_services(session, installer)
     except HostError as error:
-        failed = {"what": f"its services do not run again: {error.message}", "remedy": error.remedy}
+        failed = {"what": f"its services did not restart: {error.message}", "remedy": error.remedy}
         return Outcome(outcome.success, outcome.restart_required, [*outcome.problems, failed])
     return outcome
 
@@ -343,13 +343,13 @@ def _command_lines(installer: Installer, package: str | None) -> list[str]:
     update = installer.update
     if not update["command"]:
         raise Refused(
-            f"no command line is known that installs {update['id']} without a person",
-            remedy="Use the method operator, or give one as command in a catalogue file.",
+            f"no command line is known for an unattended installation of {update['id']}",
+            remedy="Use the method operator, or set command in a catalogue file.",
         )
     # An earlier attempt may have unpacked its files there. Setup would load anything that was put next to them since.
     lines = [line for line in (update["extract"] and _EMPTIED, update["extract"], update["command"]) if line]
     if package is None and any("{package}" in line for line in lines):
-        raise Refused(f"the package of {update['id']} is not on the host", remedy="Stage the package first.")
+        raise Refused(f"the package for {update['id']} is not on the host", remedy="Stage the package first.")
     # In a command file, a literal percent sign is written twice.
     return [fill(line, update, package or "", installer.folder).replace("%", "%%") for line in lines]
 
@@ -357,19 +357,19 @@ def _command_lines(installer: Installer, package: str | None) -> list[str]:
 def _still_running(session: Session, installer: Installer) -> str:
     try:
         alive = installer_processes.running_programs(session, installer)
-        seen = f"{', '.join(alive)} still runs" if alive else "none of its processes is seen"
+        seen = f"{', '.join(alive)} is still running" if alive else "none of its processes is visible"
     except GONE as error:
         return (
-            f"Whether the installer still runs cannot be seen: {error.message.rstrip('.')}. Bring {session.host} back,"
-            " and start again: the run goes on from what it finds."
-            + (f" The installer's log is {installer.log_to_read}." if installer.log_to_read else "")
+            f"It is unknown whether the installer is still running: {error.message.rstrip('.')}. Bring "
+            f"{session.host} back online, then rerun to resume."
+            + (f" The installer log is {installer.log_to_read}." if installer.log_to_read else "")
         )
     except HostError:
         # The installer itself stops WMI, which lists the processes.
-        seen = "its job still runs, so do not restart the server"
+        seen = "its job is still running, so do not restart the server"
     return (
-        f"The installer was not ended ({seen}); it may be waiting for an answer to a hidden dialog. Look at its log"
-        f" ({installer.log_to_read or 'unknown'}) and at the host; start again to go on waiting."
+        f"The installer was not stopped ({seen}). It may be waiting at a hidden dialog box. Check its log "
+        f"({installer.log_to_read or 'unknown'}) and the server, or rerun to keep waiting."
     )
 
 

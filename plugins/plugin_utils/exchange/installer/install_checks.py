@@ -47,7 +47,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[Ma
         held = found is not None and found.state != "stopped" and REPLICATION not in services
         if found is not None and held and not has_tools_alone(session):
             raise Refused(
-                f"{installer.key} is not installed: the Cluster service of this node is "
+                f"{installer.key} was not installed: the Cluster service of this node is "
                 f"{found.state}{_owned_groups_message(session)}",
                 remedy="Move the groups to another node and stop the Cluster service first.",
             )
@@ -55,8 +55,8 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[Ma
     busy = running_on(session, {*(_CONFLICTING_MODERN if modern else CONFLICTING), *installer.programs})
     if busy:
         raise Refused(
-            f"{installer.key} is not installed: {', '.join(busy)} runs on this host",
-            remedy="Let it end, and start again.",
+            f"{installer.key} was not installed: {', '.join(busy)} is running on this host",
+            remedy="Wait until it finishes, then rerun.",
         )
 
 

@@ -64,7 +64,7 @@ class Installer:
         """The installer's log for messages: its path, or its folder if the installer chooses the name."""
         folder = self.update["log"].get("folder")
         if is_msu(self.update) and not (folder or self.log):
-            return "the event log Setup (source WUSA)"
+            return "the Setup event log (source WUSA)"
         return f"the newest file in {folder}" if folder else self.log
 
     @cached_property

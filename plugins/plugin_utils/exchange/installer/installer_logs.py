@@ -58,8 +58,8 @@ def without_log(installer: Installer, *, written: bool) -> str:
     if written or installer.log is None or not installer.kind.as_product:
         return ""
     return (
-        f"the setup of {installer.title} has left no log ({installer.log}): only the version shows that it has"
-        " succeeded. Check the Application log for its errors"
+        f"Setup for {installer.title} left no log ({installer.log}), so only the version shows that it succeeded. "
+        "Check the Application log for errors"
     )
 
 

@@ -62,5 +62,5 @@ def store_problems(update: Mapping[str, Any], after: Mapping[str, Any]) -> list[
     difference = store_difference(after["product"], after["service_pack"], [hotfix], version)
     if difference is None:
         return []
-    remedy = "Read the installer's log, remove the cause and install the hotfix again."
+    remedy = "Read the installer log, fix the cause and install the hotfix again."
     return [{"what": f"the registry shows {hotfix}, but {difference}", "remedy": remedy}]

@@ -34,14 +34,14 @@ class InstallerProgress(ProgressReporter):
             return
         self._next = (elapsed // _APART + 1) * _APART
         for_so_long = duration(elapsed // 60 * 60)
-        until = f"the run waits until {self._at(self._timeout)} at most"
+        until = f"the run waits until {self._at(self._timeout)} at the latest"
         if elapsed < self._usual:
-            until = f"it should end at about {self._at(self._usual)}"
+            until = f"it should finish at about {self._at(self._usual)}"
         elif self._usual:
             for_so_long += f" (usually {duration(self._usual)})"
         else:
-            for_so_long += " since this run began to wait"
-        self._progress(f"{self._what} has been at work for {for_so_long}; {until}")
+            for_so_long += " since this run started waiting"
+        self._progress(f"{self._what} has been running for {for_so_long}; {until}")
 
     def _at(self, seconds: float) -> str:
         return f"{datetime.fromtimestamp(self.start + seconds).astimezone():%H:%M}"

@@ -22,8 +22,8 @@ from .setup_job import Limit
 
 # V: Microsoft's support page owa-stops-working-after-update
 _ELEVATED = (
-    "Open a command prompt with Run as administrator, and start the package there: after a double click it seems to"
-    " succeed, and Outlook on the web is broken."
+    "Open a command prompt with Run as administrator, and start the package from there. If you double-click it, it "
+    "appears to succeed but breaks Outlook on the web."
 )
 
 
@@ -102,17 +102,17 @@ def _call(session: Session, installer: Installer, before: Mapping[str, Any], pac
     return Call(
         about=("setup", installer.key),
         computer=computer,
-        task=f"run the setup of {installer.title}",
-        away=f"The services of Exchange are stopped: there is no mail on {computer} until this is done."
+        task=f"run Setup for {installer.title}",
+        away=f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
         if stands
         else "",
         steps=(
             f"Log on to {computer} as {installer.kind.rights}. {advice}".strip(),
             *([_ELEVATED] if installer.kind.elevated else []),
-            f"Run the setup of {installer.title}{f', from {place}' if place else ''}.",
-            "Answer no when it asks for a restart: the run makes it where it is needed.",
+            f"Run Setup for {installer.title}{f', from {place}' if place else ''}.",
+            "Answer No if it asks for a restart. The run restarts the server if needed.",
         ),
         given={"package": str(place)} if place else {},
-        after="starts again what it has stopped for the setup, and stops",
-        remedy=f"Run the setup of {installer.title} on the host by hand, then start again.",
+        after="restarts the services that it stopped for Setup, and stops",
+        remedy=f"Run Setup for {installer.title} manually on the server, then rerun.",
     )

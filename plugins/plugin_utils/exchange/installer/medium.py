@@ -86,8 +86,8 @@ def stage(
     path = before["path"]
     if path is None:
         raise Refused(
-            f"no medium of {update['title']} is named",
-            remedy="Give the full path of its Setup.exe as package.path in a catalogue file.",
+            f"no installation media is specified for {update['title']}",
+            remedy="Set package.path in a catalogue file to the full path of its Setup.exe.",
         )
     session.make_dir(folder)
     if path.startswith("/"):
@@ -101,13 +101,13 @@ def stage(
     with OpenedShare(session, path, share_user, share_password) as share:
         if share.read(lambda: session.file_size(path)) is None:
             raise CommandFailed(
-                f"{path} is not there, or the account may not read it",
-                remedy="Check the path, and the account that opens the share.",
+                f"{path} does not exist, or the account cannot read it",
+                remedy="Check the path and the share account.",
             )
         share.read(lambda: _check_hash(session, update, path))
         origin = f"{path.rpartition(chr(92))[0]}\\{_PROOF}"
         line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(copied))
-        share.read(lambda: session.change(line, f"copying {origin}, which tells the version of the medium,"))
+        share.read(lambda: session.change(line, f"copying {origin} to read the version of the installation media"))
     _check_version(session, update, copied, path)
     noted = [path]
     if before["copied"]:
@@ -131,8 +131,9 @@ def prove_again(session: Session, update: Mapping[str, Any], path: str, folder: 
     if len(noted) > 2 and medium_hashes.digest(medium_hashes.hash_folder(session, copy)) != noted[2].strip():
         session.delete(f"{folder}\\{NOTE}")
         raise CommandFailed(
-            f"programs in {copy} on {session.host} have changed since the medium of {update['title']} was copied there",
-            remedy="Find out who has changed them. Then start again: it will be copied again.",
+            f"programs in {copy} on {session.host} have changed since the installation media for {update['title']} "
+            "was copied there",
+            remedy="Find out who changed them. Then rerun to copy the media again.",
         )
 
 
@@ -144,10 +145,10 @@ def _is_about(noted: Sequence[str], path: str | None) -> bool:
 def _check_version(session: Session, update: Mapping[str, Any], program: str, path: str) -> None:
     version = session.file_version(program) or ""
     if parts(version)[:3] != parts(update["result"]["build"])[:3]:
-        found = f"the version {version}" if version else "no readable version"
+        found = f"version {version}" if version else "no readable version"
         raise CommandFailed(
-            f"the medium of {path} has {found}, and {update['title']} has {update['result']['build']}",
-            remedy="Unpack the right medium there, or correct package.path.",
+            f"the installation media at {path} has {found}, but {update['title']} is {update['result']['build']}",
+            remedy="Extract the correct media there, or correct package.path.",
         )
 
 
@@ -165,11 +166,13 @@ def _send(session: Session, files: Session, path: str, folder: str) -> str:
     from ...files import media
 
     copy, note = f"{folder}\\{_COPY}", f"{folder}\\{NOTE}"
-    files.progress(f"copying the medium {path}, which takes a while")
+    files.progress(f"copying the installation media {path}, which takes a while")
     try:
         with media.open_medium(path) as found:
             if SETUP not in found:
-                raise CommandFailed(f"{path} has no Setup.exe", remedy="Name the medium of a cumulative update.")
+                raise CommandFailed(
+                    f"{path} has no Setup.exe", remedy="Specify the installation media of a cumulative update."
+                )
             wanted = medium_hashes.hash_medium(found.values())
             noted = (session.read_text(note) or "").splitlines()
             there: medium_hashes.Hashes = {}
@@ -184,7 +187,9 @@ def _send(session: Session, files: Session, path: str, folder: str) -> str:
             }
             files.put_files({f"{copy}\\{name}": each for name, each in missing.items()})
     except (ValueError, OSError) as error:
-        raise CommandFailed(f"{path} cannot be read: {error}", remedy="Get the medium again.") from None
+        raise CommandFailed(
+            f"{path} cannot be read: {error}", remedy="Download the installation media again."
+        ) from None
     medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), wanted, path)
     return medium_hashes.digest(wanted)
 
@@ -217,7 +222,7 @@ def _copy(session: Session, share: OpenedShare, path: str, folder: str, timeout:
     The copy always starts anew: an interrupted file has a later date than the original, so xcopy would skip it.
     """
     origin, copy = path.rpartition("\\")[0], f"{folder}\\{_COPY}"
-    session.progress(f"copying the medium from {origin}, which takes a while")
+    session.progress(f"copying the installation media from {origin}, which takes a while")
     _remove(session, copy)
     session.write_text(f"{folder}\\{NOTE}", [path, _BEGUN])
     line = command("xcopy", quote(origin), quote(copy), *map(Raw, ("/e", "/i", "/h", "/y", "/q")))
@@ -231,6 +236,6 @@ def _check_hash(session: Session, update: Mapping[str, Any], path: str) -> None:
     wanted = update["package"]["sha256"]
     if wanted and (found := session.file_hash(path, "sha256")) != wanted.lower():
         raise CommandFailed(
-            f"{path} has the SHA-256 {found}, the catalogue says {wanted.lower()}",
-            remedy="Do not use this medium. Get it again, or correct package.sha256.",
+            f"{path} has the SHA-256 {found}, but the catalogue says {wanted.lower()}",
+            remedy="Do not use this media. Download it again, or correct package.sha256.",
         )

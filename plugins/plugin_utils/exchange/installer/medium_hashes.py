@@ -72,18 +72,18 @@ def check(session: Session, folder: str, there: Hashes, wanted: Hashes, origin: 
     """
     for name in sorted(there.keys() - wanted.keys()):
         session.delete(f"{folder}\\{name}")
-        session.progress(f"{folder}\\{name} was removed: the medium {origin} has no such file")
+        session.progress(f"{folder}\\{name} was removed: it is not on the installation media {origin}")
     if not wanted:
         raise CommandFailed(
-            f"no program of the medium {origin} can be read", remedy="Check that the medium is complete."
+            f"no program on the installation media {origin} can be read", remedy="Check that the media is complete."
         )
     wrong = [name for name in sorted(wanted) if not wanted[name] or there.get(name) != wanted[name]]
     if wrong:
         names = ", ".join(wrong[:_SHOWN]) + (f" and {len(wrong) - _SHOWN} more" if len(wrong) > _SHOWN else "")
         raise CommandFailed(
-            f"the copy of the medium {origin} on {session.host} differs from the medium: {names}",
-            remedy="Start again, and it will be copied again. If that does not help, check whether the host's disk is"
-            " full or damaged, and whether another program uses that folder.",
+            f"the copy of the installation media {origin} on {session.host} differs from the original: {names}",
+            remedy="Rerun to copy it again. If that does not help, check whether the server's disk is full or damaged, "
+            "and whether another program is using that folder.",
         )
 
 

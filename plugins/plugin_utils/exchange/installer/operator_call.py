@@ -79,7 +79,7 @@ class OperatorCalled(Exception):
 
     def __init__(self, call: Mapping[str, Any] | None) -> None:
         """Create the exception. ``call``: None if no operator is needed."""
-        super().__init__(call["task"] if call else "no person is needed")
+        super().__init__(call["task"] if call else "no operator is needed")
         self.call = dict(call) if call else None
 
 
@@ -170,8 +170,9 @@ def wait_for_operator(
             away = session.clock.now() - answered
             if absence is not None and away > absence:
                 raise CommandFailed(
-                    f"{call.computer} has not answered for {duration(away)}, while an operator was to {call.task}",
-                    remedy="Look at its console, bring it up, then start the run again: it goes on from here.",
+                    f"{call.computer} has not responded for {duration(away)} while waiting for an operator to "
+                    f"{call.task}",
+                    remedy="Check its console and bring it back online, then rerun to resume.",
                 ) from error
             raise
         except tolerate:
@@ -185,7 +186,7 @@ def wait_for_operator(
     try:
         found = session.wait(
             look,
-            what=f"somebody to {call.task}",
+            what=f"an operator to {call.task}",
             timeout=limit.rest,
             tolerate=(*GONE, *tolerate),
         )
@@ -215,15 +216,15 @@ def words(call: Call, end: str, places: tuple[str, str]) -> list[str]:
     none).
     """
     there, here = places
-    lines = [f"A person is needed at {call.computer}: {call.task}.", *([call.away] if call.away else []), ""]
+    lines = [f"An operator is needed at {call.computer}: {call.task}.", *([call.away] if call.away else []), ""]
     lines += [f"{number}. {step}" for number, step in enumerate(call.steps, 1)]
     if call.trouble:
         lines += ["", *call.trouble]
-    lines += ["", f"If it fails, report that, and the run stops waiting: it {call.after}."]
-    lines += [f"At a command prompt of {call.computer}:", f"    echo what it said > {there}"]
+    lines += ["", f"If it fails, report the failure. The run then {call.after}."]
+    lines += [f"At a command prompt on {call.computer}:", f"    echo what it said > {there}"]
     if here:
         lines += ["or on the computer where the playbook runs:", f"    echo what it said > {here}"]
-    return [*lines, "", f"The run sees by itself when it is done. It waits until {end}."]
+    return [*lines, "", f"The run detects when you are done. It waits until {end}."]
 
 
 def _head(call: Call) -> list[str]:
@@ -252,9 +253,9 @@ def _raise_if_reported_failed(session: Session, desk: OperatorTerminal, call: Ca
         return
     text = " ".join(found.split())[:300]
     raise CommandFailed(
-        f"the person at {call.computer} could not {call.task}{f': {text}' if text else ', and did not say why'}",
+        f"the operator at {call.computer} could not {call.task}{f': {text}' if text else ', and gave no reason'}",
         output=text,
-        remedy="Remove the cause, then start the run again: it goes on from here.",
+        remedy="Fix the cause, then rerun to resume.",
     )
 
 

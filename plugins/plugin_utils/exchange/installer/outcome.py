@@ -100,16 +100,15 @@ def judge(
         if meaning is None:
             problems.append(
                 _problem(
-                    f"the installer ended with exit code {exit_code_text(exit_code)}, whose meaning is not known",
-                    "Find out what it means and add it to exit_codes in a catalogue file, or read the log.",
+                    f"the installer ended with exit code {exit_code_text(exit_code)}, whose meaning is unknown",
+                    "Look up the code and add it to exit_codes in a catalogue file, or read the log.",
                 )
             )
         elif not meaning["success"]:
             problems.append(
                 _problem(
                     f"the installer ended with exit code {exit_code_text(exit_code)}: {meaning['meaning']}",
-                    meaning.get("remedy", "Remove the cause and start again.")
-                    + f" The installer's log is {path or 'not known'}.",
+                    meaning.get("remedy", "Fix the cause and rerun.") + f" The installer log is {path or 'unknown'}.",
                 )
             )
         elif meaning["restart"]:
@@ -125,7 +124,7 @@ def judge(
         problems.append(
             _problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
-                "Read the installer's log, remove the cause and start again.",
+                "Read the installer log, fix the cause and rerun.",
             )
         )
     elif meaning is not None and not meaning["success"] and (not is_msu(update) or has_update(update, after)):
@@ -133,7 +132,7 @@ def judge(
         problems.append(
             _problem(
                 f"the host shows {_expected_level(update)} although the exit code means failure",
-                "Read the installer's log; run the update again until it ends without an error.",
+                "Read the installer log, and rerun the update until it finishes without errors.",
             )
         )
     return Outcome(success=not problems, restart_required=restart and reached, problems=problems)
@@ -188,7 +187,7 @@ def log_problems(update: Mapping[str, Any], lines: Iterable[str]) -> list[dict[s
         for name in files_in_use(update, lines)
     ]
     problems += [
-        _problem(f"the installer's log says: {text}", "Remove the cause and start again.")
+        _problem(f"the installer log says: {text}", "Fix the cause and rerun.")
         for text in dict.fromkeys([*open_errors, *finals])
     ]
     return problems
@@ -200,8 +199,8 @@ def _remedy_of(name: str, product: str) -> str:
     if trouble is not None:
         return f"{trouble['explanation']} {trouble['remedy']}"
     return (
-        "Stop the service or program that holds it (antivirus, backup agent, monitoring), then run the update again"
-        " until it ends without messages."
+        "Stop the service or program that holds it (antivirus, backup agent, monitoring), then rerun the update "
+        "until no file is in use."
     )
 
 

@@ -22,8 +22,8 @@ from . import medium
 from .shares import SHARE, OpenedShare
 
 WHOSE_PATH = (
-    "Put the file there, on the machine that runs ansible-playbook, or correct package.path in the catalogue file: a"
-    " server's path begins with a drive, one on a share with two backslashes."
+    "Put the file there on the machine that runs ansible-playbook, or correct package.path in the catalogue file. A "
+    "path on a server starts with a drive letter, and a path on a share with two backslashes."
 )
 
 
@@ -65,8 +65,8 @@ def observe(
     package = update["package"]
     if package["verify"] == "sha256" and not package["sha256"]:
         found["problem"] = {
-            "what": f"the SHA-256 of the package of {update['id']} is not known",
-            "remedy": "Give package.sha256 in a catalogue file, or set package.verify to size there.",
+            "what": f"the SHA-256 of the package for {update['id']} is unknown",
+            "remedy": "Set package.sha256 in a catalogue file, or set package.verify to size.",
         }
     size = session.file_size(path)
     found["size"] = size
@@ -74,7 +74,7 @@ def observe(
         if not found["needed"]:
             found["problem"] = {
                 "what": f"the package {path} is not on {session.host}",
-                "remedy": "Put it there, or name a share that holds it.",
+                "remedy": "Put it there, or specify a share that has it.",
             }
         return found
     if found["problem"] or package["size"] not in (None, size):
@@ -152,8 +152,8 @@ def stage(
         return {"changed": False, "before": before, "after": before}
     if origin is None:
         raise Refused(
-            f"no package of {update['id']} is named",
-            remedy="Name it with the action's option, or as package.path in a catalogue file.",
+            f"no package is specified for {update['id']}",
+            remedy="Specify it in the module's option, or as package.path in a catalogue file.",
         )
     if before["problem"]:
         raise Refused(before["problem"]["what"], remedy=before["problem"]["remedy"])
@@ -198,8 +198,8 @@ def source_path(update: Mapping[str, Any], source: str | None) -> str | None:
     if path.endswith(("\\", "/")):
         if not update["package"]["file"]:
             raise Refused(
-                f"the file name of the package of {update['id']} is not known",
-                remedy="Name the file itself, or give package.file in a catalogue file.",
+                f"the file name of the package for {update['id']} is unknown",
+                remedy="Specify the file itself, or set package.file in a catalogue file.",
             )
         path += update["package"]["file"]
     return str(path)
@@ -210,7 +210,7 @@ def missing_here(update: Mapping[str, Any]) -> str:
     path = str(update["package"]["path"] or "")
     if not _is_here(path) or Path(path).exists():
         return ""
-    return f"the package of {update['id']} is not there: {path} is a path of the control node"
+    return f"the package for {update['id']} was not found: {path} is a path on the control node"
 
 
 def _target(update: Mapping[str, Any], origin: str | None, folder: str) -> str | None:
@@ -233,15 +233,15 @@ def _send(session: Session, files: Session, update: Mapping[str, Any], origin: s
     """Copy a file of the control node to the host."""
     if not files.copies_files:
         raise Refused(
-            f"the package {origin} is a file of the control node, which this connection cannot copy to {session.host}",
-            remedy="Set via to smb, use the connection mailops.exchange.rpc, or name the file on a share.",
+            f"the package {origin} is on the control node, and this connection cannot copy it to {session.host}",
+            remedy="Set via to smb, use the connection mailops.exchange.rpc, or specify a file on a share.",
         )
     try:
         with limits.open_file(origin, limits.PACKAGE) as file:
             size = file.seek(0, os.SEEK_END)
     except OSError as error:
         raise CommandFailed(
-            f"the package {origin} of the control node cannot be read: {error.strerror or error}",
+            f"the package {origin} on the control node cannot be read: {error.strerror or error}",
             remedy="Check the path on the machine that runs ansible-playbook.",
         ) from None
     _check_size(update, origin, size)
@@ -266,8 +266,8 @@ def _pass_on(
 
 def _not_there(origin: str) -> CommandFailed:
     return CommandFailed(
-        f"the package {origin} is not there, or the account may not read it",
-        remedy="Check the path, and the account that opens the share.",
+        f"the package {origin} does not exist, or the account cannot read it",
+        remedy="Check the path and the share account.",
     )
 
 
@@ -275,8 +275,8 @@ def _check_size(update: Mapping[str, Any], origin: str, size: int) -> None:
     """Raise CommandFailed if the size of the source is wrong."""
     if update["package"]["size"] not in (None, size):
         raise CommandFailed(
-            f"the package {origin} has {size} bytes, the catalogue says {update['package']['size']}",
-            remedy="See whether it is the right file and language, or correct package.size.",
+            f"the package {origin} has {size} bytes, but the catalogue says {update['package']['size']}",
+            remedy="Check that it is the right file and language, or correct package.size.",
         )
 
 
@@ -302,8 +302,9 @@ def _verify(session: Session, update: Mapping[str, Any], path: str, expected: in
     for wanted in (expected, package["size"]):
         if wanted is not None and size != wanted:
             raise CommandFailed(
-                f"{path} has {size} bytes where {wanted} are expected",
-                remedy="Start again; if it stays so, see whether the host's disk is full, or correct package.size.",
+                f"{path} has {size} bytes instead of {wanted}",
+                remedy="Rerun. If the error persists, check whether the server's disk is full, or correct "
+                "package.size.",
             )
     return _check_hash(session, update, path) if package["verify"] == "sha256" else None
 
@@ -316,8 +317,8 @@ def _check_hash(session: Session, update: Mapping[str, Any], path: str) -> str:
         raise Refused(problem["what"], remedy=problem["remedy"])
     if digest != package["sha256"].lower():
         raise CommandFailed(
-            f"{path} has the SHA-256 {digest}, the catalogue says {package['sha256'].lower()}",
-            remedy="Do not use this file. Get the package again, or correct package.sha256.",
+            f"{path} has the SHA-256 {digest}, but the catalogue says {package['sha256'].lower()}",
+            remedy="Do not use this file. Download the package again, or correct package.sha256.",
         )
     return digest
 
@@ -328,8 +329,9 @@ def no_hash(session: Session) -> dict[str, str]:
     # Server 2003 itself before KB 938397 [V, Microsoft's PKI team: SHA2 and Windows].
     return {
         "what": f"{session.host} cannot compute the SHA-256 of a file",
-        "remedy": "Install the hotfix KB 938397, without which Windows Server 2003 knows no SHA-256, and put a"
-        " certutil.exe that knows -hashfile on the host; or set package.verify to size in a catalogue file.",
+        "remedy": "Install hotfix KB 938397, which adds SHA-256 to Windows Server 2003, and a "
+        "certutil.exe that supports "
+        "-hashfile. Or set package.verify to size in a catalogue file.",
     }
 
 
@@ -347,5 +349,5 @@ def _copy(session: Session, origin: str, part: str, timeout: float) -> None:
             f"copying {origin} to {session.host} failed",
             exit_code=output.exit_code,
             output=output.text,
-            remedy="See whether the share can be reached and the host's disk has room.",
+            remedy="Check that the share is reachable and the server's disk has free space.",
         )

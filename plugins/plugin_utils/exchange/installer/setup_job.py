@@ -31,7 +31,7 @@ REPORTED_FILE = "reported.txt"
 IDLE = ("none", "prepared", "armed")
 """Phases of a job that has not been started."""
 ENDED = ("finished", "interrupted")
-AGAIN = "Look at the host, remove the cause and start again."
+AGAIN = "Check the server, fix the cause and rerun."
 
 
 class Limit:
@@ -144,13 +144,13 @@ class SetupJob:
         """
         if state.phase == "interrupted":
             cut = "by a restart of the host" if state.restart_since else "without leaving an exit code"
-            return [{"what": f"{self.what} was cut off {cut}", "remedy": remedy}]
+            return [{"what": f"{self.what} was interrupted {cut}", "remedy": remedy}]
         if state.exit_code is None or (exit_codes is None and not state.exit_code):
             return []
         meaning = (exit_codes or {}).get(state.exit_code & 0xFFFFFFFF)
         if meaning is not None and meaning["success"]:
             return []
-        words = "" if exit_codes is None else f": {meaning['meaning'] if meaning else 'its meaning is not known'}"
+        words = "" if exit_codes is None else f": {meaning['meaning'] if meaning else 'its meaning is unknown'}"
         return [
             {"what": f"{self.what} ended with exit code {exit_code_text(state.exit_code)}{words}", "remedy": remedy}
         ]
@@ -161,7 +161,9 @@ def check_account(account: str | None, password: str | None, what_for: str, righ
     if account and account != SYSTEM and not password:
         raise Refused(
             f"the password of {account} is missing; it is needed {what_for}",
-            remedy="Set it, or leave out the account to use that of the connection.",
+            remedy="Set it, or omit the account to use the connection's account.",
         )
     if not account:
-        raise Refused(f"an account and its password are needed {what_for}", remedy=f"Give an account that is {rights}.")
+        raise Refused(
+            f"an account and its password are needed {what_for}", remedy=f"Specify an account that is {rights}."
+        )

@@ -46,9 +46,10 @@ class SetupSession:
             return ""
         if self._console_is_near:
             return (
-                "By Remote Desktop, take the console session (mstsc /console, or /admin): another one costs a restart."
+                "With Remote Desktop, use the console session (mstsc /console, or /admin): any other session "
+                "requires a restart."
             )
-        return "Because Terminal Services runs there, the run restarts the server after the setup."
+        return "Because Terminal Services runs there, the run restarts the server after Setup."
 
     def note(self) -> None:
         """Note on the host that a restart may be due, in case this run is interrupted."""
@@ -65,8 +66,8 @@ class SetupSession:
     def why(self) -> str:
         """Reason for the restart."""
         if self._seen:
-            return "its setup ran in a session of Remote Desktop, and not in the console's"
-        return "it was not seen whether its setup ran at the console or by Remote Desktop"
+            return "Setup ran in a Remote Desktop session, not in the console session"
+        return "it is unknown whether Setup ran at the console or over Remote Desktop"
 
     def look(self) -> None:
         """Look for the programs of the setup until they have been seen once."""

@@ -18,13 +18,13 @@ Trouble = dict[str, str]
 
 _OTHER_WAYS = {
     "graphical": (
-        "Unattended setup cannot continue from here. Start the graphical setup of the same medium on the server, which "
-        "can, and let it complete."
+        "Unattended Setup cannot resume from here, but the Setup wizard can. Start it on the server from the same "
+        "installation media, and let it complete."
     ),
     "recover": (
-        "Setup cannot continue from here, even with the same command. Restore the whole server from its backup; or "
-        "have Exchange set up again by what Active Directory knows of the server, with Setup.exe /Mode:RecoverServer: "
-        "Microsoft's pages on recovering Exchange servers, and members of an availability group, say how."
+        "Setup cannot resume from here, even with the same command. Restore the whole server from backup, or "
+        "recover it from Active Directory with Setup.exe /Mode:RecoverServer. See Microsoft's articles on "
+        "recovering Exchange servers and DAG members."
     ),
 }
 """Texts for the operator, by the value of ``way`` in the table."""
@@ -81,14 +81,14 @@ def way_on(run: SetupRun) -> str:
     if other := other_way(run):
         return other
     if run.result == "unfinished":
-        return "Where ExSetup.exe does not run any more, setup was cut off: run it again with the same command."
+        return "If ExSetup.exe is no longer running, Setup was interrupted: run it again with the same command."
     if run.result == "prerequisites":
-        return "Setup has changed nothing. Remove the cause, then run it again."
+        return "Setup has changed nothing. Fix the cause, then run it again."
     if run.task.startswith("prepare"):
-        return "Remove the cause, then run the same preparation again: it does what is missing."
+        return "Fix the cause, then run the same preparation again: it completes the remaining steps."
     return (
-        "Exchange does not work until setup has completed. Remove the cause, then run the same setup again: it"
-        " continues where it failed."
+        "Exchange does not work until Setup has completed. Fix the cause, then run the same Setup again: it resumes "
+        "where it failed."
     )
 
 
@@ -156,7 +156,7 @@ def _unmet(sentence: str) -> Trouble:
     return {
         "id": "unknown",
         "explanation": f"Setup said: {sentence}",
-        "remedy": "Do what it asks for, then run setup again.",
+        "remedy": "Follow its instructions, then run Setup again.",
         "source": "setup's own words",
         "evidence": sentence,
     }
@@ -170,7 +170,7 @@ def _unknown(run: SetupRun) -> Trouble:
     return {
         "id": "unknown",
         "explanation": f"Setup stopped in {where}. {f'Setup said: {told}' if told else 'Its log gives no reason.'}",
-        "remedy": f"Read the lines before that in {setup_log.PATH}, and look for the step in Microsoft's articles.",
+        "remedy": f"Read the preceding lines in {setup_log.PATH}, and search Microsoft's KB articles for the step.",
         "source": "setup's own words",
         "evidence": told or "no reason",
     }

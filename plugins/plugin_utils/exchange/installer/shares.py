@@ -42,7 +42,7 @@ def share_is_readable(session: Session, path: str, user: str | None, password: s
     if here := session.open_share_on_control_node(path, user, password):
         try:
             with here:
-                return "" if here.file(path) else f"{path} is not there"
+                return "" if here.file(path) else f"{path} does not exist"
         except CommandFailed as error:
             return explain(error)
     try:
@@ -51,7 +51,7 @@ def share_is_readable(session: Session, path: str, user: str | None, password: s
             output = share.read(lambda: session.run(line, changes=False))
     except CommandFailed as error:
         return f"{error.message}: {' '.join(error.output.split())[:200]}"
-    return "" if output.exit_code == 0 else f"{path} is not there, or cannot be read from {session.host}"
+    return "" if output.exit_code == 0 else f"{path} does not exist, or cannot be read from {session.host}"
 
 
 class OpenedShare:
@@ -111,8 +111,9 @@ def open_share(session: Session, share: str, user: str, password: str | None) ->
     """Connect the host to a share as ``user``, until ``close_share``."""
     if not session.by_programs:
         raise Refused(
-            f"{share} is not opened on {session.host} as {user}: the password would lie in a file there",
-            remedy="Put the package on the control node, or let the server's own account read the share.",
+            f"{share} was not opened on {session.host} as {user}: the password would be stored in a file there",
+            remedy="Put the package on the control node, or give the server's computer account read access to "
+            "the share.",
         )
     try:
         # Each host that opens the share queries Active Directory.
@@ -125,7 +126,7 @@ def open_share(session: Session, share: str, user: str, password: str | None) ->
 def _not_opened(share: str, user: str, exit_code: int | None, output: str, *errors: int) -> CommandFailed:
     """Return the error. ``errors``: numbers that may include the one of Windows."""
     kind = AccountRefused if any(map(refuses_password, errors)) else CommandFailed
-    remedy = "Check the account, its password, and its right to read the share."
+    remedy = "Check the account, its password, and its read access to the share."
     return kind(f"the share {share} cannot be opened as {user}", exit_code=exit_code, output=output, remedy=remedy)
 
 
@@ -158,4 +159,4 @@ def close_share(session: Session, share: str) -> None:
             command("net", "use", quote(share), Raw("/delete"), Raw("/y")), changes=True, timeout=_NET_USE_TIMEOUT
         )
     except HostError as error:
-        session.progress(f"the connection to {share} may be left behind: {error.message}")
+        session.progress(f"the connection to {share} may still be open: {error.message}")

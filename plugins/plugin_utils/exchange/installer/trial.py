@@ -18,8 +18,8 @@ from .shares import SHARE, OpenedShare
 
 _TASK = "mailops-may-log-on"
 _WHERE = (
-    "put the file there, or correct package.path in the catalogue file; and see whether mailops_exchange_share_user may"
-    " read it"
+    "put the file there, or correct package.path in the catalogue file; also check that mailops_exchange_share_user "
+    "can read it"
 )
 
 
@@ -88,6 +88,6 @@ def _read_shared(
                     problem = no_hash(session)
                     seen |= {"problem": problem["what"], "remedy": problem["remedy"]}
     if seen["size"] is None:
-        seen["problem"] = "it is not there, or the account that opens the share may not read it"
+        seen["problem"] = "it does not exist, or the share account cannot read it"
         seen["remedy"] = _WHERE
     return seen

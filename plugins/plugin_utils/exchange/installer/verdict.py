@@ -50,13 +50,13 @@ def verdict(
     outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
     if not cut:
         return outcome
-    remedy = "See the System log for why. Start the run again: it installs the same package once more."
+    remedy = "Check the System log for the cause. Then rerun to install the same package again."
     if not installer.begins_again_on(after):
         remedy = (
-            "Read the installer's log and the System log. Run the update's setup once more by hand until it ends"
-            f" without an error, delete the folder {installer.folder} on the host, and start again."
+            "Read the installer log and the System log. Run the update manually until it finishes without errors, "
+            f"delete the folder {installer.folder} on the server, and rerun."
         )
-    problem = {"what": f"the installation was cut off {cut}", "remedy": remedy}
+    problem = {"what": f"the installation was interrupted {cut}", "remedy": remedy}
     # All other problems follow from the interruption, and end with it.
     rest = [{**each, "remedy": remedy} for each in outcome.problems]
     return replace(outcome, success=False, restart_required=False, problems=[problem, *rest])

@@ -130,7 +130,7 @@ def _evidence(sign: Mapping[str, Any], signs: Signs) -> list[str]:
         ]
         return [f"event {event.id} of {event.source}: {' '.join(event.text.split())[:300]}" for event in found]
     if "timeout" in sign:
-        return [f"not done in time: {signs.timeout}"] if signs.timeout == sign["timeout"] else []
+        return [f"timed out: {signs.timeout}"] if signs.timeout == sign["timeout"] else []
     if "code" in sign:
         seen = signs.exit_code is not None and signs.exit_code & 0xFFFFFFFF == sign["code"]
         return [f"exit code 0x{sign['code']:08x}"] if seen else []

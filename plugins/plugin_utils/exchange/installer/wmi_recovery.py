@@ -37,8 +37,8 @@ class SetupAtWork(Refused):
         """Create the error. ``title``: the update that is being installed."""
         state = "is running" if running else "has ended and left WMI stopped"
         super().__init__(
-            f"the installer of {title}, which an earlier run has started, {state}",
-            remedy="if that run was interrupted, start mailops.exchange.apply: it waits for the installer and goes on",
+            f"the installer for {title}, started by an earlier run, {state}",
+            remedy="if that run was interrupted, run mailops.exchange.apply: it waits for the installer and resumes",
         )
         self.title, self.computer = title, computer
 
@@ -65,7 +65,7 @@ def wait_for_wmi_recovery(session: Session) -> bool:
     if session.read_only and (running or ended):
         raise SetupAtWork(_title([*running, *ended][0]), computer_name(session), running=bool(running))
     for name in running:
-        session.progress("setup is still running on the host, started by an earlier run: waiting until it ends")
+        session.progress("Setup from an earlier run is still running on the server: waiting for it to finish")
         _wait(session, jobs[name], name)
     if not _runs(session) and not session.read_only:
         service_snapshot.ServiceSnapshot(session).enable()
@@ -79,8 +79,8 @@ def _wait(session: Session, job: Job, name: str) -> None:
         job.wait(TIMEOUT if cumulative else QUICK_TIMEOUT, what, SetupProgress(session).look if cumulative else None)
     except WaitTimeout as error:
         error.remedy = (
-            "The installer was not ended; it may be waiting for an answer to a hidden dialog. Do not restart the server"
-            " while it works. Rerun to go on waiting, or end the installer there first: then the rerun starts it anew."
+            "The installer was not stopped. It may be waiting at a hidden dialog box. Do not restart the server "
+            "while it is running. Rerun to keep waiting, or end the installer first, and the rerun starts it again."
         )
         error.details["goes_on"] = True
         raise
@@ -90,7 +90,7 @@ def _title(name: str) -> str:
     entry = builtin_entries().get(name) or security_updates.with_defaults(
         security_updates.builtin_entries().get(name, {})
     )
-    return str(entry.get("title", "the update that an earlier run has begun"))
+    return str(entry.get("title", "the update that an earlier run started"))
 
 
 def _started_updates(session: Session) -> list[str]:

@@ -57,8 +57,8 @@ class Components:
                     raise
         if missing := [component for component in EVERYWHERE if component not in found]:
             raise NotKnown(
-                f"Get-ServerComponentState returns nothing about {' and '.join(missing)} on {self.name}",
-                remedy=f"look at Get-ServerComponentState {quote(self.name)} in the Exchange Management Shell",
+                f"Get-ServerComponentState returns nothing for {' and '.join(missing)} on {self.name}",
+                remedy=f"run Get-ServerComponentState {quote(self.name)} in the Exchange Management Shell",
             )
         return found
 
@@ -72,7 +72,7 @@ class Components:
         if own and found["State"] != ACTIVE and not any(state != ACTIVE for state in asked.values()):
             raise NotKnown(
                 f"{found['Component']} is {found['State']}, and the requester of that state is unknown",
-                remedy="look at Get-ServerComponentState in the Exchange Management Shell",
+                remedy="run Get-ServerComponentState in the Exchange Management Shell",
             )
 
     def ask(self, states: States, component: str, requester: str, state: str) -> bool:

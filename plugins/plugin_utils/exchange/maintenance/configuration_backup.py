@@ -44,9 +44,9 @@ def back_up_files(session: Session, update: str, build: str) -> None:
     root, folder = folder_of(answers.registry.key(SETUP_KEY)), session.own(rf"{FOLDER}\{build}")
     if not root or _copy(session, check_name(root, "folder"), folder).exit_code:
         raise CommandFailed(
-            f"the configuration files of Exchange cannot be saved to {folder}, and setup would replace them",
-            remedy="See whether the drive has room, or copy the folder Bin of Exchange there by hand with all else that"
-            " you have changed, and start again.",
+            f"the Exchange configuration files cannot be backed up to {folder}, and Setup would overwrite them",
+            remedy="Check the free space on the drive, or manually copy Exchange's Bin folder and all other files you "
+            "have customized there. Then rerun.",
         )
     _write(session, {"update": update, "build": build}, told=False)
 
@@ -101,8 +101,8 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
         raise
     except HostError as error:
         return [
-            f"{session.host}: whether setup has replaced settings of the site is not known ({error.message}). Compare"
-            f" the files below {root} with those below {folder}, which are from before."
+            f"{session.host}: it is unknown whether Setup overwrote customized settings ({error.message}). Compare "
+            f"the files in {root} with the backup in {folder}."
         ]
     return told
 
@@ -171,9 +171,9 @@ def decode_file(session: Session, text: str) -> str:
 
 def _words(path: str, settings: list[str] | None) -> str:
     if settings is None:
-        return f"setup has replaced {path}, which cannot be compared by its settings. As it was before:"
+        return f"Setup replaced {path}, and its settings cannot be compared. The previous file:"
     more = f" and {len(settings) - _MOST} more" if len(settings) > _MOST else ""
     return (
-        f"setup has replaced {path}, and not all of its settings are as before: {', '.join(settings[:_MOST])}{more}."
-        " Write into the new file what is still wanted. As it was before:"
+        f"Setup replaced {path}, and these settings changed: {', '.join(settings[:_MOST])}{more}. Reapply the ones "
+        "you still need. The previous file:"
     )

@@ -58,8 +58,8 @@ class RebalancingHold:
         found, now = read_entry(self.session, GROUP), self.every()
         if found and str(found["dag"]).casefold() != self.dag.casefold():
             raise Refused(
-                f"{entry_path(self.session, GROUP)} of {self.session.host} is about the group {found['dag']}",
-                remedy="look at the file, and delete it when that group has its databases and settings back",
+                f"{entry_path(self.session, GROUP)} of {self.session.host} belongs to DAG {found['dag']}",
+                remedy="check the file, and delete it once the databases and settings of that DAG are restored",
             )
         if found is None:
             if databases is None:
@@ -85,7 +85,7 @@ class RebalancingHold:
             due = every is not None and self.every() is None
         except (CmdletFailed, Unreadable) as error:
             # An unknown interval is no reason to leave it switched off.
-            self.session.progress(f"using the values noted before: {error.message}")
+            self.session.progress(f"using the saved values: {error.message}")
             due = every is not None
         if due:
             self._set(every)
@@ -102,7 +102,7 @@ class RebalancingHold:
         service = self.session.services([REPLICATION]).get(REPLICATION) if every else None
         if not every or service is None or service.state == "stopped":
             return
-        self.session.progress(f"restarting {REPLICATION}, so that it knows how often {self.dag} rebalances databases")
+        self.session.progress(f"restarting {REPLICATION} to apply the rebalancing interval of {self.dag}")
         now, lifted = self.every(), False
         try:
             for _attempt in range(_TRIES):
@@ -118,7 +118,7 @@ class RebalancingHold:
         finally:
             if lifted:
                 self._set(None)
-        raise CommandFailed(f"the rebalancing of {self.dag} was paused again during each start of the service")
+        raise CommandFailed(f"the rebalancing of {self.dag} was paused again each time the service started")
 
     def _set(self, every: float | None) -> None:
         self.shell.change(

@@ -115,11 +115,11 @@ class Membership:
         if not against and len(dag.members) > 1 and not self._dispensable(gone):
             why, remedy = "", VOTES
             if gone:
-                why, remedy = f", as {', '.join(gone)} is gone", member_removal_advice(gone, self.group)
-            against = [Objection(f"Its cluster reports that it would lose its majority{why}.", remedy, "quorum")]
+                why, remedy = f", because {', '.join(gone)} is down", member_removal_advice(gone, self.group)
+            against = [Objection(f"Its cluster reports that it would lose quorum{why}.", remedy, "quorum")]
         if against:
             raise Refused(
-                f"{self.name} must not leave {self.group} now: {' '.join(each.what for each in against)}",
+                f"{self.name} cannot be taken out of {self.group} now: {' '.join(each.what for each in against)}",
                 remedy=" ".join(dict.fromkeys(each.remedy for each in against)),
                 rule=against[0].rule,
             )
@@ -202,7 +202,7 @@ class Membership:
                 states.setdefault(str(row["DatabaseName"]), set()).add(str(row["Status"]))
             return None if moving_databases(states) & {*moving} else True
 
-        what = f"{', '.join(sorted(moving))} to arrive on another member"
+        what = f"{', '.join(sorted(moving))} to be activated on another member"
         try:
             return self.session.wait(have_arrived, what=what, timeout=_ARRIVES, interval=5)
         except WaitTimeout:
@@ -233,8 +233,8 @@ class Membership:
         others.sort(key=lambda name: name.upper() in self.at_once)
         if not others:
             raise Refused(
-                f"no other member of {self.group} can become its primary active manager",
-                remedy="see which nodes of the cluster are down or paused, and bring them back",
+                f"no other member of {self.group} can become the Primary Active Manager",
+                remedy="check which cluster nodes are down or paused, and bring them back",
             )
         return self._cluster.move_core(others[0], now) or changed
 
@@ -247,8 +247,8 @@ class Membership:
         lost = sorted(name for name, state in nodes.items() if state == DOWN and name.upper() in self._there)
         if lost and not self.may_leave(*self._asked):
             raise Refused(
-                f"{self.name} must not leave {self.group} now: {', '.join(lost)} has gone down since the check",
-                remedy=f"find out what is wrong with {lost[0]}, and start the run again when it is back",
+                f"{self.name} cannot be taken out of {self.group} now: {', '.join(lost)} has gone down since the check",
+                remedy=f"find out what is wrong with {lost[0]}, and rerun when it is back",
                 rule="one-away",
             )
         return self._cluster.nodes() if lost else nodes
@@ -263,7 +263,7 @@ class Membership:
         poor = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
         for left in reversed(range(_TRIES)):
             self.session.progress(
-                f"{', '.join(here)} {'is' if len(here) == 1 else 'are'} still active, and will be moved"
+                f"{', '.join(here)} {'is' if len(here) == 1 else 'are'} still active, and will be switched over"
             )
             why = ""
             # One by one, because moving all at once would include the dismounted ones.
@@ -283,8 +283,8 @@ class Membership:
             if left:
                 self.session.clock.sleep(_PAUSE)
         raise CommandFailed(
-            f"{', '.join(here)} did not leave {self.name}{f': {why}' if why else ''}",
-            remedy=f"see which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(here[0])}",
+            f"{', '.join(here)} did not switch over from {self.name}{f': {why}' if why else ''}",
+            remedy=f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(here[0])}",
         )
 
     def _active_here(self, rows: Sequence[Mapping[str, Any]] | None = None) -> list[str]:
@@ -346,16 +346,16 @@ class Membership:
         with suppress(HostError):
             until = self._cluster.quarantined_until(self.name)
         if until:
-            return f", which keeps it in quarantine until {until}", f"{end_quarantine_command(self.name)} ends that"
+            return f", which keeps it in quarantine until {until}", f"{end_quarantine_command(self.name)} clears it"
         with suppress(HostError):
             runs = self.session.services([CLUSTER_SERVICE])[CLUSTER_SERVICE].state == "running"
         resume = f"Resume-ClusterNode {quote(self.name)}"
         if not runs:
             return "", f"start the service {CLUSTER_SERVICE} on {self.name}, then {resume}"
         return (
-            ", though its Cluster service runs",
-            f"if Get-ClusterNode shows it as Paused, {resume}. If it is Down, its cluster keeps it in quarantine, by"
-            f" default for two hours: {end_quarantine_command(self.name)} ends that",
+            ", although its Cluster service is running",
+            f"if Get-ClusterNode shows it as Paused, {resume}. If it is Down, it is quarantined, by default for two "
+            f"hours: {end_quarantine_command(self.name)} clears the quarantine",
         )
 
     def allow(self, noted: Mapping[str, Any]) -> None:
@@ -388,9 +388,9 @@ class Membership:
         lines = filter(None, [*ill.values(), *lost.values()])
         raise CommandFailed(
             "; ".join([*ill, *lost]),
-            remedy=f"see Test-ReplicationHealth {quote(self.name)} and Get-MailboxDatabaseCopyStatus -Server"
-            f" {quote(self.name)}; {''.join(f'{line}; ' for line in lines)}no other member may leave before"
-            " these copies are healthy, so start the run again only then",
+            remedy=f"run Test-ReplicationHealth {quote(self.name)} and Get-MailboxDatabaseCopyStatus -Server "
+            f"{quote(self.name)}; {''.join(f'{line}; ' for line in lines)}rerun only when these copies are "
+            "healthy, because no other member can be updated until then",
         )
 
     def bring_back(self, noted: Mapping[str, Any]) -> None:

@@ -70,8 +70,8 @@ def _read_once(shell: ExchangeShell, names: Sequence[str], dead: Sequence[str]) 
     known = {name.casefold() for name in groups}
     if missing := [name for name in names if name.casefold() not in known]:
         raise Refused(
-            f"the organisation has no database availability group {', '.join(missing)}",
-            remedy=f"name some of {', '.join(groups)}, or none for all" if groups else "leave it out",
+            f"the organization has no DAG {', '.join(missing)}",
+            remedy=f"specify any of {', '.join(groups)}, or none for all" if groups else "omit it",
         )
     wanted = {name.casefold() for name in names}
     groups = {name: each for name, each in groups.items() if not wanted or name.casefold() in wanted}
@@ -130,7 +130,7 @@ def requesters(state: Mapping[str, Any]) -> dict[str, str]:
     if asked is None:
         raise Unreadable(
             f"the requesters of the state of {state['Component']} cannot be read",
-            remedy="look at Get-ServerComponentState in the Exchange Management Shell",
+            remedy="run Get-ServerComponentState in the Exchange Management Shell",
         )
     return asked
 
@@ -141,7 +141,7 @@ def _group(shell: ExchangeShell, found: Answer, servers: Mapping[str, Answer], p
     members = {}
     for name in sorted(short(each) for each in found["Servers"]):
         if name not in servers:
-            raise NotKnown(f"{name} is a member of {found['Name']}, and Get-MailboxServer does not show it")
+            raise NotKnown(f"{name} is a member of {found['Name']}, but Get-MailboxServer does not list it")
         server, place, kept = servers[name], places.get(name), read_maintenance_components(shell, name)
         # The list may mean paused nodes, or members in maintenance [U]. The latter show by their components.
         node = "down" if name not in running else "paused" if name in paused and not kept else "up"

@@ -90,7 +90,7 @@ class Moves:
         if database.casefold() not in found:
             raise Refused(
                 f"there is no database {database} with copies",
-                remedy="correct the name: Get-MailboxDatabase shows them",
+                remedy="correct the name: Get-MailboxDatabase lists the databases",
             )
         return found[database.casefold()]
 
@@ -111,7 +111,7 @@ class Moves:
                 return row
         raise Refused(
             f"{to} has no copy of {database}",
-            remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows who has one",
+            remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows which servers have one",
         )
 
     def _wait_until_ready(self, database: str, to: str, indexed: bool) -> None:
@@ -129,8 +129,8 @@ class Moves:
             self.session.wait(ready, what=f"the copy of {database} on {to}", timeout=self.timeout)
         except WaitTimeout:
             raise CommandFailed(
-                f"{database} stays where it is: its copy on {to} {copy_not_ready_reason(row, indexed=indexed)}",
-                remedy=f"Get-MailboxDatabaseCopyStatus {copy_name(database, to)} | Format-List says what is wrong",
+                f"{database} was not switched over: its copy on {to} {copy_not_ready_reason(row, indexed=indexed)}",
+                remedy=f"Get-MailboxDatabaseCopyStatus {copy_name(database, to)} | Format-List shows the cause",
             ) from None
 
     def _try(self, database: str, to: str, indexed: bool) -> None:
@@ -153,8 +153,8 @@ class Moves:
                 if self._is_mounted_on(database, to):
                     return
                 if not left or _SUPPRESSED in error.reason:
-                    raise move_refused_error(error, f"{database} was not moved to {to}", database, to) from None
-                self.session.progress(f"{database} was not moved to {to}, and is tried once more: {reason_of(error)}")
+                    raise move_refused_error(error, f"{database} was not switched over to {to}", database, to) from None
+                self.session.progress(f"{database} was not switched over to {to}, retrying: {reason_of(error)}")
                 self.session.clock.sleep(_PAUSE)
             else:
                 return
@@ -181,7 +181,7 @@ def copy_failure_message(row: Mapping[str, Any]) -> str:
         return ""
     comment = f' ("{row["SuspendComment"]}")' if row.get("SuspendComment") else ""
     where = f"{row['DatabaseName']} on {short(row['MailboxServer'])}"
-    return f"the copy of {where} is {row['Status']}{comment}, which ends with {line}"
+    return f"the copy of {where} is {row['Status']}{comment}; to fix it, run {line}"
 
 
 def suspended_copy_message(row: Mapping[str, Any]) -> str:
@@ -198,9 +198,9 @@ def copy_not_ready_reason(row: Answer, *, lagged: bool = False, indexed: bool = 
     if row["Status"] not in (HEALTHY, MOUNTED):
         return f"is {row['Status']}"
     if row["CopyQueueLength"] >= COPY_QUEUE:
-        return f"has {row['CopyQueueLength']} logs still to copy"
+        return f"has a copy queue length of {row['CopyQueueLength']}"
     if row["ReplayQueueLength"] >= REPLAY_QUEUE and not lagged:
-        return f"has {row['ReplayQueueLength']} logs still to replay"
+        return f"has a replay queue length of {row['ReplayQueueLength']}"
     if indexed and row["Status"] != MOUNTED and (index := row.value("ContentIndexState")) in POOR_INDEX:
         return f"has a content index that is {index}"
     return None
@@ -215,12 +215,12 @@ def move_refused_error(error: CmdletFailed, what: str, database: str, to: str) -
     """Return the error for a move that Exchange has not made, with a remedy for its cause."""
     if _SUPPRESSED in error.reason:
         return CommandFailed(
-            f"{what}: it has moved too often lately, and Exchange keeps it where it is for a while",
-            remedy=f"start the run again in an hour; at once it moves by Move-ActiveMailboxDatabase {quote(database)}"
-            f" -ActivateOnServer {quote(to)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
+            f"{what}: it was moved too often recently, so Exchange is suppressing moves for a while",
+            remedy=f"rerun in an hour, or move it now with Move-ActiveMailboxDatabase {quote(database)} "
+            f"-ActivateOnServer {quote(to)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
         )
     return CommandFailed(
         f"{what}: {reason_of(error)}",
-        remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows the state of its copies; repair the one on {to},"
-        " or let another one take over",
+        remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows the state of its copies; repair the one on "
+        f"{to}, or activate another copy",
     )

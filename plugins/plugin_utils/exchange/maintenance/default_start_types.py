@@ -69,7 +69,7 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
             return kept
         raise Refused(
             f"{', '.join(busy)} is running on {session.host}, and keeps its services disabled until it ends",
-            remedy="wait until that installation has ended, or find out who started it; then try again",
+            remedy="wait until that installation has finished, or find out who started it; then rerun",
         )
     # Written to the server, so that the next run can continue if this one is interrupted.
     running_too = {name: "running" for name in table["running"]}

@@ -50,7 +50,7 @@ class DeferredErrors:
         """
         if not down:
             return
-        what = f"{', '.join(down)} ran before, and {'does' if len(down) == 1 else 'do'} not run now"
+        what = f"{', '.join(down)} ran before, but {('is' if len(down) == 1 else 'are')} not running now"
         others = [each for each in self.errors if each.details.get("service") not in down]
         self.errors = [CommandFailed(what, remedy=start_services_advice(server, down)), *others]
 
@@ -69,7 +69,6 @@ class DeferredErrors:
 def start_services_advice(server: str, down: Sequence[str]) -> str:
     """Return what to do about services that did not start by themselves."""
     return (
-        f"start {' and '.join(down)} ({start_services_command(server, down)}); if that fails, see the System "
-        "and the Application log"
-        f" of {server}"
+        f"start {' and '.join(down)} ({start_services_command(server, down)}); if that fails, check the System and "
+        f"Application logs on {server}"
     )

@@ -75,7 +75,7 @@ class Transport:
         try:
             # After its restart, transport takes some minutes until it reports its queues.
             told = self.session.wait(
-                self.queue_length, what="the transport service to answer", timeout=self.timeout, soon=True
+                self.queue_length, what="the transport service to respond", timeout=self.timeout, soon=True
             )
             if told == 0:
                 return 0
@@ -83,13 +83,13 @@ class Transport:
                 self._redirect(hand_to)
             self.session.wait(
                 lambda: True if self.queue_length() == 0 else None,
-                what="the queues to become empty",
+                what="the queues to drain",
                 timeout=self.timeout,
                 soon=True,
             )
         except WaitTimeout:
             left = self.queue_length()
-            self.session.progress(f"{left} messages wait on the server until it serves again")
+            self.session.progress(f"{left} messages stay queued on the server until it is back in service")
             return left
         return 0
 
@@ -100,10 +100,10 @@ class Transport:
                 self.shell.change("Redirect-Message", Server=self.name, Target=target)
             except CmdletFailed as error:
                 if error.reason == NO_SUCH_CMDLET:
-                    why = "there is no Redirect-Message for this account; the messages leave by themselves"
+                    why = "Redirect-Message is not available to this account; the queues drain on their own"
                     self.session.progress(why)
                     return
-                self.session.progress(f"the messages were not handed to {target}: {error.message}")
+                self.session.progress(f"the messages were not redirected to {target}: {error.message}")
             else:
                 return
 

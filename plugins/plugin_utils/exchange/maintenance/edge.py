@@ -83,8 +83,9 @@ class EdgeMaintenance:
         if note is None:
             if state == PAUSED:
                 raise Refused(
-                    f"transport on {self.name} is paused, and no run of this collection has done that",
-                    remedy=f"ask who works on the server; if it was only forgotten, type: sc continue {SERVICE}",
+                    f"transport on {self.name} is paused, but not by this collection",
+                    remedy="ask who is working on the server; if it was left paused by mistake, run: sc continue "
+                    f"{SERVICE}",
                 )
             services_before = service_snapshot.take_snapshot(self.session)
             if not served:
@@ -112,8 +113,9 @@ class EdgeMaintenance:
             state = self._state()
         if note is None and state == PAUSED:
             raise Refused(
-                f"transport on {self.name} is paused, and no run of this collection has done that",
-                remedy=f"ask who works on the server; if it was only forgotten, type: sc continue {SERVICE}",
+                f"transport on {self.name} is paused, but not by this collection",
+                remedy="ask who is working on the server; if it was left paused by mistake, run: sc continue "
+                f"{SERVICE}",
             )
         wrong = DeferredErrors()
         kept, started = default_start_types.start(self.session, wrong)
@@ -126,7 +128,7 @@ class EdgeMaintenance:
         wrong.add_services(self.name, down)
         missing = IncompleteRecovery(tuple(down), before=before.before_installer)
         missing.save(kept, wrong, down)
-        wrong.check(f"{self.name} is back in service, but not everything is as before", no_mail=missing.stops_mail)
+        wrong.check(f"{self.name} is back in service, but not everything was restored", no_mail=missing.stops_mail)
         if note is None:
             return {"changed": started, "served": state == RUNNING, "lifted": []}
         due = configuration_backup.find_settings_lost_in_setup(self.session)
@@ -161,8 +163,8 @@ class EdgeMaintenance:
             return True if last[0] == 0 or now - told > _UNTOLD else None
 
         with suppress(WaitTimeout):
-            self.session.wait(empty, what="the queues to become empty", timeout=self.queue_timeout)
+            self.session.wait(empty, what="the queues to drain", timeout=self.queue_timeout)
         if last[0] != 0:
-            left = "what is in its queues waits" if last[0] is None else f"{last[0]} messages wait"
-            self.session.progress(f"{left} on the disk of the server until it serves again")
+            left = "queued messages stay" if last[0] is None else f"{last[0]} messages stay"
+            self.session.progress(f"{left} on the server's disk until it is back in service")
         return last[0]

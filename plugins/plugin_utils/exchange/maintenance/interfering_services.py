@@ -34,10 +34,10 @@ ACTIVE = frozenset({"running", "start_pending", "continue_pending", "pause_pendi
 START_TYPES = ("boot", "system", "auto", "manual", "disabled")
 
 _REFUSALS = {
-    5: "it refuses to be stopped",
+    5: "it cannot be stopped",
     1051: "a running service depends on it",
-    1052: "it accepts no request to stop",
-    1061: "it accepts no request now",
+    1052: "it does not accept stop requests",
+    1061: "it is not accepting requests now",
 }
 """Win32 errors, which each channel returns as exit codes [V, WinError.h]."""
 _SINCE_2012 = "UALSVC"
@@ -62,7 +62,7 @@ def read_note(session: Session) -> Note | None:
         for entry in found.values()
     )
     if not good:
-        raise invalid_entry(session, OTHER_SERVICES, "put the services right by hand")
+        raise invalid_entry(session, OTHER_SERVICES, "restore the services manually")
     return found
 
 
@@ -193,13 +193,13 @@ def restore(session: Session, timeout: float) -> dict[str, Any]:
         session,
         [name for name in names if name in found],
         lambda name: _restore_one(session, found[name], note[name], timeout),
-        f"{entry_path(session, OTHER_SERVICES)} says how it was",
+        f"{entry_path(session, OTHER_SERVICES)} has the previous state",
         note,
     )
     write_entries(session, {OTHER_SERVICES: None})
     gone = [name for name in names if name not in found]
     for name in gone:
-        session.progress(f"the service {name} does not exist any more and is left out")
+        session.progress(f"the service {name} no longer exists and is skipped")
     before = {name: "running" if found[name].state in ACTIVE else "stopped" for name in names if name in found}
     after = {name: "running" if note[name]["state"] in ACTIVE else "stopped" for name in names if name in found}
     return {"changed": True, "before": before, "after": after, "gone": gone}

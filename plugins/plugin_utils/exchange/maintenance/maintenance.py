@@ -151,19 +151,19 @@ class Maintenance(MaintenanceBase):
         others, are = " and ".join(leaving), "is" if len(leaving) == 1 else "are"
         if self.name > min(leaving):
             raise Refused(
-                f"{others} {are} being taken out of service at this moment; {self.name} stays in service",
-                remedy=f"find out who works on {others}, and start again after that",
+                f"{others} {are} entering maintenance mode right now; {self.name} stays in service",
+                remedy=f"find out who is working on {others}, and rerun when they have finished",
                 rule="one-away",
             )
-        self.session.progress(f"{others} {are} being taken out of service, too; waiting a moment")
+        self.session.progress(f"{others} {are} also entering maintenance mode; waiting a moment")
         self.session.clock.sleep(_MET)
 
     def _check(self, states: States) -> None:
         if kept := maintenance_components(states):
             said = ", ".join(f"{name} is {state}" for name, state in kept.items())
             raise Refused(
-                f"{self.name} is in maintenance already, and no run of this collection has begun it: {said}",
-                remedy="ask who works on the server; if it was only forgotten, type: "
+                f"{self.name} is already in maintenance mode, but this collection did not put it there: {said}",
+                remedy="ask who is working on the server; if it was left that way by mistake, run: "
                 f"{self.commands_without_file(kept)}",
             )
 
@@ -172,9 +172,9 @@ class Maintenance(MaintenanceBase):
         service = self.session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
         if service and self.mailbox_server and (service.state, service.start_type) != ("stopped", "disabled"):
             raise NotKnown(
-                f"{self.name} takes part in a cluster, and Exchange names no availability group for it",
-                remedy=f"see Get-MailboxServer {quote(self.name)} | Format-List DatabaseAvailabilityGroup; where the"
-                " server has left its group, disable its service ClusSvc",
+                f"{self.name} is a cluster node, but Exchange lists no DAG for it",
+                remedy=f"run Get-MailboxServer {quote(self.name)} | Format-List DatabaseAvailabilityGroup; if the "
+                "server was removed from its DAG, disable its ClusSvc service",
             )
 
     def _step_back(self, states: States) -> bool:
@@ -189,6 +189,6 @@ class Maintenance(MaintenanceBase):
 
 def _cut_off(name: str, databases: Sequence[str]) -> str:
     return (
-        f"A backup of {', '.join(databases)} was running when {name} was taken out of service. If it reads from {name},"
-        " it was interrupted. Check whether it has succeeded, and repeat it if not."
+        f"A backup of {', '.join(databases)} was running when {name} entered maintenance mode. If it reads from "
+        f"{name}, it was interrupted. Check whether it succeeded, and repeat it if not."
     )

@@ -91,7 +91,8 @@ class MaintenanceEnd:
             self._enable_cluster_service(wrong)
         if note is None and out:
             raise Refused(
-                f"{self.server.name} is in maintenance, and no run of this collection has begun it: {', '.join(out)}",
+                f"{self.server.name} is in maintenance mode, but this collection did not put it there: "
+                f"{', '.join(out)}",
                 remedy=self.server.commands_without_file(out),
             )
         lifted = [name for name in OF_SETUP if states.get(name, {}).get(SETUP, ACTIVE) != ACTIVE]
@@ -125,12 +126,12 @@ class MaintenanceEnd:
         missing.save(kept, wrong, retried if joined and seen else None, left)
         if dead:
             raise CommandFailed(
-                f"{self.server.name} is out of maintenance, but serves no users: {NEEDED} does not start, and Exchange"
-                " does not work without it",
+                f"{self.server.name} is out of maintenance mode, but unavailable to users: {NEEDED} does not start, "
+                "and Exchange requires it",
                 remedy=start_services_advice(self.server.name, [NEEDED]),
             )
         wrong.check(
-            f"{self.server.name} is back in service, but not everything is as before",
+            f"{self.server.name} is back in service, but not everything was restored",
             databases=self._healthy,
             switched=self.server.components.switched,
             no_mail=missing.stops_mail and not away,
@@ -154,15 +155,15 @@ class MaintenanceEnd:
         except NoAnswer as error:
             # A single server cannot be queried through another one.
             error.remedy += (
-                ". To end the maintenance by hand, type: "
-                f"{'; '.join(end_maintenance_commands(self.server.name, note))}. Without IIS, see the setting"
-                " mailops_exchange_snap_in"
+                ". To end maintenance mode manually, run: "
+                f"{'; '.join(end_maintenance_commands(self.server.name, note))}. Without IIS, see the setting "
+                "mailops_exchange_snap_in"
             )
             raise
         except (CmdletFailed, Unreadable) as error:
             if note is None:
                 raise
-            self.server.session.progress(f"using the values noted before: {error.message}")
+            self.server.session.progress(f"using the saved values: {error.message}")
             saved = note.get("components") or dict.fromkeys(EVERYWHERE)
             return {name: {**(asked or {}), REQUESTER: _UNSEEN} for name, asked in saved.items()}
 
@@ -187,13 +188,13 @@ class MaintenanceEnd:
             if not (service and member):
                 return
             if service.state != "running":
-                why, services = "its Cluster service does not run", {CLUSTER_SERVICE: {"start_type": "auto"}}
+                why, services = "its Cluster service is not running", {CLUSTER_SERVICE: {"start_type": "auto"}}
             elif member.is_paused():
                 why, services = "its cluster node is paused", {}
             else:
                 return
             lines = [*service_commands(services), *member_commands(self.server.name, {"paused": False})]
-            wrong.add(f"{why}, so no database can be active there", f"unless that is on purpose: {'; '.join(lines)}")
+            wrong.add(f"{why}, so no database can be active there", f"unless that is intended: {'; '.join(lines)}")
 
     def _still_member(self, found: Mapping[str, Any] | None) -> Mapping[str, Any] | None:
         """Return what an update has noted of the member, or None if the server is no longer in a group."""

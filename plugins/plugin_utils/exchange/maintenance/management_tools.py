@@ -35,7 +35,7 @@ class ToolsMaintenance:
 
     def begin(self, *unused: Any) -> dict[str, Any]:
         """Report that there is nothing to do."""
-        said = f"{self.name} has the management tools alone: there is nothing to take out of service"
+        said = f"{self.name} has only the management tools, so it needs no maintenance mode"
         self.session.progress(said)
         return {"changed": False, "served": True, "messages_left": 0, **_AS_BEFORE, "msg": f"{said}."}
 
@@ -50,6 +50,6 @@ class ToolsMaintenance:
         down = kept.wait(self.timeout if wait and (retry or not before.lacks) else 0)
         wrong.add_services(self.name, down)
         IncompleteRecovery(tuple(down), before=before.before).save(kept, wrong, down)
-        wrong.check(f"{self.name} does not run all services that ran before")
-        said = f"{self.name} has the management tools alone, and was not out of service."
+        wrong.check(f"some services that were running on {self.name} are not running now")
+        said = f"{self.name} has only the management tools, and was not in maintenance mode."
         return {"changed": started, "served": True, "lifted": [], **_AS_BEFORE, "msg": said}

@@ -50,8 +50,8 @@ _ORDER = ("suspended", "stopped", "draining", "converging", "converged")
 _AT_ONCE = 120.0
 
 _REMEDY = (
-    "Look at `wlbs query` on the host. If this collection does not understand its output, switch the front-end by"
-    " tasks of your own: mailops_exchange_rotation: hook."
+    "Run `wlbs query` on the server. If this collection cannot parse its output, switch the front-end server with "
+    "custom tasks: mailops_exchange_rotation: hook."
 )
 
 
@@ -114,10 +114,10 @@ def check_present(session: Session, balancing: Balancing, name: str | None) -> N
     """Raise Refused if a member of a set is to be controlled by Network Load Balancing but does not have it."""
     if not balancing.present:
         raise Refused(
-            f"{session.host} is in the load-balancing set {name}, but Network Load Balancing is not set up on it",
+            f"{session.host} is in the load balancer pool {name}, but Network Load Balancing is not set up on it",
             remedy=(
-                "Behind another balancer give tasks of your own (mailops_exchange_rotation: hook), or say that"
-                " nothing takes it out of the rotation (mailops_exchange_rotation: none)."
+                "For another load balancer, use custom tasks (mailops_exchange_rotation: hook), or leave the server "
+                "in rotation (mailops_exchange_rotation: none)."
             ),
         )
 
@@ -147,10 +147,10 @@ def leave(session: Session, timeout: float) -> dict[str, Any]:
         if before.rotation == IN:
             _control(session, before, "drainstop")
         try:
-            _wait_for(session, before, OUT, "the connections of users to end", timeout)
+            _wait_for(session, before, OUT, "user connections to drain", timeout)
         except WaitTimeout:
             forced = True
-            session.progress("connections are left after the deadline and are ended now")
+            session.progress("the drain timed out; closing the remaining connections")
             _control(session, before, "stop")
             _wait_for(session, before, OUT, "Network Load Balancing to stop", _AT_ONCE)
     if before.state != "suspended":
@@ -293,7 +293,7 @@ def _require_nlb(session: Session) -> Balancing:
     if not found.present:
         raise Refused(
             f"Network Load Balancing is not set up on {session.host}",
-            remedy="A set behind another balancer needs tasks of your own: mailops_exchange_rotation: hook.",
+            remedy="A pool behind another load balancer needs custom tasks: mailops_exchange_rotation: hook.",
         )
     if found.rotation == UNKNOWN:
         raise Unreadable(f"the state of {session.host} in its load-balancing cluster cannot be read", remedy=_REMEDY)
@@ -332,6 +332,6 @@ def _read_note(session: Session) -> dict[str, int | None] | None:
         if not all(isinstance(key, str) and (mode is None or isinstance(mode, int)) for key, mode in modes.items()):
             raise ValueError("no numbers")
     except (ValueError, TypeError, KeyError, AttributeError) as error:
-        by_hand = f"set {MODE} in {PARAMETERS} (1: it joins when Windows starts) by hand"
+        by_hand = f"set {MODE} in {PARAMETERS} (1: it joins when Windows starts) manually"
         raise invalid_entry(session, ROTATION, by_hand) from error
     return dict(modes)

@@ -149,7 +149,7 @@ def _parse(text: str) -> tuple[bool, float]:
     """Return whether a request is for the state Active, and its time in epoch seconds. Raises Unreadable."""
     found = _REQUEST.fullmatch(text)
     if found is None:
-        raise Unreadable(f"{text!r} is no request for the state of a component")
+        raise Unreadable(f"{text!r} is not a component state request")
     return found[1] == "1", int(found[2]) / _TICKS - _EPOCH
 
 
@@ -184,13 +184,13 @@ def describe(session: Session, obsolete: Entries) -> list[str]:
     off = {name: was for name, was in saved.items() if name in now and now[name].start_type == "disabled"}
     lines = [*service_commands(off), *member_commands(note.get("name") or session.host, note.get("member") or {})]
     if note or lines:
-        why = "was taken out of maintenance mode by hand after" if note else "has been in service for weeks since"
+        why = "was taken out of maintenance mode manually after" if note else "has been in service for weeks since"
         rest = f" Unless it was changed on purpose, these commands restore the rest: {'; '.join(lines)}" * bool(lines)
         told.append(f"{session.host} {why} an interrupted run. Nothing is restored from its obsolete state file.{rest}")
     if GROUP in obsolete:
         told.append(
-            f"{session.host}: a run on {obsolete[GROUP]['dag']} was not completed for weeks. The databases stay where"
-            " they are now, and the DAG gets its own PreferenceMoveFrequency back."
+            f"{session.host}: a run on {obsolete[GROUP]['dag']} was not completed for weeks. The databases stay "
+            "where they are now, and the DAG's PreferenceMoveFrequency is restored."
         )
     return told
 

@@ -34,7 +34,7 @@ def put_back_each(
         raise CommandFailed(
             "; ".join(error.message for error in problems),
             exit_code=getattr(problems[0], "exit_code", None),
-            remedy=f"See the host's event logs, start the service, and start the run again. {place}",
+            remedy=f"Check the server's event logs, start the service, and rerun. {place}",
             note=dict(note),
         )
 
@@ -48,9 +48,9 @@ def after_putting_back(
     """
     try:
         put_back()
-        after = f"everything that {what} runs again"
+        after = f"everything that {what} is running again"
     except HostError as second:
-        after = f"not everything that {what} runs again: {second.message}"
+        after = f"not everything that {what} is running again: {second.message}"
     return CommandFailed(
         f"{error.message}; {after}",
         exit_code=getattr(error, "exit_code", None),

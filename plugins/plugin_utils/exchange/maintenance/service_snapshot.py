@@ -89,7 +89,9 @@ def forget_setups(session: Session) -> None:
     line = " & ".join([*deleted, *left, "exit 0"])
     found = session.surely(lambda: session.run(line, changes=True)).stdout.split("\n")
     if stays := [name.strip() for name in found if name.strip()]:
-        session.progress(f"continuing, although these notes of an earlier setup cannot be deleted: {', '.join(stays)}")
+        session.progress(
+            f"continuing, although these state files from an earlier installation cannot be deleted: {', '.join(stays)}"
+        )
 
 
 @dataclass
@@ -133,7 +135,7 @@ class ServiceSnapshot:
         if off:
             what = "service was" if len(off) == 1 else "services were"
             back = "its start type" if len(off) == 1 else "their start types"
-            self.session.progress(f"{len(off)} {what} left disabled by an installer, and got {back} back")
+            self.session.progress(f"{len(off)} {what} left disabled by an installer, and had {back} restored")
         return services
 
     def _leave(self, names: Sequence[str]) -> None:
@@ -164,9 +166,9 @@ class ServiceSnapshot:
             return None if states & {"start_pending", "stop_pending"} or (fresh and "stopped" in states) else True
 
         try:
-            session.wait(have_settled, what="the services of Exchange to start", timeout=_SETTLED, soon=True)
+            session.wait(have_settled, what="the Exchange services to start", timeout=_SETTLED, soon=True)
         except WaitTimeout:
-            session.progress("continuing, although not all of them run yet")
+            session.progress("continuing, although not all of them are running yet")
         return True
 
     def wait(self, timeout: float, only: Container[str] | None = None) -> list[str]:
@@ -194,7 +196,7 @@ class ServiceSnapshot:
 
         if down:
             with suppress(WaitTimeout):
-                session.wait(running, what=f"{', '.join(down)} to run", timeout=timeout, soon=True)
+                session.wait(running, what=f"{', '.join(down)} to start", timeout=timeout, soon=True)
         return down
 
     def down(self, only: Container[str] | None = None) -> list[str]:
@@ -243,7 +245,7 @@ def _read(session: Session) -> Note | None:
     if not all(
         isinstance(was, dict) and was.get("start_type") in START_TYPES and "state" in was for was in note.values()
     ):
-        raise invalid_entry(session, SERVICES, "put the services right by hand")
+        raise invalid_entry(session, SERVICES, "restore the services manually")
     others = entries.get(OTHER_SERVICES) or {}
     # Services that the run itself has stopped for the installer stay stopped until that note is processed.
     return {name: was for name, was in note.items() if name not in others}

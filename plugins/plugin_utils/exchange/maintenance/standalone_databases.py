@@ -55,7 +55,7 @@ def mount(session: Session, shell: ExchangeShell, server: str, names: Sequence[s
     reasons: dict[str, str] = {}
     # A read-only session only reports what is missing.
     for name in [] if session.read_only else away:
-        session.progress(f"{name} has not mounted by itself: Exchange is asked to mount it")
+        session.progress(f"{name} did not mount automatically: mounting it")
         try:
             # Replaying the logs may take longer than the cmdlet waits. That is waited for below.
             with suppress(ConnectionLost):
@@ -67,8 +67,8 @@ def mount(session: Session, shell: ExchangeShell, server: str, names: Sequence[s
     told = ", ".join(f"{name}{reasons.get(name, '')}" for name in away)
     lines = "; ".join(f"Mount-Database {quote(name)}" for name in away)
     raise CommandFailed(
-        f"not mounted, and mounted before the update: {told}",
-        remedy=f"the Application log of {server} says why (MSExchangeIS, ESE); then {lines}",
+        f"mounted before the update, but not now: {told}",
+        remedy=f"the Application log on {server} shows the cause (MSExchangeIS, ESE); then {lines}",
         away=list(away),
     )
 

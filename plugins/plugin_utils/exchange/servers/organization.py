@@ -53,9 +53,9 @@ def read_organization(
     missing = [name for short, name in wanted.items() if short not in servers]
     if missing:
         raise Refused(
-            f"the organisation has no server {', '.join(missing)}",
-            remedy=f"name some of {', '.join(sorted(servers))}, or none for all; those of another organisation need"
-            " a run of their own",
+            f"the organization has no server {', '.join(missing)}",
+            remedy=f"specify any of {', '.join(sorted(servers))}, or none for all; servers in another organization "
+            "need a separate run",
         )
     servers = {name: each for name, each in servers.items() if name in wanted or not wanted}
     members = {each["Name"].upper(): each for each in shell.read("Get-MailboxServer")}
@@ -85,7 +85,7 @@ def read_organization(
         # One member of a group is representative of all.
         name, server = max(servers.items(), key=lambda each: each[1].get("dag") is not None)
         missing_rights = _read_or_report(
-            partial(lacking, shell, name, server.get("dag")), "the rights of the account", problems
+            partial(lacking, shell, name, server.get("dag")), "the account's permissions", problems
         )
     databases = None
     if "databases" in aspects:
@@ -108,7 +108,7 @@ def _read_or_report(read: Callable[[], Any], what: str, problems: list[Problem])
     try:
         return read()
     except (CmdletFailed, NotKnown) as error:
-        remedy = error.remedy or "see whether that server is up, and which of its services run"
+        remedy = error.remedy or "check that the server is up, and which of its services are running"
         problems.append({"what": f"{what} cannot be read: {error.message}", "remedy": remedy})
         return None
 
@@ -260,20 +260,20 @@ def problems_of(server: Server, now: datetime) -> Iterator[Problem]:
     name = server["name"]
     if is_left_behind(server.get("version")):
         yield {
-            "what": f"{name}: {server['cumulative_update']} gets no security updates any more",
-            "remedy": "bring a newer cumulative update onto it, or move its mailboxes to a newer server",
+            "what": f"{name}: {server['cumulative_update']} no longer receives security updates",
+            "remedy": "install a newer cumulative update, or move its mailboxes to a newer server",
         }
     for component, found in (server.get("components") or {}).items():
         yield _of_component(name, component, found)
     if stopped := server.get("services"):
         yield {
-            "what": f"{name}: needed services do not run: {', '.join(stopped)}",
-            "remedy": "start them; where they are disabled, an update may have broken off and left them so",
+            "what": f"{name}: required services are not running: {', '.join(stopped)}",
+            "remedy": "start them; if they are disabled, a failed update may have left them that way",
         }
     if ill := server.get("health"):
         yield {
-            "what": f"{name}: not healthy: {', '.join(ill)}",
-            "remedy": f"Get-ServerHealth -Identity {quote(name)} -HealthSet {quote(ill[0])} names the monitors",
+            "what": f"{name}: unhealthy: {', '.join(ill)}",
+            "remedy": f"Get-ServerHealth -Identity {quote(name)} -HealthSet {quote(ill[0])} lists the monitors",
         }
     if unread := server.get("unread_certificates"):
         yield {
@@ -294,12 +294,13 @@ def _of_certificate(name: str, certificate: Mapping[str, Any], left: int) -> Pro
     if used := ", ".join(certificate["services"]):
         return {
             "what": f"{name}: the certificate {subject} for {used} {when}",
-            "remedy": "renew it before the next update: setup stops at one that has expired",
+            "remedy": "renew it before the next update: Setup fails if a certificate has expired",
         }
     return {
         "what": f"{name}: the certificate {subject}, whose use is unknown, {when}",
-        "remedy": f"Get-ExchangeCertificate -Server {quote(name)}, in the Exchange Management Shell, names its"
-        " services; renew it where there are any",
+        "remedy": f"Get-ExchangeCertificate -Server {quote(name)}, in the Exchange Management Shell, "
+        "lists its services; "
+        "renew it if it has any",
     }
 
 
@@ -312,9 +313,7 @@ def _of_component(name: str, component: str, found: Mapping[str, Any]) -> Proble
         what += "; the server's registry and the directory differ"
     back = (set_state_command(name, component, who, ACTIVE) for who in asked)
     remedy = (
-        f"unless an administrator is working on the server: {'; '.join(back)}"
-        if asked
-        else "look at the server's health"
+        f"unless an administrator is working on the server: {'; '.join(back)}" if asked else "check the server's health"
     )
     return {"what": what, "remedy": remedy}
 

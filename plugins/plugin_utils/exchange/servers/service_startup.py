@@ -30,8 +30,8 @@ SOURCES = ("MSExchangeIS Mailbox Store", "MSExchangeIS Public Store", "MSExchang
 STORE = "MSExchangeIS"
 _SLACK = 300.0
 LEAVE_IT = (
-    "Nothing is wrong as long as the service is starting and its databases are read and written: leave it, and start"
-    " the run again afterwards; a longer time is given with mailops_exchange_database_timeout."
+    "This is normal while the service is starting and its databases show disk activity. Let it finish, then rerun. "
+    "To wait longer, raise mailops_exchange_database_timeout."
 )
 
 

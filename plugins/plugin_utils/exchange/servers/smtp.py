@@ -75,7 +75,7 @@ def submit_message(
         raise MessageRefused("its response is not valid SMTP", again=True) from error
     except (smtplib.SMTPException, OSError) as error:
         raise MessageRefused(
-            f"{server} does not answer on port {port} ({error or type(error).__name__})", again=True
+            f"{server} does not respond on port {port} ({error or type(error).__name__})", again=True
         ) from None
     finally:
         client.close()
@@ -87,5 +87,5 @@ def _expect(answer: tuple[int, bytes | str], *codes: int) -> None:
     if code not in codes:
         said = text.decode("ascii", "replace") if isinstance(text, bytes) else text
         raise MessageRefused(
-            f"it answers {code} {' '.join(said.split())}".rstrip(), again=400 <= code < 500 or code < 0
+            f"it replies {code} {' '.join(said.split())}".rstrip(), again=400 <= code < 500 or code < 0
         )

@@ -49,7 +49,7 @@ def read_note(session: Session) -> dict[str, Any] | None:
     if not _is_note(note):
         raise Unreadable(
             f"{path_of(session, NOTE)} of {session.host} does not say since when a backup is due",
-            remedy="Look at the file on the host; make a full backup of all databases, then delete it",
+            remedy="Check the file on the server. Make a full backup of all databases, then delete the file",
         )
     return note
 
@@ -95,7 +95,7 @@ def complete(session: Session, update: str, databases: Iterable[str], newest: Ne
         except Unreachable:
             raise
         except HostError as error:
-            session.progress(f"the databases are not known: {error.message}")
+            session.progress(f"the databases are unknown: {error.message}")
     begun = note["begun_at"] if note is not None and note["update"] == update else now
     content = {"update": update, "begun_at": begun, "installed_at": now, "earlier": None}
     _write(session, {**content, "databases": sorted(files.values())})
@@ -167,16 +167,16 @@ def forget(session: Session) -> None:
 def words(host: str, found: Mapping[str, Any], title: str, *, old: bool = False) -> str:
     """Return a sentence on the due backup. ``title``: of the service pack; ``old``: whether it is for Exchange 5.5."""
     # The article is less sure of 5.5 (G5).
-    lost = "may be of no use any more" if old else "cannot be restored to this server any more"
+    lost = "may no longer be usable" if old else "can no longer be restored to this server"
     when = datetime.fromisoformat(found["installed_at"]).strftime("%d %B %Y, %H:%M UTC").lstrip("0")
     text = (
-        f"{host}: full backup due of all Exchange databases. {title} was installed on {when}; backups from before it"
-        f" {lost}."
+        f"{host}: a full backup of all Exchange databases is due. {title} was installed on {when}; earlier backups "
+        f"{lost}."
     )
     if found["missing"]:
         text += f" Not backed up since then: {', '.join(found['missing'])}."
     if found["problem"]:
-        text += f" Whether one was made is not known: {found['problem']}."
+        text += f" It is unknown whether one was made: {found['problem']}."
     return text
 
 

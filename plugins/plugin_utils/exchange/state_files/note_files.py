@@ -59,8 +59,8 @@ def parse_json(session: Session, name: str, text: str | None) -> dict[str, Any] 
     found = object_in(text)
     if found is None:
         raise Unreadable(
-            f"{path} of {session.host} does not hold what a run of this collection writes there",
-            remedy="Look at the file on the host, and delete it if it is not needed",
+            f"{path} on {session.host} is not a valid state file",
+            remedy="Check the file on the server, and delete it if it is not needed",
         )
     return found
 

@@ -53,7 +53,7 @@ class Run:
     @property
     def whence(self) -> str:
         """Place where the run works, in words."""
-        return f"by job {self.job} of AWX" if self.job else f"by a run on {self.node or 'another control node'}"
+        return f"in AWX job {self.job}" if self.job else f"in a run on {self.node or 'another control node'}"
 
 
 @dataclass(frozen=True)
@@ -116,7 +116,7 @@ class ObservedClaim:
         form = "%d %b %H:%M UTC" if self.now - claim.since > _DAY else "%H:%M UTC"
         since = time.strftime(form, time.gmtime(max(0.0, claim.since - self.ahead)))
         told = {"user": claim.user or "somebody", "since": f"{claim.whence}, since {since}"}
-        does = f"has {claim.out} in maintenance" if claim.out else "is at work"
+        does = f"has {claim.out} in maintenance mode" if claim.out else "is working there"
         words = f"{told['user']} {does} {told['since']}"
         return {"run": claim.run, "out": claim.out, "quiet": self.quiet, "silent": claim.silent, **told, "words": words}
 
@@ -130,10 +130,10 @@ class ClaimLost(HostError):
 
     def __init__(self, host: str, found: ObservedClaim | None) -> None:
         """Create the error. ``found``: the claim that is there now."""
-        who = found.plain()["words"] if found else "that run has ended since"
+        who = found.plain()["words"] if found else "that run has since ended"
         super().__init__(
-            f"another run has taken over {host}, because this one was silent for too long: {who}",
-            remedy="wait until that run has ended; then start this one again, which does what is left",
+            f"another run took over {host}, because this one sent no heartbeat for too long: {who}",
+            remedy="wait until that run has finished, then rerun to complete the rest",
             taken_over=True,
         )
 
@@ -173,7 +173,7 @@ def take(
         if found is not None and not over(found):
             return found
         if found is not None:
-            session.progress(f"{found.plain()['words']}, but sends no heartbeat any more: this run takes over")
+            session.progress(f"{found.plain()['words']}, but its heartbeat has stopped: this run takes over")
             session.delete(path_of(session, NOTE))
         if _write_new(session, run, out, silent):
             if found is None:

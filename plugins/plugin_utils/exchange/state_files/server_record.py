@@ -88,8 +88,8 @@ def entry_path(session: Session, name: str) -> str:
 
 def invalid_entry(session: Session, name: str, by_hand: str, why: str = "") -> Unreadable:
     """Return the error for an entry that no run has written. ``by_hand``: what to do without it."""
-    what = f"{entry_path(session, name)} of {session.host} does not hold what a run of this collection writes there"
-    return Unreadable(f"{what} ({name}{why})", remedy=f"{by_hand}, and delete this there")
+    what = f"{entry_path(session, name)} on {session.host} is not a valid state file entry"
+    return Unreadable(f"{what} ({name}{why})", remedy=f"{by_hand}, and delete this entry")
 
 
 def write_entries(session: Session, entries: Mapping[str, Mapping[str, Any] | None]) -> None:
@@ -123,14 +123,14 @@ def _read(session: Session) -> tuple[Entries, list[str]]:
     if record.pop("format", None) != FORMAT or not all(isinstance(entry, dict) for entry in record.values()):
         raise Unreadable(
             f"{path_of(session, NOTE)} of {session.host} is not in the format of this release",
-            remedy="If a newer release has written it, use that one. If not, delete it if nothing in it is needed",
+            remedy="If a newer release wrote it, use that release. If not, delete it if nothing in it is needed",
         )
     return _check_entries(session, record), files
 
 
 def _check_entries(session: Session, record: Entries) -> Entries:
     """Return the entries. Raises Unreadable for one that has a wrong form, or lacks a required field."""
-    by_hand = "restore by hand what this entry describes"
+    by_hand = "manually restore what this entry describes"
     for name, entry in record.items():
         if not _has_form(entry, _FORMS.get(name, {})):
             raise invalid_entry(session, name, by_hand)

@@ -184,7 +184,7 @@ class ChannelDefaults:
             files.run_facts, files.known_root = self.run_facts, self.system_root
             files.try_copying()
         except HostError as error:
-            said = f"owners and rights are read by SMB, and {error.message}"
+            said = f"owners and permissions are read over SMB, and {error.message}"
             raise Unreadable(said, remedy=error.remedy, lasting=True) from None
         with files:
             return action(files)
@@ -295,7 +295,7 @@ class ChannelDefaults:
         """Copy a file of the control node to the host."""
         raise Refused(
             f"this connection cannot copy files to {self._session().host}",
-            remedy="name the file on a share, or use the connection mailops.exchange.rpc",
+            remedy="specify a file on a share, or use the connection mailops.exchange.rpc",
         )
 
     def put_files(self, files: Mapping[str, Source]) -> None:

@@ -40,7 +40,7 @@ def split_answers(output: Output, token: str, count: int) -> list[Output]:
         found = _END.match(rest, at + len(mark)) if at >= 0 else None
         if not found:
             said = console.first_line(output.stderr) or console.first_line(rest) or "nothing"
-            raise Unreadable(f"answer {index + 1} of {count} is missing in what the host said: {said}")
+            raise Unreadable(f"response {index + 1} of {count} is missing from the host's output: {said}")
         answers.append(Output(int(found.group(1)), rest[:at]))
         rest = rest[found.end() :]
     return answers

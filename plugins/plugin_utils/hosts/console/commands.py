@@ -41,8 +41,8 @@ def check_name(value: str, what: str = "name") -> str:
         shown = found.group()
         character = shown if shown.isprintable() else f"character 0x{ord(shown):02x}"
         raise Refused(
-            f"the {what} {text!r} holds {character} and cannot be passed safely to a Windows command line",
-            remedy='rename the object; line ends, control characters and the characters " % ! are not possible here',
+            f"the {what} {text!r} contains {character} and cannot be passed safely to a Windows command line",
+            remedy='rename the object; line breaks, control characters and the characters " % ! are not allowed here',
         )
     return text
 
@@ -84,8 +84,8 @@ def secret(value: str) -> Raw:
     text = str(value)
     if re.search(r"[\x00-\x1f\x7f]", text):
         raise Refused(
-            "a password holds a line end or another control character and cannot be passed to Windows",
-            remedy="look for a stray line end in the vaulted value",
+            "a password contains a line break or another control character and cannot be passed to Windows",
+            remedy="look for a stray line break in the vaulted value",
         )
     if not _FORBIDDEN.search(text):
         return quote(text)
@@ -120,7 +120,7 @@ def echo(text: str) -> str:
     around them. ``echo(`` has none of these. Raises Refused for line ends and control characters.
     """
     if re.search(r"[\x00-\x1f\x7f]", text):
-        raise Refused(f"the line {text!r} holds a control character and cannot be written with echo")
+        raise Refused(f"the line {text!r} contains a control character and cannot be written with echo")
     special = text.strip(" ,;=").lower() in ("", "on", "off") or "/?" in text
     return f"echo{'(' if special else ' '}{escape(text)}"
 

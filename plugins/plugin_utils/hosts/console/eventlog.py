@@ -56,7 +56,7 @@ def read(
     if output.exit_code != 0:
         raise Unreadable(
             f"the event log {log} of {session.host} cannot be read: {console.first_line(output.text)}",
-            remedy="see whether `wmic ntevent` works on the host",
+            remedy="check whether `wmic ntevent` works on the host",
         )
     found = parse(output.stdout, session.host)
     return sorted(found, key=lambda event: event.time, reverse=True)[:limit]
@@ -120,5 +120,5 @@ def _strings(text: str) -> list[str]:
 def _text(value: str) -> str:
     """Return a text literal of WQL. Its backslashes are doubled [V]."""
     if "'" in check_name(value):
-        raise Refused(f"{value!r} holds a ' and cannot be asked for in an event log")
+        raise Refused(f"{value!r} contains a ' and cannot be used to query an event log")
     return "'" + value.replace("\\", "\\\\") + "'"

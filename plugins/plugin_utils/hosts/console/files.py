@@ -109,7 +109,7 @@ def make_dir(session: Session, path: str) -> None:
     own = session.is_own(folder)
     first = session.closed_first() if own else ""
     line = f'{first}(if not exist "{folder}\\" md "{folder}") & (if exist "{folder}\\" (exit 0) else (exit 1))'
-    session.surely(lambda: session.change(line, f"making the folder {folder} on {session.host}"))
+    session.surely(lambda: session.change(line, f"creating the folder {folder} on {session.host}"))
     if first:
         session.run_facts.note(places.closed_folder_key(session, session.place))
 
@@ -145,7 +145,7 @@ def digest(session: Session, path: str, algorithm: str) -> str | None:
     KB 938397 [V]. The calculation may take minutes.
     """
     if algorithm not in ("sha256", "sha1", "md5"):
-        raise Refused(f"{algorithm} is no hash that can be made on a host; sha256, sha1 and md5 are")
+        raise Refused(f"{algorithm} is not a supported hash; use sha256, sha1 or md5")
     lines = [f"certutil -hashfile {quote(path)} {algorithm.upper()}"]
     if algorithm != "sha256":
         lines.append(f"fciv -{algorithm} {quote(path)}")

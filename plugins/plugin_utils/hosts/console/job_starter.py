@@ -45,9 +45,9 @@ _REASONS = {
     0x80070701: "it has expired",
     0x80070773: "its password has to be changed first",
     0x80070775: "it is locked out",
-    0x8007078F: "the trust with its domain, or an authentication policy, allows it only chosen computers (give it the"
-    " right Allowed to authenticate on this server's computer object)",
-    0x80070791: "NTLM is switched off",
+    0x8007078F: "the trust with its domain, or an authentication policy, restricts it to specific computers "
+    "(grant it the Allowed to authenticate permission on this server's computer object)",
+    0x80070791: "NTLM is disabled",
 }
 """Reasons why an account cannot log on, by Windows' error codes [V, MS-ERREF], which the scheduler returns."""
 
@@ -144,8 +144,8 @@ class Starter(ABC):
         """Return the error for a job that does not start."""
         return CommandFailed(
             f"the scheduled task {self.name} on {self.session.host} does not start{self.last_error()}",
-            remedy=f"see whether {account} may log on as a batch job and its password is right "
-            "(C:\\WINDOWS\\Tasks\\SchedLgU.Txt on the host), and whether the service Schedule runs",
+            remedy=f"check whether {account} may log on as a batch job and its password is right "
+            "(C:\\WINDOWS\\Tasks\\SchedLgU.Txt on the host), and whether the Schedule service is running",
         )
 
 
@@ -257,7 +257,7 @@ class ScheduledTask(Starter):
                 f"the task {self.name} on {self.session.host} cannot be run: {console.first_line(output.text)}",
                 exit_code=output.exit_code,
                 output=output.text,
-                remedy="see whether the service Schedule runs on the host",
+                remedy="check that the Schedule service is running on the host",
             )
 
     def last_error(self) -> str:

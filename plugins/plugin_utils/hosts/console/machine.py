@@ -54,7 +54,7 @@ def all_services(session: Session) -> dict[str, Service]:
     services, odd = services_of(rows("Win32_Service", session.host, instances(_wmic(session, _SERVICES, "services"))))
     services |= session.services(odd) if odd else {}
     if not services:
-        raise Unreadable(f"{session.host} names no services", remedy="see whether `wmic service` works on the host")
+        raise Unreadable(f"{session.host} lists no services", remedy="check whether `wmic service` works on the host")
     return services
 
 
@@ -130,6 +130,6 @@ def _wmic(session: Session, question: tuple[str, str], what: str) -> str:
     if output.exit_code != 0:
         raise Unreadable(
             f"the {what} of {session.host} cannot be read: {console.first_line(output.text)}",
-            remedy=f"see whether `wmic {question[0]}` works on the host",
+            remedy=f"check whether `wmic {question[0]}` works on the host",
         )
     return output.stdout

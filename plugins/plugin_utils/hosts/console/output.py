@@ -143,7 +143,7 @@ def _service_number(text: str, row: int) -> int:
     if len(numbers) <= row:
         raise Unreadable(
             f"sc.exe printed no state of a service, but {first_line(text) or 'nothing'!r}",
-            remedy="see what sc query says on the host, as the account of the connection",
+            remedy="run sc query on the host as the connection's account",
         )
     return int(numbers[row], 10) if numbers[row].isdigit() else -1
 

@@ -71,7 +71,7 @@ def set_start_type(session: Session, name: str, start_type: str) -> None:
     """Change the start type of a service. Raises Refused for a type that is not in ``WORDS``, and CommandFailed."""
     word = WORDS.get(start_type)
     if word is None:
-        raise Refused(f"{start_type} is no start type of a service; {', '.join(WORDS)} are")
+        raise Refused(f"{start_type} is not a service start type; use one of {', '.join(WORDS)}")
     # sc.exe needs a blank after "start=" [V].
     line = command("sc", "config", quote(name), "start=", word)
-    session.surely(lambda: session.change(line, f"making the service {name} start as {start_type}"))
+    session.surely(lambda: session.change(line, f"setting the start type of the service {name} to {start_type}"))

@@ -61,7 +61,7 @@ def start(session: Session, name: str, timeout: float) -> bool:
     except CommandFailed as error:
         if error.exit_code in _FOR_GOOD:
             raise
-        session.progress(f"{error.message}; it is started once more")
+        session.progress(f"{error.message}; starting it again")
     session.clock.sleep(_PAUSE)
     return _start(session, name, timeout) or True
 
@@ -88,12 +88,12 @@ def _start(session: Session, name: str, timeout: float) -> bool:
         if now.state == "stopped" and session.clock.now() - asked > session.poll_interval:
             raise CommandFailed(
                 f"service {name} on {session.host} stopped again after it had been started",
-                remedy="the host's System and Application event logs say why",
+                remedy="check the host's System and Application logs for the cause",
                 service=name,
             )
         return now if now.state == "running" else None
 
-    session.wait(running, what=f"service {name} to run", timeout=timeout, soon=True)
+    session.wait(running, what=f"service {name} to start", timeout=timeout, soon=True)
     return True
 
 
@@ -108,7 +108,10 @@ def stop(session: Session, name: str, timeout: float) -> bool:
     if before.state == "start_pending":
         # A service that is still starting refuses to stop (error 1061).
         session.wait(
-            lambda: _in(session, name, "running", "stopped"), what=f"service {name} to run", timeout=timeout, soon=True
+            lambda: _in(session, name, "running", "stopped"),
+            what=f"service {name} to start",
+            timeout=timeout,
+            soon=True,
         )
     if before.state != "stop_pending":
         output = session.control_service(name, "stop")
@@ -169,7 +172,7 @@ def _one(session: Session, name: str) -> Service:
 
 
 def _service_error(session: Session, name: str, verb: str, output: Output) -> CommandFailed:
-    remedy = "the host's System event log says why"
+    remedy = "check the host's System log for the cause"
     if output.exit_code == DEPENDENTS_RUNNING:
         remedy = "stop the services that depend on it first"
     return CommandFailed(

@@ -82,7 +82,7 @@ def translate_options(
                 no_effect(prefix + name)
                 continue
             except _Unsupported as error:
-                raise Refused(f"{prefix}{name}, as it is set, cannot be honoured", remedy=str(error)) from None
+                raise Refused(f"{prefix}{name} is not supported with this value", remedy=str(error)) from None
             if option in adopted and adopted[option] != found.get(option) in _STRICT.get(option, ()):
                 raise Refused(
                     f"{prefix}{name} contradicts a variable {PSRP}* that asks for {found[option]}",
@@ -190,8 +190,8 @@ def _logon(value: Any, given: Mapping[str, Any]) -> str:
     if offered:
         return "negotiate" if offered[0] != "certificate" and {"kerberos", "ntlm"} <= {*offered} else offered[0]
     raise _Unsupported(
-        f"set mailops_exchange_transport to one of {', '.join(_LOGONS)}, which counts for this collection alone:"
-        f" {', '.join(words)} is not offered, as it would give the password to the server"
+        f"set mailops_exchange_transport to one of {', '.join(_LOGONS)}, which applies only to this collection: "
+        f"{', '.join(words)} is not supported, because it would send the password to the server"
     )
 
 

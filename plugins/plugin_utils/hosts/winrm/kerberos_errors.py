@@ -9,44 +9,47 @@ import re
 
 # krb5.h: the numbers of the protocol (RFC 4120) start here, followed by MIT's own errors [V].
 _BASE = -1765328384
-_NO_TICKET = ("there is no ticket", "give user and password (-k asks for it), or get a ticket by kinit")
+_NO_TICKET = ("there is no ticket", "specify a user and password (-k prompts for it), or get a ticket with kinit")
 # In a logon name with an @, the suffix need not be a domain, and the part before it may differ from the account's short
 # name.
-_OTHER_NAME = r"write the user as whoami shows it on a server: DOMAIN\name; or as name@REALM, the domain's full name"
-_WRONG = ("the password is wrong", "correct the password; each attempt counts towards a lockout")
-_LOCKED = ("the account is locked or disabled", "have it unlocked in the directory")
+_OTHER_NAME = r"write the user as whoami shows it on a server: DOMAIN\name; or as name@REALM, the domain's DNS name"
+_WRONG = ("the password is wrong", "correct the password; each attempt counts toward a lockout")
+_LOCKED = ("the account is locked or disabled", "have it unlocked in Active Directory")
 _EXPIRED = ("the password has expired", "change it")
 _NO_USER = ("the realm does not know the user", _OTHER_NAME)
 _CAUSES: dict[int, tuple[str, str]] = {
     _BASE + 6: _NO_USER,
     _BASE + 7: (
         "the realm does not know the server by this name",
-        "call the server by its full name, as the directory has it (setspn -L lists its names); a server in no domain,"
-        " such as an Edge Transport server, needs a local account and mailops_exchange_transport: ntlm",
+        "use the server's FQDN from Active Directory (setspn -L lists its names); a workgroup server, such as an "
+        "Edge Transport server, needs a local account and mailops_exchange_transport: ntlm",
     ),
     # Samba's KDC returns this for an account that may not log on from a computer, as Windows' does; silos, and trusts
     # with selective authentication: [V, MS-KILE].
     _BASE + 12: (
-        "the domain keeps the account to certain computers or hours, or to those of an authentication policy",
-        "see its Log On To (userWorkstations), its logon hours, and its authentication policy and silo: allow this"
-        " control node there, or use an account without these limits; an account of another domain may need the right"
-        " Allowed to authenticate on the server's computer object",
+        "the account is restricted to certain computers or hours, or by an authentication policy",
+        "check its Log On To (userWorkstations), its logon hours, and its authentication policy and silo: allow "
+        "this control node there, or use an account without these limits; an account from another domain may need "
+        "the Allowed to authenticate permission on the server's computer object",
     ),
     _BASE + 14: (
-        "the domain controller gives none with a kind of encryption that both sides know; a hardened domain has no RC4",
-        "give the account a new password, which makes its keys for AES; see msDS-SupportedEncryptionTypes of the"
-        " account and of the server, and permitted_enctypes in krb5.conf here",
+        "the domain controller and the control node have no encryption type in common; a hardened domain disables RC4",
+        "reset the account's password to generate its AES keys; check msDS-SupportedEncryptionTypes of the account "
+        "and of the server, and permitted_enctypes in krb5.conf here",
     ),
     _BASE + 18: _LOCKED,
     _BASE + 23: _EXPIRED,
     _BASE + 24: _WRONG,
     _BASE + 31: _WRONG,
-    _BASE + 37: ("the clocks differ by too much", "compare the control node's clock with the domain controller's"),
+    _BASE + 37: ("the clock skew is too great", "compare the control node's clock with the domain controller's"),
     -1765328230: (
         "no KDC of the user's realm is known",
-        "write the user as name@REALM, with the full name of the domain, and see that krb5.conf or DNS knows it",
+        "write the user as name@REALM, with the DNS name of the domain, and check that krb5.conf or DNS knows it",
     ),
-    -1765328228: ("no KDC of the realm answers", "see that the control node reaches a domain controller on port 88"),
+    -1765328228: (
+        "no KDC of the realm responds",
+        "check that the control node can reach a domain controller on port 88",
+    ),
     -1765328243: _NO_TICKET,
     -1765328189: _NO_TICKET,
 }

@@ -102,7 +102,7 @@ class WinrmSession(Session):
             self.encoding = codecs.lookup(name).name
         except LookupError:
             raise Refused(
-                f"{self.host} uses code page {page}, which is not known here",
+                f"{self.host} uses code page {page}, which is not supported",
                 remedy="set the option codepage (variable mailops_exchange_codepage), for example to 437",
             ) from None
         self._page = page
@@ -122,7 +122,7 @@ class WinrmSession(Session):
         if numbers:
             self._use_page(int(numbers[-1]))
         else:
-            self.trace("the host does not tell its code page")
+            self.trace("the host does not report its code page")
         return self._page in (None, _FIRST_PAGE)
 
     def check_text(self, text: str) -> None:
@@ -182,9 +182,9 @@ class WinrmSession(Session):
                 answer, rest = command_processor.split(out, self.token)
                 if rest is None:
                     raise Unreadable(
-                        f"{self.host} answered in an unknown form: {console.first_line(self._decode(out + err))}",
-                        remedy="see what cmd.exe prints there for this account. If the command prompt is forbidden,"
-                        " exclude the account from the policy Prevent access to the command prompt",
+                        f"{self.host} responded in an unknown format: {console.first_line(self._decode(out + err))}",
+                        remedy="check what cmd.exe prints there for this account. If the command prompt is disabled, "
+                        "exclude the account from the policy Prevent access to the command prompt",
                     )
                 if self._learn(answer):
                     return self._output(code, rest, err)
@@ -194,10 +194,10 @@ class WinrmSession(Session):
         line = self._adapt_line(call.line)
         if len(line) > _LONGEST:
             raise Refused(
-                f"a command line gets too long for the cmd.exe of {self.host}, because AutoRun or DelayedExpansion has"
-                " to be allowed for",
-                remedy="take them out of the registry there, below "
-                f"{command_processor.MACHINE_KEY} and {command_processor.USER_KEY}",
+                f"a command line is too long for cmd.exe on {self.host}, because of the workaround for AutoRun or "
+                "DelayedExpansion",
+                remedy=f"remove them from its registry, under {command_processor.MACHINE_KEY} and "
+                f"{command_processor.USER_KEY}",
             )
         code, out, err = self._execute(replace(call, line=line))
         return self._output(code, out, err)
@@ -294,7 +294,7 @@ class WinrmSession(Session):
             try:
                 self._ahead = self.local_time() - before
             except Unreadable as error:
-                self.trace(f"the host's clock counts as right: {error}")
+                self.trace(f"the host's clock is assumed to be correct: {error}")
                 return before
         return self.clock.now() + self._ahead
 
@@ -321,7 +321,7 @@ class WinrmSession(Session):
         try:
             return self._collect(self._start(call.line), call)
         except ConnectionLost as error:
-            self.trace(f"repeated after: {error}")
+            self.trace(f"retrying after: {error}")
             if fault_code(error) != OPERATION_TIMEOUT:
                 self._connection_lost()
         return self._collect(self._start(call.line), call)
@@ -344,7 +344,7 @@ class WinrmSession(Session):
             found = answer.find(".//{*}CommandId")
             if found is None or not found.text:
                 raise ConnectionLost(
-                    f"{self.host} returned no identifier for a command", remedy="see whether the host is up"
+                    f"{self.host} returned no identifier for a command", remedy="check whether the host is up"
                 )
             return str(found.text)
         raise AssertionError("unreachable")
@@ -390,8 +390,8 @@ class WinrmSession(Session):
                     self._signal(command_id)
                 self._drop_shell()
                 raise WaitTimeout(
-                    f"a command on {self.host} did not end within {duration(call.timeout)}: {call.shown[:200]}",
-                    remedy="look on the host for what it waits for",
+                    f"a command on {self.host} did not finish within {duration(call.timeout)}: {call.shown[:200]}",
+                    remedy="check on the host what it is waiting for",
                 )
 
     def _signal(self, command_id: str) -> None:

@@ -62,10 +62,10 @@ _ACCESS_DENIED = (5, 0x80070005)
 _LONGEST = 80
 _FOR_A_LOG = re.compile(r"\[(?:ClientAccessServer|AuthZRequestId)=[^\]]*\] *")
 """Text that Exchange puts before its sentence, for its logs: some 200 characters [V, quoted answers]."""
-_MAY_BE_DONE = "see whether the host is up; what was asked may have been done"
+_MAY_BE_DONE = "check that the host is up; the request may have been carried out"
 WITHOUT_NTLM = (
-    "NTLM is switched off, or the account is in Protected Users: log on by Kerberos (mailops_exchange_transport:"
-    " kerberos, with the server's full name)"
+    "NTLM is disabled, or the account is in Protected Users: use Kerberos (mailops_exchange_transport: kerberos, "
+    "with the server's FQDN)"
 )
 PORTS = "correct ansible_port: WinRM listens on 5985 without TLS (WinRM 1.1: 80), with it on 5986 (443)"
 
@@ -121,20 +121,20 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         return Unreachable(
             f"{where} redirects to {error.target} (HTTP status {error.status}), and no logon is sent to another"
             " address",
-            remedy="see what listens there; if the host's WinRM is at the other address, set that: ansible_host,"
-            " ansible_port, mailops_exchange_scheme, mailops_exchange_path",
+            remedy="check what is listening there; if the host's WinRM is at the other address, set that: "
+            "ansible_host, ansible_port, mailops_exchange_scheme, mailops_exchange_path",
         )
     if isinstance(error, NoLogonAsked):
         return Unreachable(
-            f"{where} answers as a web site does, and asks for no logon: WinRM does not listen there",
-            remedy=f"see what listens there, or {PORTS}",
+            f"{where} responds like a website and does not ask for a logon: WinRM is not listening there",
+            remedy=f"check what is listening there, or {PORTS}",
             why=OTHER_SETTINGS,
         )
     if isinstance(error, LogonForgotten):
         return Unreachable(
-            f"{where} lets user {endpoint.user} log on, and asks for the logon again at the next message",
-            remedy="reach the host itself: a balancer or proxy that shares connections among its clients loses their"
-            " logon",
+            f"{where} accepts user {endpoint.user}, but asks for the logon again with the next message",
+            remedy="connect to the host directly: a load balancer or proxy that shares connections among its clients "
+            "loses their logon",
             why=OTHER_SETTINGS,
         )
     if isinstance(error, WSManFaultError):
@@ -142,16 +142,16 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
     if isinstance(error, AuthenticationError):
         return _logon(error, endpoint, where)
     if isinstance(error, WinRMTransportError):
-        seen = f"{where} answered with HTTP status {error.code} instead of WS-Management"
+        seen = f"{where} responded with HTTP status {error.code} instead of WS-Management"
         if may_have_run and error.code in _NOT_KNOWN:
             return ConnectionLost(seen, remedy=_MAY_BE_DONE)
-        return Unreachable(seen, remedy=f"see what listens there, or {PORTS}")
+        return Unreachable(seen, remedy=f"check what is listening there, or {PORTS}")
     if isinstance(error, requests.exceptions.SSLError):
         return _tls(error, endpoint, where)
     if isinstance(error, requests.exceptions.ConnectTimeout):
         return Unreachable(
-            f"{where} did not answer within {endpoint.connection_timeout} s",
-            remedy="see that the host is up, that ansible_host is its address, and that no firewall drops the port",
+            f"{where} did not respond within {endpoint.connection_timeout} s",
+            remedy="check that the host is up, that ansible_host is its address, and that no firewall blocks the port",
         )
     if isinstance(error, requests.exceptions.RequestException):
         return _network(error, endpoint, host, may_have_run)
@@ -166,8 +166,8 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         # The response is not XML, does not belong to the request, or lacks parts that the library expects.
         kind = ConnectionLost if may_have_run else Unreachable
         return kind(
-            f"{where} answered with something that is no message of WS-Management: {_short(error)}",
-            remedy=f"see what listens there, or {PORTS}",
+            f"{where} sent a response that is not a WS-Management message: {_short(error)}",
+            remedy=f"check what is listening there, or {PORTS}",
         )
     raise error
 
@@ -195,19 +195,19 @@ def _fault(error: Any, where: str, endpoint: Endpoint, host: str, may_have_run: 
         # Clients "expect a response or a fault within the specified time" [V, DSP0226 6.1]; the operation continues.
         kind = ConnectionLost if may_have_run else Unreachable
         return kind(
-            f"{where} needs more time for its answer than it was given",
-            remedy="see what the host is busy with, or give it longer: mailops_exchange_operation_timeout, with"
-            " mailops_exchange_read_timeout above it",
+            f"{where} did not finish the operation in time",
+            remedy="check the host's load, or raise mailops_exchange_operation_timeout, and keep "
+            "mailops_exchange_read_timeout above it",
             fault=code,
         )
     reason = _reason(error)
-    text = f"WinRM of {where} refused: error {code or error.code}, {reason}"
+    text = f"WinRM on {where} refused the request: error {code or error.code}, {reason}"
     if code == COMMAND_GONE or (code is None and may_have_run):
         # A fault without a number may be any error within the service, at any moment.
         return ConnectionLost(text, remedy=_MAY_BE_DONE, fault=code)
     if code == _NO_SHELLS:
         return Unreachable(
-            f"WinRM of {where} accepts no remote shells, which a policy forbids",
+            f"a policy disables WinRM remote shells on {where}",
             remedy="enable the policy Allow Remote Shell Access for the host (Computer Configuration, Administrative"
             " Templates, Windows Components, Windows Remote Shell)",
             why=OTHER_SETTINGS,
@@ -218,15 +218,18 @@ def _fault(error: Any, where: str, endpoint: Endpoint, host: str, may_have_run: 
         if is_local(endpoint.user or "", host):
             # V: Microsoft's documents on WinRM
             remedy += (
-                "; where it is one, log on as the host's own Administrator, or set LocalAccountTokenFilterPolicy to 1"
-                " there: Windows takes an administrator's rights from other local accounts that come from elsewhere"
+                "; if it is one, log on as the built-in Administrator, or set LocalAccountTokenFilterPolicy to 1 "
+                "there: Windows removes administrator rights from other local accounts that log on remotely"
             )
         return Unreachable(text, remedy=remedy, why=NOT_LET_IN, fault=code)
     remedy = ""
     if code == SHELL_GONE:
-        remedy = "reach the host itself: a balancer that hands each message to another server loses its clients' shells"
+        remedy = (
+            "connect to the host directly: a load balancer that sends each message to a different server loses the "
+        )
+        "shell"
     elif code in NOT_EXECUTED:
-        remedy = "shells of earlier runs may still be open; they end by themselves after some minutes"
+        remedy = "shells from earlier runs may still be open; they time out after a few minutes"
     return Unreachable(text, remedy=remedy, fault=code)
 
 
@@ -239,10 +242,12 @@ def _logon(error: Exception, endpoint: Endpoint, where: str) -> HostError:
             remedy="map the certificate to an account on the host (winrm/config/service/certmapping)",
             why=NOT_LET_IN,
         )
-    remedy = "see ansible_user (DOMAIN\\name or name@domain) and ansible_password, and that the account is not locked"
+    remedy = (
+        "check ansible_user (DOMAIN\\name or name@domain) and ansible_password, and that the account is not locked out"
+    )
     if endpoint.auth in ("ntlm", "negotiate"):
         # The response is the same for every reason.
-        remedy += f"; an Edge Transport server needs a local account; where all of that is right, {WITHOUT_NTLM}"
+        remedy += f"; an Edge Transport server needs a local account; if all of that is correct, {WITHOUT_NTLM}"
     return Unreachable(f"{where} does not accept user {endpoint.user} ({endpoint.auth})", remedy=remedy, why=NOT_LET_IN)
 
 
@@ -264,11 +269,11 @@ def _no_logon(error: Exception, endpoint: Endpoint, where: str) -> HostError:
     text = f"the {endpoint.auth} logon to {where} is not possible: {_short(error)}"
     if endpoint.auth == "kerberos" and missing_library():
         return NoCredential(text, remedy=installing_kerberos(), why=NOT_LET_IN)
-    remedy = "see ansible_user and ansible_password"
+    remedy = "check ansible_user and ansible_password"
     if endpoint.auth == "kerberos":
         remedy = (
-            "see that krb5.conf knows the realm, and that ansible_host is the host's full name; without"
-            " ansible_password get a ticket by kinit"
+            "check that krb5.conf knows the realm, and that ansible_host is the host's FQDN; without "
+            "ansible_password get a ticket with kinit"
         )
     return Unreachable(text, remedy=remedy, why=NOT_LET_IN)
 
@@ -282,8 +287,8 @@ def _tls(error: Exception, endpoint: Endpoint, where: str) -> HostError:
         return _without_tls(where)
     return Unreachable(
         f"no TLS connection to {where}: {_short(error)}",
-        remedy="Server 2003 knows nothing newer than TLS 1.0, which this machine may refuse: http with message "
-        "encryption is the other way (mailops_exchange_scheme: http)",
+        remedy="Windows Server 2003 supports only TLS 1.0, which this machine may refuse: use http with message "
+        "encryption instead (mailops_exchange_scheme: http)",
         why=OTHER_SETTINGS,
     )
 
@@ -298,27 +303,27 @@ def _network(error: Exception, endpoint: Endpoint, host: str, may_have_run: bool
         )
     if "NewConnectionError" in text:
         if "refused" in text:
-            what, remedy = "refuses the connection", f"see whether WinRM runs on the host, or {PORTS}"
+            what, remedy = "refuses the connection", f"check whether WinRM runs on the host, or {PORTS}"
         else:
-            what, remedy = "cannot be reached over the network", "see network, firewall and ansible_host"
+            what, remedy = "cannot be reached over the network", "check the network, the firewall and ansible_host"
         return Unreachable(f"{where} {what}", remedy=remedy)
     if isinstance(error, requests.exceptions.Timeout):
-        what = f"did not answer within {endpoint.read_timeout} s"
+        what = f"did not respond within {endpoint.read_timeout} s"
     else:
-        what = "broke the connection"
+        what = "dropped the connection"
     if may_have_run:
         return ConnectionLost(f"{where} {what}", remedy=_MAY_BE_DONE)
     if endpoint.scheme == "http" and tls_probe.speaks_tls(endpoint.address, endpoint.port):
-        seen = f"{where} speaks TLS on this port, and plain http was sent"
+        seen = f"{where} uses TLS on this port, but plain http was sent"
         return Unreachable(seen, remedy=f"set mailops_exchange_scheme: https, or {PORTS}", why=OTHER_SETTINGS)
     if endpoint.scheme == "https" and tls_probe.speaks_http(endpoint.address, endpoint.port):
         return _without_tls(where)
-    return Unreachable(f"{where} {what}", remedy="see whether the host is up")
+    return Unreachable(f"{where} {what}", remedy="check whether the host is up")
 
 
 def _without_tls(where: str) -> Unreachable:
     remedy = f"set mailops_exchange_scheme: http, whose messages are encrypted by the logon's keys, or {PORTS}"
-    return Unreachable(f"{where} speaks http without TLS on this port", remedy=remedy, why=OTHER_SETTINGS)
+    return Unreachable(f"{where} uses http without TLS on this port", remedy=remedy, why=OTHER_SETTINGS)
 
 
 def _short(error: Exception) -> str:

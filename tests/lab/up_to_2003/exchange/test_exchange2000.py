@@ -97,8 +97,8 @@ def test_a_service_pack_by_hand_on_windows_2000(terminal_services: bool) -> None
         violations = [each["rule"] for each in lab.world.referee.report()["violations"]]
         assert (8 in violations) is terminal_services
     text = " ".join(said)
-    assert ("the run restarts the server after the setup" in text) is terminal_services
-    assert ("it was not seen whether its setup ran at the console" in text) is terminal_services
+    assert ("the run restarts the server after Setup" in text) is terminal_services
+    assert ("it is unknown whether Setup ran at the console" in text) is terminal_services
 
 
 def test_a_package_that_was_proved_is_read_again_only_where_it_was_written_since(
@@ -157,7 +157,7 @@ def test_its_time_is_not_endless() -> None:
         with pytest.raises(WaitTimeout) as raised:
             read_started(session, 600)
     assert "mailops_exchange_database_timeout" in raised.value.remedy
-    assert "leave it" in raised.value.remedy
+    assert "Let it finish" in raised.value.remedy
 
 
 def test_nothing_is_waited_for_where_nothing_starts() -> None:

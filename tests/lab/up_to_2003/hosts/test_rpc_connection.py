@@ -72,7 +72,7 @@ def test_raw(lab: Lab, tmp_path: Path) -> None:
     [
         ({"ansible_password": "s3cret-wrong"}, "UNREACHABLE!"),
         ({"ansible_port": 1}, "does not answer"),
-        ({"ansible_password": ""}, "set ansible_password in the inventory (or give -k"),
+        ({"ansible_password": ""}, "set ansible_password in the inventory (or use -k"),
         ({"mailops_exchange_signing": "always"}, "signing"),
     ],
 )

@@ -93,7 +93,10 @@ def test_the_folder_of_somebody_else_is_refused_before_anything_is_read(lab: Lab
     owner = identities.account_sid(lab.world, SCANNER)
     files.entry(place).rights = replace(rights.PLAIN, owner=owner)
     for read_only in (True, False):
-        with opened(lab, read_only=read_only) as session, pytest.raises(Refused, match="alone: it belongs to") as told:
+        with (
+            opened(lab, read_only=read_only) as session,
+            pytest.raises(Refused, match="restricted to administrators: it is owned by") as told,
+        ):
             session.read_text(session.own(r"roll\services.json"))
         assert place in told.value.message
         assert f'ren "{place}" mailops-before' in told.value.remedy
@@ -295,7 +298,7 @@ def test_what_an_earlier_release_has_left_is_followed_where_nobody_else_can_have
         if files.system != "server2003":
             with opened(lab) as session, pytest.raises(Refused, match="Everyone can change it") as told:
                 read_json(session, "services.json")
-            assert r"let nobody but administrators change C:\mailops" in told.value.remedy
+            assert r"allow only administrators to modify C:\mailops" in told.value.remedy
             with opened(lab) as session:
                 assert backups_due.read_note(session) == due, "better one backup too many"
             files.entry(r"C:\mailops").rights = rights.Rights(

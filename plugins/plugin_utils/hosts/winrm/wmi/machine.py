@@ -28,8 +28,8 @@ def date(wmi: Wmi, name: str) -> float:
     rows = wmi.read(f"SELECT {name} FROM Win32_OperatingSystem")
     if not rows:
         raise Unreadable(
-            f"WMI of {wmi.host} returns nothing about Windows (Win32_OperatingSystem)",
-            remedy="restart the service Winmgmt on the host",
+            f"WMI on {wmi.host} returns nothing about Windows (Win32_OperatingSystem)",
+            remedy="restart the Winmgmt service on the host",
         )
     found: float = rows[0][name]
     return found

@@ -148,5 +148,5 @@ def call(
     if found is None and void:
         return {}
     if found is None:
-        raise Unreadable(f"{class_}.{method} answered in a form that is not known")
+        raise Unreadable(f"{class_}.{method} responded in an unknown format")
     return found

@@ -167,14 +167,16 @@ class WindowsTask(ScheduledTask):
             if (error.exit_code or 0) & 0xFFFF == _NOT_KEPT:
                 host = self.session.host
                 raise CommandFailed(
-                    f"{host} may keep no passwords, and a job of {account} needs one there: {error.message}",
+                    f"{host} is not allowed to store passwords, but a job that runs as {account} needs one: "
+                    f"{error.message}",
                     exit_code=error.exit_code,
                     remedy=KEEPING,
                 ) from None
             raise CommandFailed(
-                f"the scheduled task {self.name} cannot be made on {self.session.host} for {account}: {error.message}",
+                f"the scheduled task {self.name} cannot be created on {self.session.host} for {account}: "
+                f"{error.message}",
                 exit_code=error.exit_code,
-                remedy=f"see whether the name and the password of {account} are right, and the account is not locked",
+                remedy=f"check the name and password of {account}, and that the account is not locked out",
             ) from None
 
     def run(self) -> None:
@@ -231,8 +233,8 @@ class WindowsTask(ScheduledTask):
             return super().cannot_start(account)
         return CommandFailed(
             f"the scheduled task {self.name} on {self.session.host} does not start{self.last_error()}",
-            remedy=f"see whether {account} may log on as a batch job on the host, whether the service Schedule runs,"
-            " and what the event log Microsoft-Windows-TaskScheduler/Operational says",
+            remedy=f"check whether {account} may log on as a batch job on the host, whether the Schedule service is "
+            "running, and what the event log Microsoft-Windows-TaskScheduler/Operational says",
         )
 
     def _task_arguments(self) -> dict[str, str | bool]:

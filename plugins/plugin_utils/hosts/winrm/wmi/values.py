@@ -74,7 +74,7 @@ def page(answer: Element) -> tuple[list[Instance], str | None]:
     """
     response = next((each for each in answer if local(each) in ("EnumerateResponse", "PullResponse")), None)
     if response is None:
-        raise Unreadable("WMI answered a query in a form that is not known")
+        raise Unreadable("WMI answered a query in an unknown format")
     parts = {local(each): each for each in response}
     context = (
         None if "EndOfSequence" in parts or "EnumerationContext" not in parts else parts["EnumerationContext"].text
