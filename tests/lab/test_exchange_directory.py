@@ -145,7 +145,7 @@ def test_an_address_in_no_domain_of_the_forest_is_told_and_not_taken(
     variables = unwrapped(json.loads(done.stdout))["_meta"]["hostvars"]
     assert variables["fe1"]["ansible_host"] == "fe1.contoso.example"
     assert "ansible_host" not in variables["mbx1"] and variables["mbx1"]["exchange_fqdn"] is None
-    assert "which is in no domain of the forest" in " ".join(done.stderr.split())
+    assert "which is not in a domain of the forest" in " ".join(done.stderr.split())
 
 
 def test_later_versions_go_by_their_cumulative_update(tmp_path: Path) -> None:

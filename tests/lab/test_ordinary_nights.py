@@ -64,7 +64,7 @@ def test_bursts_of_logs_do_not_stop_the_run(tmp_path: Path) -> None:
 
 def test_a_copy_that_stays_behind_fails_the_preflight_check(tmp_path: Path) -> None:
     with bench(estate(members(2), databases={"Staff": {"burst_seconds": 60}}), tmp_path) as lab:
-        assert "14 logs are still to be copied" in check(lab.run("preflight"), "dag_copies", "failed")
+        assert "its copy queue has 14 logs" in check(lab.run("preflight"), "dag_copies", "failed")
 
 
 def test_a_dag_without_any_healthy_content_index_is_updated(tmp_path: Path) -> None:

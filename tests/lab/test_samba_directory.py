@@ -62,7 +62,7 @@ def test_what_each_account_is_told(controller: Controller) -> None:
     for there in range(2):
         found = read("reader")
         assert (found["directory"]["exchange"], found["directory"]["preparation"]) == (False, None)
-        assert "has no Exchange organisation" in found["msg"]
+        assert "has no Exchange organization" in found["msg"]
         if not there:
             controller.add(EXCHANGE, "container")
     install(controller)

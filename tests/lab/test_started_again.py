@@ -148,10 +148,10 @@ def test_nobody_leaves_a_group_while_copies_are_not_well_since_an_update(tmp_pat
         (ill,) = updated()
         # The message does not recommend a run that would be refused before the repair.
         looked = str(lab.run("verify").record["problems"])
-        assert f"DB01\\\\{ill.upper()} -DeleteExistingFiles). Only then start mailops.exchange.apply" in looked, looked
+        assert f"DB01\\\\{ill.upper()} -DeleteExistingFiles). Only then run mailops.exchange.apply" in looked, looked
         second = lab.run()
         assert second.outcome == "refused" and updated() == [ill], told(second)
-        assert f"the copy of DB01 on {ill.upper()} has not been well since its update" in str(second.record["gates"])
+        assert f"the copy of DB01 on {ill.upper()} has been unhealthy since its update" in str(second.record["gates"])
         database.copy_on(ill).lasting = "Healthy"
         third = lab.run()
         assert third.outcome == "done" and len(updated()) == 4, told(third)

@@ -72,7 +72,7 @@ def test_somebody_answers_beside_the_change_record(monkeypatch: pytest.MonkeyPat
     assert path.parent == folder
     assert desk.word() is None
     path.write_bytes(b"it says \xe4 no\n")
-    assert (desk.word() or "").startswith("it reports")
+    assert (desk.word() or "").startswith("it says")
     desk.clear()
     assert desk.word() is None
     desk.clear()

@@ -319,7 +319,7 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
         monkeypatch.undo()
     for there, words in (
         (True, "an Exchange organization without any server"),
-        (False, "has no Exchange organisation"),
+        (False, "has no Exchange organization"),
     ):
         monkeypatch.setattr(doctor.Directory, "servers", lambda self: {})
         monkeypatch.setattr(doctor.Directory, "has_organization", lambda self, there=there: there)

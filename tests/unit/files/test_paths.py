@@ -64,7 +64,7 @@ def test_without_an_inventory_file_only_the_working_folder_is_named(site: Path) 
 
 
 def test_a_full_path_that_is_not_there_names_no_other_place(site: Path) -> None:
-    assert refusal("/none/a.yml", folders(site)).message == f"{SETTING} names /none/a.yml, which is not there"
+    assert refusal("/none/a.yml", folders(site)).message == f"{SETTING} names /none/a.yml, which does not exist"
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_home_variables_and_addresses_are_full_paths(site: Path, monkeypatch: py
 )
 def test_a_path_of_windows_is_called_so(site: Path, written: str) -> None:
     error = refusal(written, folders(site))
-    assert "a path of Windows" in error.message
+    assert "the Windows path" in error.message
     assert "ansible-playbook" in error.remedy
 
 

@@ -62,7 +62,7 @@ def test_a_site_adds_to_the_list(tmp_path: Path) -> None:
     assert load([str(site)]).keys() == load().keys()
     found = dict(of_server(harmful([str(site)]), ["20348.6100", "15.2.2562.61"], [], {}))
     assert found == {
-        "it has KB5140001 and stops its search": "See the update's article.",
+        "it has KB5140001 and stops its search": "See the update's KB article.",
         "it has KB5140009 and loses its time": "Install KB5140010 or a later update; until then restart w32time.",
     }
     site.write_text(SITE.replace("until: 20348.6200", "until: soon"), encoding="utf-8")

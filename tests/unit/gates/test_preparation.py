@@ -39,13 +39,13 @@ def behind(shown: list[Any], groups: list[int] | None = None, site: str = "Rome"
     [
         ([NEW, NEW], [], "Rome", "run", "passed", "prepared for"),
         ([OLD, OLD], [519], "Rome", "run", "information", "the run does it first, on ex1 as"),
-        ([OLD, OLD], [518], "Rome", "run", "failed", "no member of Enterprise Admins"),
+        ([OLD, OLD], [518], "Rome", "run", "failed", "not a member of Enterprise Admins"),
         ([OLD, OLD], None, "Rome", "run", "warning", "is not known"),
-        ([OLD, OLD], [519], "Milan", "run", "failed", "no server of the run is where that can be done"),
-        ([OLD, OLD], [], "Milan", "person", "information", "the run asks a person for it first"),
+        ([OLD, OLD], [519], "Milan", "run", "failed", "no server in this run can do that"),
+        ([OLD, OLD], [], "Milan", "person", "information", "the run first asks you to do it"),
         ([NEW, OLD], [], "Milan", "run", "information", f"waits first until dc2.{HOME} shows it"),
         ([OLD, None], [519], "Rome", "run", "failed", f"dc2.{HOME}: it is silent"),
-        ([NEW, None], [], "Rome", "run", "warning", f"whether dc2.{HOME} shows it is not known: it is silent"),
+        ([NEW, None], [], "Rome", "run", "warning", f"whether dc2.{HOME} shows it is unknown: it is silent"),
     ],
 )
 def test_whether_the_run_can_begin(
@@ -82,8 +82,8 @@ def test_a_forest_without_exchange_is_not_one_that_is_not_prepared() -> None:
     result = judged(given, STATEMENTS)
     for gate in ("directory", "directory_prepared"):
         seen = row(result, gate)
-        assert seen["result"] == "failed" and "has no Exchange organisation" in seen["observed"], seen
-        assert "the forest in which Exchange is" in seen["remedy"]
+        assert seen["result"] == "failed" and "has no Exchange organization" in seen["observed"], seen
+        assert "the Exchange forest" in seen["remedy"]
 
 
 @pytest.mark.parametrize("servers", [{}, {"EX1": {"name": "EX1", "serial_number": ""}}])
@@ -142,6 +142,6 @@ def test_what_a_new_cumulative_update_asks_for_is_stated_once() -> None:
     assert COMMAND in seen["remedy"]
     word = {"gate": "new_update", "who": "A. Rossi", "when": "2026-11-20", "what": "Prepared.", "update": "other-cu"}
     result = judged(given, [*STATEMENTS, word])
-    assert "no statement covers exchange2019-cu16" in row(result, "new_update")["observed"]
+    assert "no confirmation covers exchange2019-cu16" in row(result, "new_update")["observed"]
     result = judged(given, [*STATEMENTS, {**word, "update": "exchange2019-cu16"}])
     assert row(result, "new_update")["result"] == "passed"

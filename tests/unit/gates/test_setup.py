@@ -116,7 +116,7 @@ def test_what_an_edge_transport_server_does_without() -> None:
     [
         ({"script_policy": True}, "Group Policy"),
         ({"event_log_closed": True}, "Application log"),
-        ({"deleted_services": ["MSExchangeRPC"]}, "delete the service MSEx"),
+        ({"deleted_services": ["MSExchangeRPC"]}, "MSExchangeRPC is marked for deletion"),
     ],
 )
 def test_what_one_value_of_the_registry_tells(seen: dict[str, Any], words: str) -> None:
@@ -170,7 +170,7 @@ def test_programs_that_hold_files_but_not_those_of_our_own_setup() -> None:
     given["hosts"]["ex1"]["facts"]["processes"] = ["PowerShell.exe", "mscorsvw.exe"]
     assert closed(given) == {"open_files"}
     given["hosts"]["ex1"]["installations"] = {CU15[0]: {"phase": "running"}}
-    assert closed(given) == set() and "this run goes on with" in said(given, "open_files")
+    assert closed(given) == set() and "this run resumes" in said(given, "open_files")
 
 
 def test_servers_that_are_too_old_for_the_new_version() -> None:
@@ -190,7 +190,7 @@ def test_servers_of_the_run_count_also_where_the_directory_was_not_read() -> Non
     given["hosts"]["old1"] = {**given["hosts"]["ex1"], "exchange": old}
     given["directory"] = None
     assert closed(given) == set()
-    assert said(given, "version_path", "old1").startswith("stays on Exchange 2016. No setup upgrades that in place")
+    assert said(given, "version_path", "old1").startswith("stays on Exchange 2016. It cannot be upgraded in place")
     old |= {"product": "2013", "build": "15.0.1497.48"}
     assert closed(given) == {"coexistence"} and "OLD1 (Exchange 2013)" in said(given, "coexistence", "")
 

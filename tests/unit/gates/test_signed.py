@@ -43,7 +43,7 @@ def test_a_statement_stands_for_a_proof_and_is_kept() -> None:
     found = row(result, "backup_system_state", "mbx1")
     assert found["result"] == "passed"
     assert found["statement"] == [{"who": "A. Rossi", "when": "2026-11-22 20:00", "what": "Image by Acme."}]
-    assert found["observed"] == "stated by A. Rossi, 2026-11-22 20:00: Image by Acme."
+    assert found["observed"] == "confirmed by A. Rossi, 2026-11-22 20:00: Image by Acme."
     # If the log proves it, no statement is needed.
     assert row(result, "backup_system_state", "n1")["statement"] is None
 
@@ -114,16 +114,16 @@ def test_an_override_is_for_its_gate_and_its_hosts() -> None:
 @pytest.mark.parametrize(
     ("given", "words"),
     [
-        (BACKUP | {"gate": "backups"}, "there is no gate 'backups'"),
-        (BACKUP | {"gate": "clock"}, "a statement cannot pass the gate clock"),
+        (BACKUP | {"gate": "backups"}, "there is no preflight check 'backups'"),
+        (BACKUP | {"gate": "clock"}, "the check clock does not accept a confirmation"),
         (BACKUP | {"who": " "}, "who is missing"),
         (BACKUP | {"what": None}, "what is missing"),
-        (BACKUP | {"when": "yesterday"}, "'yesterday' is no date"),
+        (BACKUP | {"when": "yesterday"}, "'yesterday' is not a date"),
         ({key: value for key, value in BACKUP.items() if key != "when"}, "when is missing"),
-        (BACKUP | {"hosts": []}, "hosts is to be a list"),
-        (BACKUP | {"hosts": ["*"]}, "hosts is to be a list"),
+        (BACKUP | {"hosts": []}, "hosts must be a list"),
+        (BACKUP | {"hosts": ["*"]}, "hosts must be a list"),
         (BACKUP | {"host": "n1"}, "host is unknown"),
-        ("backup_databases", "is no mapping"),
+        ("backup_databases", "is not a mapping"),
     ],
 )
 def test_a_statement_that_is_not_complete_is_refused(given: Any, words: str) -> None:
@@ -140,11 +140,11 @@ def test_a_statement_that_is_not_complete_is_refused(given: Any, words: str) -> 
         ({"gate": "clock"}, "reason is missing"),
         ({"gate": "clock", "reason": ""}, "reason is missing"),
         ({"gate": "clock", "reason": True}, "reason is missing"),
-        ({"gate": "all", "reason": "hurry"}, "there is no gate 'all'"),
-        ({"gate": "*", "reason": "hurry"}, "there is no gate '*'"),
+        ({"gate": "all", "reason": "hurry"}, "there is no preflight check 'all'"),
+        ({"gate": "*", "reason": "hurry"}, "there is no preflight check '*'"),
         ({"gate": ["clock"], "reason": "hurry"}, "gate is missing"),
         ({"reason": "hurry"}, "gate is missing"),
-        (True, "is no mapping"),
+        (True, "is not a mapping"),
     ],
 )
 def test_an_override_without_gate_or_reason_is_refused(given: Any, words: str) -> None:
@@ -161,7 +161,7 @@ def test_what_is_no_list_is_refused(given: Any) -> None:
     ):
         with pytest.raises(Refused) as caught:
             read(given)
-        assert caught.value.message == f"{name} is no list" and "gate" in caught.value.remedy
+        assert caught.value.message == f"{name} is not a list" and "gate" in caught.value.remedy
         assert read(None) == []
 
 

@@ -148,7 +148,7 @@ def authentication(hours: float | None, told: str = AUTH) -> Change:
 
 
 MISTAKES: list[tuple[str, str, Change, str]] = [
-    ("in_service", "ex1", asked("Maintenance"), "by no run of this collection: ServerWideOffline is Inactive"),
+    ("in_service", "ex1", asked("Maintenance"), "outside this collection: ServerWideOffline is Inactive"),
     (
         "services_enabled",
         "ex1",
@@ -184,7 +184,7 @@ MISTAKES: list[tuple[str, str, Change, str]] = [
         "remote_shell",
         "",
         lambda given: given["organization"].update(lacking=["Set-MailboxServer"]),
-        "may not use Set-M",
+        "lacks permission for Set-M",
     ),
     ("supported", "ex1", old_and_named, "CU13 no longer receives security updates"),
     ("version_path", "ex1", leaves(product="2019", build="15.2.1544.4", cumulative_update="CU14"), "has CU14"),
@@ -211,13 +211,13 @@ WARNINGS: list[tuple[str, Change, str, str]] = [
     ("certificates", certified(5), "warning", "CN=other expires in 5.0 hours, and it is unknown what uses it"),
     ("certificates", certified(-9000), "passed", "valid for the next 30 days"),
     ("certificates", renewed, "passed", "valid for the next 30 days"),
-    ("certificates", without_web_management, "warning", "its certificate were missing"),
+    ("certificates", without_web_management, "warning", "its certificate is missing"),
     ("certificates", lambda given: server(given).update(unread_certificates=2), "warning", "2 of its certificates"),
     ("certificates", lambda given: server(given).update(certificates=None), "warning", "could not be read"),
-    ("in_service", asked("Functional"), "information", "a setup that failed halfway has left ServerWideOffline"),
+    ("in_service", asked("Functional"), "information", "a failed Setup left ServerWideOffline"),
     ("in_service", asked("HealthAPI"), "warning", "ServerWideOffline by HealthAPI"),
     ("services_enabled", leaves(left_disabled={"pla": "manual"}), "warning", "cannot write its performance logs"),
-    ("services_enabled", stopped("MSExchangeServiceHost"), "warning", "and do not run: MSExchangeServiceHost"),
+    ("services_enabled", stopped("MSExchangeServiceHost"), "warning", "but not running: MSExchangeServiceHost"),
     ("services_enabled", stopped("MSExchangeEdgeSync", start_type="disabled"), "passed", "no update has left"),
 ]
 
@@ -266,7 +266,7 @@ def test_an_open_console_disturbs_older_versions_alone() -> None:
 @pytest.mark.parametrize(
     ("images", "result", "words"),
     [
-        (["setup.exe"], "warning", "browsers update themselves"),
+        (["setup.exe"], "warning", "browser updaters use the same name"),
         (["TiWorker.exe", "TrustedInstaller.exe"], "warning", "Windows is installing updates or features of its own"),
         (["setup.exe", "ExSetup.exe"], "failed", "ExSetup.exe is running"),
         (["msiexec.exe"], "passed", "no other setup"),

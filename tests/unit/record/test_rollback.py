@@ -27,7 +27,7 @@ def gate(id_: str, host: str, result: str, observed: str, overridden: str | None
 
 def test_a_service_pack_cannot_be_uninstalled() -> None:
     text = " ".join(rollback_words([SP2], {SP2["id"]: ["mbx2", "mbx1"]}))
-    assert "There is no uninstall: Exchange Server 2003 Service Pack 2 cannot be removed again from mbx1, mbx2." in text
+    assert "There is no uninstall: Exchange Server 2003 Service Pack 2 cannot be removed from mbx1, mbx2." in text
     for words in ("remove Exchange", "reinstall it", "restore every database", "not checked yet"):
         assert words in text
 
@@ -42,7 +42,7 @@ def test_a_cumulative_update_is_exchange_itself() -> None:
     """Removing it removes the server itself."""
     update = {"id": "exchange2019-cu15", "kind": "cumulative_update", "title": "Exchange 2019 CU15", "product": "2019"}
     text = " ".join(rollback_words([update, FIX]))
-    assert "Exchange 2019 CU15 cannot be removed again" in text and "prepared in Active Directory stays" in text
+    assert "Exchange 2019 CU15 cannot be removed" in text and "Active Directory changes of its Setup remain" in text
     assert "KB912442 can be removed in Control Panel" in text and "not checked yet" in text
 
 
@@ -56,8 +56,8 @@ def test_each_service_pack_is_named_with_its_own_servers() -> None:
     old = {"id": "exchange55-sp4", "kind": "service_pack", "title": "Exchange Server 5.5 Service Pack 4"}
     lines = rollback_words([old, FIX, SP2], {old["id"]: {"old2", "old1"}, SP2["id"]: {"mbx1"}, FIX["id"]: {"mbx1"}})
     assert lines[0] == (
-        "There is no uninstall: Exchange Server 5.5 Service Pack 4 cannot be removed again from old1, old2; "
-        "Exchange Server 2003 Service Pack 2 cannot be removed again from mbx1."
+        "There is no uninstall: Exchange Server 5.5 Service Pack 4 cannot be removed from old1, old2; "
+        "Exchange Server 2003 Service Pack 2 cannot be removed from mbx1."
     )
     assert "Service Pack 4" not in rollback_words([old, SP2], {SP2["id"]: {"mbx1"}})[0]
 
@@ -72,7 +72,7 @@ def test_the_gates_say_where_the_backups_are() -> None:
         {SP2["id"]: ["mbx1"]},
         [
             gate("backup_databases", "mbx1", "passed", "all 4 databases backed up, the oldest 6 h ago"),
-            gate("backup_system_state", "mbx1", "passed", "stated by A. Admin, 2026-11-22: tape 12"),
+            gate("backup_system_state", "mbx1", "passed", "confirmed by A. Admin, 2026-11-22: tape 12"),
             gate("backup_controllers", "dc1", "failed", "no backup", "it is a copy"),
             gate("disk_space", "mbx1", "passed", "enough"),
         ],
@@ -80,7 +80,7 @@ def test_the_gates_say_where_the_backups_are() -> None:
     told = [line for line in lines if line.startswith("Suitable backup")]
     assert told == [
         "Suitable backup, Exchange databases, mbx1: all 4 databases backed up, the oldest 6 h ago.",
-        "Suitable backup, system state of the servers, mbx1: stated by A. Admin, 2026-11-22: tape 12.",
+        "Suitable backup, system state of the servers, mbx1: confirmed by A. Admin, 2026-11-22: tape 12.",
         "Suitable backup, system state of the domain controllers, dc1: not verified, overridden: it is a copy.",
     ]
 
@@ -183,7 +183,7 @@ def test_the_backups_of_what_was_not_upgraded_are_the_way_back(
     assert found["outcome"] == "stopped"
     assert found["due"] == []
     assert "unchanged databases: mail/EVS1." in found["rollback"][0] and "for a rollback" in found["rollback"][0]
-    assert "cannot be removed again from n2." in found["rollback"][1]
+    assert "cannot be removed from n2." in found["rollback"][1]
 
 
 @pytest.mark.parametrize(

@@ -113,7 +113,7 @@ def test_a_member_that_was_not_read_is_left_out_and_told() -> None:
     )
     found = groups.groups(seen, Names(seen))["DAG1"]
     assert (found["members"], found["databases"]) == (["ex1"], {"DB1": {"copies": ["ex1"]}})
-    assert "DAG1 is in the model without EX2, of which this run reads nothing." in not_modelled(seen)
+    assert "DAG1 is in the model without EX2, which this run does not read." in not_modelled(seen)
 
 
 def test_no_secret_and_no_way_to_a_server_goes_along() -> None:

@@ -64,7 +64,7 @@ def test_the_way_to_the_newest_one(product: str, build: str, keys: list[str], ch
     ("product", "build", "keys", "words"),
     [
         ("2019", "15.2.1258.28", ["exchangese-rtm"], "asks for 15.2.1544.0 or later"),
-        ("2019", "15.2.1258.28", ["exchangese-rtm", "exchangese-cu1"], "Name the newest cumulative update"),
+        ("2019", "15.2.1258.28", ["exchangese-rtm", "exchangese-cu1"], "Also specify the newest cumulative update"),
     ],
 )
 def test_a_way_that_begins_with_another_update(product: str, build: str, keys: list[str], words: str) -> None:
@@ -105,7 +105,7 @@ def test_a_setup_that_has_broken_off_goes_on() -> None:
     for build in ("15.2.1544.25", "15.2.1748.10"):
         assert needs("2019", build, "exchange2019-cu15", **broken) == (("exchange2019-cu15",), [])
     chain, problems = needs("2019", "15.2.1748.10", *OCTOBER, **broken)
-    assert "Name that cumulative update" in problems[0]
+    assert "Also specify that cumulative update" in problems[0]
     chain, problems = needs("2019", "15.2.1748.10", "exchange2019-cu15", unfinished_setup="install")
     assert "Setup wizard" in problems[0]
     assert chain
@@ -117,5 +117,5 @@ def test_a_windows_on_which_nobody_looks_is_named() -> None:
     chain, (problem,) = needs("", "", "exchange2016-cu23", installed=False, os=system)
     assert not chain
     assert problem.startswith(
-        "Its Windows (version 6.2, build 9200) is not one on which this collection knows Exchange"
+        "Its Windows (version 6.2, build 9200) is not supported. This collection supports Exchange"
     )
