@@ -295,7 +295,7 @@ def test_a_folder_that_cannot_be_written_leaves_the_summary(site: Path) -> None:
     assert done.returncode == 0
     why = f"it could not be written: {site / 'mailops-exchange-record'} is not a folder"
     last = done.stdout[done.stdout.index("CHANGE RECORD") :]
-    assert "a full backup of all Exchange databases is due" in last
+    assert "full backup due" in last
     assert f"  Record: {why}\n" in last
     # Ansible wraps a warning, even within a long path.
     assert "".join(done.stderr.split()).count("".join(f"The change record: {why}. The run continues.".split())) == 1
@@ -357,7 +357,7 @@ def test_several_servers_keep_their_levels(site: Path) -> None:
     found = record(site)
     assert found["outcome"] == "done"
     assert (found["hosts"]["n1"]["before"]["service_pack"], found["hosts"]["n1"]["after"]["service_pack"]) == (1, 2)
-    assert any(text.startswith("n1: a full backup of all Exchange databases is due") for text in found["due"])
+    assert any(text.startswith("n1: full backup due") for text in found["due"])
 
 
 def test_a_plan_that_goes_on_with_another_keeps_its_digest(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -169,7 +169,7 @@ def test_a_connector_that_is_left_is_due(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("taken_after", [None, 30])
 def test_a_backup_is_due_until_the_event_log_shows_it(tmp_path: Path, taken_after: int | None) -> None:
-    due = "mbx1: a full backup of all Exchange databases is due"
+    due = "mbx1: full backup due of all Exchange databases"
     with bench(complete(server(operator={"takes_backups_after": taken_after})), tmp_path) as lab:
         done = lab.run()
         assert done.outcome == "done", done.record["problems"]

@@ -83,10 +83,7 @@ def test_from_the_installation_to_the_backup(world: Any, session: LabSession) ->
 
     due = act(session, "due")
     assert due["backup"]["missing"] == [PRIV, PUB] and due["changed"] is False
-    assert (
-        "mbx1: a full backup of all Exchange databases is due" in due["due"][0]
-        and "Exchange Server 2003 Service Pack 2" in due["due"][0]
-    )
+    assert "mbx1: full backup due" in due["due"][0] and "Exchange Server 2003 Service Pack 2" in due["due"][0]
     assert act(session, "seen")["changed"] is False
 
     sleep(world, 600)

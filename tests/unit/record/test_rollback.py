@@ -201,7 +201,7 @@ def test_a_new_backup_is_due_when_the_databases_are_upgraded_or_may_be(
 ) -> None:
     found = cluster_run(product, *ends, back=back)
     (text,) = found["due"]
-    assert text.startswith("mail/EVS1 (on n2): a full backup of all Exchange databases is due")
+    assert text.startswith("mail/EVS1 (on n2): full backup due")
     assert ("is unknown" in text) is not sure
     assert "unchanged databases" not in " ".join(found["rollback"])
 

@@ -170,8 +170,7 @@ def words(host: str, found: Mapping[str, Any], title: str, *, old: bool = False)
     lost = "may no longer be usable" if old else "can no longer be restored to this server"
     when = datetime.fromisoformat(found["installed_at"]).strftime("%d %B %Y, %H:%M UTC").lstrip("0")
     text = (
-        f"{host}: a full backup of all Exchange databases is due. {title} was installed on {when}; earlier backups "
-        f"{lost}."
+        f"{host}: full backup due of all Exchange databases. {title} was installed on {when}; earlier backups {lost}."
     )
     if found["missing"]:
         text += f" Not backed up since then: {', '.join(found['missing'])}."
