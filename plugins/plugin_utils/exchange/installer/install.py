@@ -302,7 +302,7 @@ def _conclude(
         error.remedy = _still_running(session, installer)
         if installer.returns_early:
             # Its job has ended, so the next run starts anew once the program has ended.
-            once.report("timed out")
+            once.report("not ended in time")
         raise
     written, lines = once.job.log_since(phrases(installer))
     # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
