@@ -33,35 +33,37 @@ def parser() -> argparse.ArgumentParser:
         one = commands.add_parser(name, help=text, description=text)
         if estate:
             one.add_argument("estate", nargs="?", type=Path, default=EXAMPLE, help="the estate (default: the example)")
-            one.add_argument("--faults", type=Path, help="file with faults that strike meanwhile")
+            one.add_argument("--faults", type=Path, help="file with faults to inject")
         if out:
             folder = Path("build") / "rehearsal"
-            text = "folder for what is written (default: %(default)s)"
+            text = "output folder (default: %(default)s)"
             one.add_argument("--out", type=Path, default=folder, help=text)
         return one
 
-    about = "Run the playbooks against the estate and let the referee judge. What follows -- goes to ansible-playbook."
+    about = "Run the playbooks against the estate and check the rules. Arguments after -- go to ansible-playbook."
     run = command("rehearse", about)
     run.add_argument("--check", action="store_true", help="run the playbooks in check mode")
-    text = "a number, or calm: how the servers answer where the estate does not say it (default: another way each time)"
+    text = "a number, or calm: the simulated network noise, unless the estate sets it (default: random)"
     run.add_argument("--weather", type=_weather, help=text)
-    about = "Play the night of an estate, and again with mishaps. Each has a folder of its own in --out."
+    about = "Rehearse an update, then repeat it with injected faults. Each scenario gets a folder in --out."
     several = command("nights", about)
-    several.add_argument("--mishaps", type=_count, default=0, help="so many mishaps are drawn, each for a night")
-    text = "a gate that the nights go past though it is closed; may be given several times"
+    several.add_argument(
+        "--mishaps", type=_count, default=0, help="number of extra scenarios, each with a random fault"
+    )
+    text = "a failed preflight check to override; can be repeated"
     several.add_argument("--past", action="append", default=[], metavar="GATE", help=text)
-    text = "JSON file with task files of the site by the places at which they run; they are tried in check mode"
+    text = "JSON file with your custom task files by hook; they run in check mode"
     several.add_argument("--hooks", type=Path, help=text)
-    several.add_argument("--seed", type=int, default=1, help="number from which they follow (default: %(default)s)")
-    listen = command("serve", "Only listen, until the process is told to end.")
-    listen.add_argument("--detach", action="store_true", help="go on in the background; return when it listens")
+    several.add_argument("--seed", type=int, default=1, help="seed for the random faults (default: %(default)s)")
+    listen = command("serve", "Serve the estate until the process is stopped.")
+    listen.add_argument("--detach", action="store_true", help="run in the background; return when it is ready")
     listen.add_argument("--ready", type=int, help=argparse.SUPPRESS)
-    about = "Serve what real servers answered, as the doctor has written it down with -e capture=FILE."
+    about = "Replay the responses of real servers that the doctor captured with -e capture=FILE."
     play = command("replay", about, estate=False)
     play.add_argument("capture", type=Path, help="the file")
-    play.add_argument("--detach", action="store_true", help="go on in the background; return when it listens")
+    play.add_argument("--detach", action="store_true", help="run in the background; return when it is ready")
     play.add_argument("--ready", type=int, help=argparse.SUPPRESS)
-    command("stop", "End a detached lab.", estate=False)
+    command("stop", "Stop a detached lab.", estate=False)
     command("check", "Check an estate (and faults) without starting anything.", out=False)
     return top
 
@@ -144,7 +146,7 @@ def _nights(options: argparse.Namespace) -> int:
 def _count(text: str) -> int:
     number = int(text)
     if number < 0:
-        raise argparse.ArgumentTypeError(f"found {text}, expected a number of mishaps from 0")
+        raise argparse.ArgumentTypeError(f"found {text}, expected a number of faults, 0 or more")
     return number
 
 
@@ -161,5 +163,5 @@ def _check(options: argparse.Namespace) -> int:
     hosts, clusters = estate["hosts"], estate["clusters"]
     servers = sum(len(cluster["virtual_servers"]) for cluster in clusters.values())
     counted = f"{len(hosts)} hosts, {len(clusters)} clusters, {servers} virtual servers, {len(faults)} faults"
-    print(f"{options.estate} is good: {counted}; update {', '.join(estate['updates'])}")
+    print(f"{options.estate} is valid: {counted}; update {', '.join(estate['updates'])}")
     return GOOD

@@ -222,6 +222,8 @@ class Faults:
         if on == "mount" and not target:
             raise EstateError(f"{place}: on: expected a database after {on}, for example {on} DB01")
         if on == "answer" and not target:
-            raise EstateError(f"{place}: on: expected who answers after {on}, for example {on} Get-Queue MessageCount")
+            raise EstateError(
+                f"{place}: on: expected the answer's source after {on}, for example {on} Get-Queue MessageCount"
+            )
         settings = {key: value for key, value in row.items() if key not in (tie, "on", "do", "times")}
         return Fault(tie, name, on, target.strip(), do, int(row.get("times", 1)), settings)

@@ -21,8 +21,8 @@ from .yaml_lines import Place, did_you_mean, one_of, shown
 _WHOLE, _PART = ("missing", "refused"), ("missing", "null", "other")
 _PRINTED = ("missing", "refused", "other", "exit")
 _EXAMPLES = (
-    r"who answers, as in Get-Queue MessageCount, Win32_Service State, HKLM\SOFTWARE\Microsoft /v Name, sc.exe or"
-    " ldap rangeUpper"
+    r"the source of an answer, such as Get-Queue MessageCount, Win32_Service State, HKLM\SOFTWARE\Microsoft /v Name,"
+    " sc.exe or ldap rangeUpper"
 )
 #: Roles of servers with a remote shell, and roles of the servers that its cmdlets report on.
 _ASKED, _TOLD = ("mailbox", "client_access"), ("mailbox", "client_access", "edge")
@@ -38,15 +38,15 @@ def check_answer(rules: Rules, fault: dict[str, Any], here: Place, about: str, d
     elif source.lower().endswith(".exe"):
         load()
         programs = [f"{program}.exe" for program in PROGRAMS]
-        good = rules.known(place, about.lower(), programs, "answer and a program of Windows alone")
+        good = rules.known(place, about.lower(), programs, "answer followed by only a Windows program")
         allowed = _PRINTED
     else:
         good = _answers(rules, fault["host"], here, source, part)
     if good and do not in allowed:
         what = f"{part} alone" if part else f"the whole answer of {source}"
-        rules.wrong((*here, "do"), f"found {shown(do)}, expected what can befall {what}: {one_of(allowed)}")
+        rules.wrong((*here, "do"), f"found {shown(do)}, expected a fault that applies to {what}: {one_of(allowed)}")
     elif good and "value" in fault and do != "other":
-        rules.wrong((*here, "value"), "is what is answered with do: other; expected nothing here")
+        rules.wrong((*here, "value"), "is only used with do: other; expected nothing here")
 
 
 def _is_key(rules: Rules, place: Place, source: str) -> bool:
@@ -76,10 +76,10 @@ def _answers(rules: Rules, host: str, here: Place, source: str, part: str) -> bo
         today = [each for each in hosts if hosts[each]["build"] and hosts[each]["role"] in _TOLD]
         machines = today if any(hosts[each]["role"] in _ASKED for each in today) else []
     if host not in machines:
-        rules.wrong((*here, "host"), f"{name} tells nothing of {host}; expected {one_of(machines)}")
+        rules.wrong((*here, "host"), f"{name} returns nothing about {host}; expected {one_of(machines)}")
         return False
     if part and part.lower() not in {each.lower() for each in known[name]}:
-        text = f"{name} does not answer with {shown(part)}; expected {one_of(known[name])}"
+        text = f"{name} does not return {shown(part)}; expected {one_of(known[name])}"
         rules.wrong((*here, "on"), text + did_you_mean(part, known[name]))
         return False
     return True

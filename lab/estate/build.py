@@ -280,7 +280,7 @@ class _ClusterBuilder:
         cluster = self._cluster
         node = self._world.hosts[owner].computer_name if owner else next(iter(cluster.nodes))
         if name in cluster.groups or node not in cluster.nodes:
-            raise EstateError(f"clusters.{cluster.name}: group {name} is there twice, or its owner is no node")
+            raise EstateError(f"clusters.{cluster.name}: group {name} appears twice, or its owner is not a node")
         cluster.groups[name] = Group(self._guid(), name, node, cluster)
         return cluster.groups[name]
 

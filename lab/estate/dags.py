@@ -108,11 +108,11 @@ def check_dags(rules: Rules) -> None:
         mounted = [each for each in holds if each["mounted"]]
         recovery = sum(each["recovery"] for each in mounted)
         if recovery > 1:
-            text = f"holds {recovery} mounted recovery databases; expected one, and mounted: false for the others"
+            text = f"has {recovery} mounted recovery databases; expected one, and mounted: false for the others"
             rules.wrong(("hosts", name), text)
         number = len(mounted) - recovery
         if number > _STANDARD and host["edition"] == "standard":
-            text = f"holds {number} databases with the standard edition; expected at most {_STANDARD}, or enterprise"
+            text = f"has {number} databases with the standard edition; expected at most {_STANDARD}, or enterprise"
             rules.wrong(("hosts", name), text)
 
 
@@ -139,7 +139,7 @@ def _check_members(rules: Rules, name: str) -> bool:
         if not rules.known(place, member, estate["hosts"], "a host") or not _check_mailbox(rules, place, member):
             continue
         if estate["hosts"][member]["dag"] != name:
-            text = f"{member} is a member of {estate['hosts'][member]['dag']} already; expected each host in one group"
+            text = f"{member} is already a member of {estate['hosts'][member]['dag']}; expected each host in one DAG"
             rules.wrong(place, text)
     if len(rules.problems) > before:
         return False
@@ -147,9 +147,9 @@ def _check_members(rules: Rules, name: str) -> bool:
         found = sorted({str(estate["hosts"][member][key]) for member in dag["members"]})
         if len(found) > 1:
             rules.wrong((*here, "members"), f"found {one_of(found)} together; expected the same {what} on all members")
-    rules.known((*here, "core"), dag["core"], dag["members"], "a member of the group")
+    rules.known((*here, "core"), dag["core"], dag["members"], "a member of the DAG")
     if dag["witness"] in dag["members"]:
-        rules.wrong((*here, "witness"), f"{dag['witness']} is a member; expected a server outside the group")
+        rules.wrong((*here, "witness"), f"{dag['witness']} is a member; expected a server outside the DAG")
     return len(rules.problems) == before
 
 
@@ -158,7 +158,7 @@ def _check_databases(rules: Rules, name: str) -> None:
     for title, database in _databases(rules.estate, name).items():
         here: Place = ("dags", name, "databases", title)
         for index, holder in enumerate(database["copies"]):
-            rules.known((*here, "copies", index), holder, members, "a member of the group")
+            rules.known((*here, "copies", index), holder, members, "a member of the DAG")
         if database["recovery"] and len(database["copies"]) > 1:
             text = f"found {len(database['copies'])} copies of a recovery database, which has none; expected one member"
             rules.wrong((*here, "copies"), text)
@@ -171,5 +171,5 @@ def _check_databases(rules: Rules, name: str) -> None:
             rules.wrong((*here, "failed_indexes"), "only Exchange 2013 and 2016 have content indexes; expected nothing")
         state = database["states"].get(database["active"], "Healthy")
         if state != "Healthy":
-            text = f"the active copy is {state}; expected this of another one, or nothing here"
+            text = f"the active copy is {state}; expected this state on a passive copy, or nothing here"
             rules.wrong((*here, "states", database["active"]), text)

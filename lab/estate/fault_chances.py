@@ -69,7 +69,7 @@ class Chances:
         if fault["do"] == "services_disabled" and not today:
             self._rules.wrong((*here, "do"), "only Exchange 2013 and later has that; expected exit, hang or crash")
         elif fault["do"] == "file_in_use" and not seen:
-            self._rules.wrong((*here, "do"), "no update of this host minds that; expected exit, hang or crash")
+            self._rules.wrong((*here, "do"), "that affects no update of this host; expected exit, hang or crash")
         elif "at" in fault:
             self._stage(fault, here, today)
 
@@ -103,11 +103,11 @@ class Chances:
     def _shell(self, fault: dict[str, Any], here: Place, about: str) -> None:
         roles = ("mailbox", "client_access")
         having = [name for name, host in self._estate["hosts"].items() if host["role"] in roles]
-        self._one_of(fault, here, having, "has no remote shell of Exchange")
+        self._one_of(fault, here, having, "has no Exchange Management Shell")
 
     def _method(self, fault: dict[str, Any], here: Place, about: str) -> None:
         having = [name for name, host in self._estate["hosts"].items() if host["os"] in TODAY]
-        self._one_of(fault, here, having, "is not asked by WMI over WinRM")
+        self._one_of(fault, here, having, "is not queried with WMI over WinRM")
 
     def _copy(self, fault: dict[str, Any], here: Place, about: str) -> None:
         having = [name for name, host in self._estate["hosts"].items() if host["os"] in TODAY]
@@ -115,7 +115,7 @@ class Chances:
 
     def _cluster_service(self, fault: dict[str, Any], here: Place, about: str) -> None:
         nodes = [name for name, host in self._estate["hosts"].items() if host["cluster"]]
-        self._one_of(fault, here, nodes, "is no node of a cluster")
+        self._one_of(fault, here, nodes, "is not a cluster node")
 
     def _one_of(self, fault: dict[str, Any], here: Place, names: Iterable[str], why: str) -> None:
         known = list(names)
@@ -142,7 +142,7 @@ class Chances:
     def _move_group(self, fault: dict[str, Any], here: Place, about: str) -> None:
         nodes = self._estate["clusters"][fault["cluster"]]["nodes"]
         if len(nodes) < 2:
-            text = f"{fault['cluster']} has one node, so that nothing is moved; expected a cluster with several"
+            text = f"{fault['cluster']} has one node, so nothing is moved; expected a cluster with several"
             self._rules.wrong((*here, "cluster"), text)
 
     def _upgrade(self, fault: dict[str, Any], here: Place, about: str) -> None:
@@ -154,7 +154,7 @@ class Chances:
     def _move_database(self, fault: dict[str, Any], here: Place, about: str) -> None:
         movable = [name for name in copies_of(self._estate) if name in _databases(self._estate, fault["dag"])]
         if about not in movable:
-            text = f"{about} has one copy, so that it is never moved; expected {one_of(movable)}"
+            text = f"{about} has one copy, so it is never moved; expected {one_of(movable)}"
             self._rules.wrong((*here, "on"), text)
 
 

@@ -59,24 +59,24 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
         if not rules.known((*here, "host"), fault["host"], machines, "a host"):
             return None
     elif kind in ("cluster", "dag"):
-        what = "a cluster" if kind == "cluster" else "a database availability group"
+        what = "a cluster" if kind == "cluster" else "a DAG"
         if not rules.known((*here, kind), fault[kind], estate[f"{kind}s"], what):
             return None
     moment = fault["on"].partition(" ")[0]
     about = fault["on"].removeprefix(moment).strip()
     moments: dict[str, list[str]] = limits()["faults"][kind]
-    if not rules.known((*here, "on"), moment, moments, f"a moment of a {kind}"):
+    if not rules.known((*here, "on"), moment, moments, f"an event of a {kind}"):
         return None
     # YAML reads the word null as None.
     do = "null" if fault["do"] is None else fault["do"]
-    if not rules.known((*here, "do"), do, moments[moment], f"what can happen on {moment}"):
+    if not rules.known((*here, "do"), do, moments[moment], f"a fault that can occur on {moment}"):
         return None
     if moment == "answer":
         check_answer(rules, fault, here, about, do)
     else:
         for key in ("value", "after"):
             if key in fault:
-                rules.wrong((*here, key), "is for odd answers alone; expected nothing here")
+                rules.wrong((*here, key), "is only used with on: answer; expected nothing here")
     if moment == "call" and not (about.isdecimal() and int(about) > 0):
         rules.wrong((*here, "on"), f"found {shown(fault['on'])}, expected call and a number from 1, such as call 17")
     elif moment == "shell" and not re.fullmatch(r"call [1-9]\d*", about):
@@ -90,7 +90,7 @@ def _check_fault(rules: Rules, fault: dict[str, Any], here: Place) -> tuple[str,
     elif moment == "mount":
         rules.known((*here, "on"), about, databases_of(estate, fault["host"]), "mount and a database of the host")
     elif kind == "dag":
-        rules.known((*here, "on"), about, estate["dags"][fault["dag"]]["databases"], "move and a database of the group")
+        rules.known((*here, "on"), about, estate["dags"][fault["dag"]]["databases"], "move and a database of the DAG")
     elif moment in ("move", "upgrade", "online") or (moment == "mail" and kind == "cluster"):
         groups = list(estate["clusters"][fault["cluster"]]["virtual_servers"])
         if moment in ("move", "online"):

@@ -79,7 +79,7 @@ def measure(text: str, loader: Any, limit: Limit) -> None:
             named[anchor] = parts - before, deepest - len(around)
         elif isinstance(event, yaml.AliasEvent):
             if any(event.anchor == each[0] for each in around):
-                raise OverLimit(event, "contains itself; expected a structure without a circle of aliases")
+                raise OverLimit(event, "contains itself; expected a structure without circular aliases")
             more, levels = named.get(event.anchor or "", (1, 0))
             parts, deepest = parts + more, deepest + levels
         elif isinstance(event, yaml.ScalarEvent):
@@ -94,4 +94,4 @@ def measure(text: str, loader: Any, limit: Limit) -> None:
             raise OverLimit(event, f"is nested too deeply; expected at most {LEVELS} levels")
         if parts > limit.parts:
             most = f"{limit.parts:,} keys and values"
-            raise OverLimit(event, f"has too many parts; expected at most {most}, with all that aliases stand for")
+            raise OverLimit(event, f"is too large; expected at most {most}, with aliases expanded")

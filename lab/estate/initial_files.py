@@ -40,7 +40,7 @@ def check_files(rules: Rules, name: str) -> None:
     for path, left in files.items():
         place = (*here, path)
         if left["lines"] is not None and left["link"] is not None:
-            rules.wrong(place, "is a text and a link at once; expected lines or link")
+            rules.wrong(place, "is both a text file and a link; expected lines or link")
         if left["link"] is not None and host["os"] == "nt4":
             rules.wrong((*place, "link"), "Windows NT 4.0 has no links to folders; expected another system, or no link")
         if (left["owner"] or "").casefold() in administrators:
@@ -48,7 +48,7 @@ def check_files(rules: Rules, name: str) -> None:
             rules.wrong((*place, "owner"), text)
         above = next((text for text in texts if path.casefold().startswith(f"{text}\\")), None)
         if above:
-            rules.wrong(place, f"is in {shown(above)}, which is a text; expected a folder above it")
+            rules.wrong(place, f"is in {shown(above)}, which is a text file; expected a folder above it")
 
 
 def place_files(host: Host, files: dict[str, dict[str, Any]]) -> None:
@@ -57,7 +57,7 @@ def place_files(host: Host, files: dict[str, dict[str, Any]]) -> None:
         try:
             _place(host, path.rstrip("\\"), files[path])
         except Win32Error as problem:
-            text = f"hosts.{host.name}.files.{path}: cannot be there beside what Windows has (error {problem.code})"
+            text = f"hosts.{host.name}.files.{path}: conflicts with a Windows file or folder (error {problem.code})"
             raise EstateError(text) from problem
 
 

@@ -71,7 +71,7 @@ def _check_top(rules: Rules) -> None:
     for index, key in enumerate(estate["prerequisites"]):
         rules.known(("prerequisites", index), key, tuple(packages_of(estate)), "the key of an update")
     if estate["logon"] == "typed" and (estate["accounts"].get("exsetup") or {}).get("not_given"):
-        text = "with logon: typed the account of the connection runs setup, and is always given; expected one of both"
+        text = "with logon: typed the connection account runs Setup and is always set; expected only one of the two"
         rules.wrong(("accounts", "exsetup", "not_given"), text)
     if "auth_certificate" in rules.document.data and not any(h["build"] for h in estate["hosts"].values()):
         rules.wrong(("auth_certificate",), "no server has one; expected it with Exchange 2013 or later only")
@@ -92,17 +92,17 @@ def _check_top(rules: Rules) -> None:
         place = ("directory_connector", "host")
         connector = estate["directory_connector"]["host"]
         if rules.known(place, connector, estate["hosts"], "a host") and estate["hosts"][connector]["product"] == "5.5":
-            rules.wrong(place, "Exchange 5.5 brings no Active Directory Connector; expected a host with 2000 or 2003")
+            rules.wrong(place, "Exchange 5.5 has no Active Directory Connector; expected a host with 2000 or 2003")
     where: dict[str, str] = {}
     for organization, members in estate["organizations"].items():
         for index, host in enumerate(members):
             here: Place = ("organizations", organization, index)
             if rules.known(here, host, estate["hosts"], "a host") and host in where:
-                rules.wrong(here, f"{host} is also in {where[host]}; expected each host in one organisation")
+                rules.wrong(here, f"{host} is also in {where[host]}; expected each host in one organization")
             where.setdefault(host, organization)
     for host in estate["hosts"]:
         if host not in where:
-            rules.wrong(("organizations",), f"{host} is in none; expected each host in one organisation")
+            rules.wrong(("organizations",), f"{host} is in none; expected each host in one organization")
 
 
 def _check_routes(rules: Rules) -> None:
@@ -110,10 +110,10 @@ def _check_routes(rules: Rules) -> None:
     hosts = rules.estate["hosts"]
     mailbox = {name: host["site"] for name, host in hosts.items() if host["build"] and host["role"] == "mailbox"}
     for index, site in enumerate(rules.estate["hub_sites"]):
-        rules.known(("hub_sites", index), site, {*mailbox.values()}, "the site of a Mailbox server since Exchange 2013")
+        rules.known(("hub_sites", index), site, {*mailbox.values()}, "the site of a Mailbox server (2013 or later)")
     for name, sources in rules.estate["send_connectors"].items():
         for index, source in enumerate(sources):
-            rules.known(("send_connectors", name, index), source, mailbox, "a Mailbox server since Exchange 2013")
+            rules.known(("send_connectors", name, index), source, mailbox, "a Mailbox server (2013 or later)")
 
 
 def _check_settings(rules: Rules) -> None:
@@ -123,7 +123,7 @@ def _check_settings(rules: Rules) -> None:
     for here, settings in places:
         for setting in settings:
             if setting in REACHING or setting.startswith(REACHING_TOO):
-                text = "leads to a server, an account or a file of the site, and the lab has its own"
+                text = "refers to one of your servers, accounts or files, but the lab uses its own"
                 rules.wrong((*here, setting), f"{text}; expected nothing here")
 
 
@@ -136,7 +136,7 @@ def _check_system(rules: Rules, here: Place, machine: dict[str, Any]) -> None:
     if machine["channel"] == "winrm" and system["channel"] != "winrm":
         rules.wrong((*here, "channel"), f"{system['title']} has no WinRM; expected rpc")
     if machine["channel"] not in system.get("channels", ("winrm", "rpc")):
-        rules.wrong((*here, "channel"), f"{system['title']} speaks no SMB 1; expected winrm")
+        rules.wrong((*here, "channel"), f"{system['title']} does not support SMB 1; expected winrm")
 
 
 def _check_host(rules: Rules, name: str) -> None:
@@ -167,7 +167,7 @@ def _check_host(rules: Rules, name: str) -> None:
     cluster = host["cluster"]
     if not cluster:
         if host["node_state"] is not None and not host["dag"]:
-            rules.wrong((*here, "node_state"), f"{name} is no node of a cluster; expected nothing here")
+            rules.wrong((*here, "node_state"), f"{name} is not a cluster node; expected nothing here")
         return
     if not rules.known((*here, "cluster"), cluster, rules.estate["clusters"], "a cluster described under clusters"):
         return
@@ -175,10 +175,10 @@ def _check_host(rules: Rules, name: str) -> None:
         text = f"{name} is not among the nodes of {cluster}; expected it in clusters.{cluster}.nodes"
         rules.wrong((*here, "cluster"), text)
     if host["edition"] in ("standard", "small_business"):
-        text = f"the {host['edition'].replace('_', ' ')} edition does not cluster; expected enterprise"
+        text = f"the {host['edition'].replace('_', ' ')} edition does not support clustering; expected enterprise"
         rules.wrong((*here, "edition"), text)
     if host["role"] == "front_end":
-        rules.wrong((*here, "role"), "a cluster node is no front-end; expected back_end")
+        rules.wrong((*here, "role"), "a cluster node cannot be a front-end; expected back_end")
 
 
 def _check_today(rules: Rules, name: str) -> None:
@@ -214,22 +214,22 @@ def _check_today(rules: Rules, name: str) -> None:
                 rules.wrong((*here, key), f"found {shown(key)} with {title}; expected it with 2013 or later only")
         return
     if not host["build"].startswith(f"{today['version']}."):
-        text = f"{host['build']} is no build of {title}; expected one that begins with {today['version']}"
+        text = f"{host['build']} is not a build of {title}; expected one that begins with {today['version']}"
         rules.wrong((*here, "build"), text)
     if host["poison_messages"] and host["role"] not in ("mailbox", "edge"):
         rules.wrong((*here, "poison_messages"), f"a server with the role {host['role']} has no queues; expected 0")
     for key, lacks in (
-        ("protocols", "answers no clients over the web"),
-        ("health_sets", "tells nobody of its health"),
+        ("protocols", "serves no web clients"),
+        ("health_sets", "reports no health sets"),
         ("inactive_components", "has no such components"),
     ):
         if host[key] and host["role"] not in ("mailbox", "client_access"):
             text = f"a machine with the role {host['role']} {lacks}; expected nothing here"
             rules.wrong((*here, key), text)
     if host["subscribed"] and host["role"] != "edge":
-        rules.wrong((*here, "subscribed"), "only Edge Transport servers are; expected role: edge beside it")
+        rules.wrong((*here, "subscribed"), "only Edge Transport servers subscribe; expected role: edge as well")
     if host["cluster"]:
-        rules.wrong((*here, "cluster"), f"{title} is no node of such a cluster; expected nothing here")
+        rules.wrong((*here, "cluster"), f"{title} does not support this kind of cluster; expected nothing here")
     known = [row["name"] for row in service_rows(host["product"], host["role"])] if host["role"] in roles else []
     for service in host["start_types"]:
         rules.known((*here, "start_types", service), service, [*known, *host["services"]], "a service of the host")
@@ -245,7 +245,7 @@ def _check_tools(rules: Rules, name: str) -> None:
     host = rules.estate["hosts"][name]
     for key in ("components", "internet_facing", "load_balanced", "move_now", "max_active"):
         if host["role"] == TOOLS and host[key]:
-            text = f"found {shown(key)} with role: {TOOLS}, which serves nobody; expected a server beside it"
+            text = f"found {shown(key)} with role: {TOOLS}, which is not a server role; expected a server as well"
             rules.wrong(("hosts", name, key), text)
 
 
@@ -259,7 +259,7 @@ def _check_edge(rules: Rules, name: str) -> None:
         return
     for key in ("queue_minutes", "filtered_token"):
         if host[key]:
-            rules.wrong((*here, key), "only Edge Transport servers have it; expected role: edge beside it")
+            rules.wrong((*here, key), "only Edge Transport servers have it; expected role: edge as well")
 
 
 def _check_55(rules: Rules, name: str) -> None:
@@ -275,7 +275,7 @@ def _check_55(rules: Rules, name: str) -> None:
         if rules.known(here, other, hosts, "a host") and hosts[other]["product"] != "5.5":
             rules.wrong(here, f"{other} has Exchange {hosts[other]['product']}; expected a server with 5.5")
     if host.get("suite_service_pack") and (host["edition"], host["product"]) != ("small_business", "2000"):
-        text = "only Small Business Server 2000 has it; expected edition: small_business and os: 2000 beside it"
+        text = "only Small Business Server 2000 has it; expected edition: small_business and os: 2000 as well"
         rules.wrong(("hosts", name, "suite_service_pack"), text)
 
 
@@ -286,13 +286,13 @@ def _check_balanced(rules: Rules, name: str) -> None:
     if not host["load_balanced"]:
         return
     if host["role"] == "back_end":
-        rules.wrong((*here, "load_balanced"), "only front-ends are load-balanced; expected role: front_end beside it")
+        rules.wrong((*here, "load_balanced"), "only front-ends are load-balanced; expected role: front_end as well")
     if host["product"] in products() and host["balancer"] == "nlb":
-        rules.wrong((*here, "balancer"), "the lab plays nlb on older Windows only; expected hardware or none")
+        rules.wrong((*here, "balancer"), "the lab simulates nlb on older Windows only; expected hardware or none")
     mates = [n for n, other in rules.estate["hosts"].items() if other["load_balanced"] == host["load_balanced"]]
     first = rules.estate["hosts"][mates[0]]["balancer"]
     if host["balancer"] != first:
-        text = f"found {shown(host['balancer'])}, expected {first}, as {mates[0]} of the same set has it"
+        text = f"found {shown(host['balancer'])}, expected {first}, as on {mates[0]} in the same pool"
         rules.wrong((*here, "balancer"), text)
 
 
@@ -311,7 +311,7 @@ def _check_cluster(rules: Rules, name: str) -> None:
             good = False
         elif estate["hosts"][node]["cluster"] != name:
             other = estate["hosts"][node]["cluster"]
-            rules.wrong(place, f"{node} is a node of {other} already; expected each host in one cluster")
+            rules.wrong(place, f"{node} is already a node of {other}; expected each host in one cluster")
             good = False
     if not good:
         return
@@ -325,7 +325,7 @@ def _check_cluster(rules: Rules, name: str) -> None:
     if len(nodes) > 2 and any(host["product"] == "5.5" for host in hosts):
         rules.wrong((*here, "nodes"), f"{len(nodes)} nodes; expected at most 2 with Exchange 5.5")
     if len({host["organization"] for host in hosts}) > 1:
-        rules.wrong((*here, "nodes"), "the nodes are in different organisations; expected one for the whole cluster")
+        rules.wrong((*here, "nodes"), "the nodes are in different organizations; expected one for the whole cluster")
     rules.known((*here, "quorum", "owner"), cluster["quorum"]["owner"], nodes, "a node of the cluster")
     for group, settings in cluster["other_groups"].items():
         place = (*here, "other_groups", group, "owner")
@@ -339,7 +339,7 @@ def _check_cluster(rules: Rules, name: str) -> None:
         owners += [((*here, kind, group, "owner"), settings["owner"]) for group, settings in cluster[kind].items()]
     for place, owner in owners:
         if owner in nodes and estate["hosts"][owner]["node_state"] == "down":
-            rules.wrong(place, f"{owner} is down; expected a node that is up, nothing can be owned by this one")
+            rules.wrong(place, f"{owner} is down; expected a node that is up, because an owner must be running")
     _check_virtual_servers(rules, name)
 
 

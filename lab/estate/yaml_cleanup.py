@@ -52,9 +52,7 @@ def _readable(number: int, line: bytes) -> bytes:
         line.decode("utf-8")
     except UnicodeDecodeError as error:
         if not line.lstrip().startswith(b"#"):
-            raise YamlMistake(
-                number, "is no UTF-8 text but of an old code page; expected a file saved as UTF-8"
-            ) from error
+            raise YamlMistake(number, "uses a legacy code page, not UTF-8; expected a file saved as UTF-8") from error
         return b"#"
     return line
 
@@ -71,7 +69,7 @@ def _without_tabs(text: str) -> str:
             readings.setdefault(repr(yaml.load(expanded, Loader=yaml.BaseLoader)), expanded)
     if len(readings) > 1:
         number = next(number for number, line in enumerate(text.split("\n"), 1) if "\t" in line)
-        raise YamlMistake(number, "holds a tab, which may stand for two, four or eight blanks; expected blanks")
+        raise YamlMistake(number, "contains a tab, whose width is ambiguous; expected spaces")
     return next(iter(readings.values()), text.expandtabs(2))
 
 
@@ -79,9 +77,9 @@ def find_mistake(node: yaml.ScalarNode) -> str | None:
     """Return a mistake in how a text is written that YAML accepts, or None if there is none."""
     value = str(node.value)
     if node.style == '"' and any(unicodedata.category(character) == "Cc" for character in value):
-        return f"holds a control character, made of a backslash in double quotes; {SINGLE}"
+        return f"contains a control character, caused by a backslash in double quotes; {SINGLE}"
     if node.style is None and len(value) > 1 and value[0] in QUOTES and value[-1] in QUOTES + '"':
-        return f"stands in typographic quotation marks, which YAML takes for a part of it; expected '{value[1:-1]}'"
+        return f"is in typographic quotation marks, which YAML treats as part of the value; expected '{value[1:-1]}'"
     return None
 
 
@@ -92,9 +90,9 @@ def explain(error: yaml.MarkedYAMLError, text: str) -> tuple[int, str]:
     number = mark.line if mark else 0
     line = text.split("\n")[number]
     if line.lstrip().startswith("```"):
-        return number + 1, "belongs to a Markdown page and not to the file; expected no such line"
+        return number + 1, "is Markdown, not YAML; expected no such line"
     if quoted and "\\" in line:
-        return number + 1, f"holds a backslash in double quotes; {SINGLE}"
+        return number + 1, f"contains a backslash in double quotes; {SINGLE}"
     if any(character in QUOTES for character in line):
-        return number + 1, "holds typographic quotation marks; expected ' or \""
+        return number + 1, "contains typographic quotation marks; expected ' or \""
     return number + 1, f"is not valid YAML: {error.problem or error}"

@@ -136,7 +136,7 @@ def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str]
         for key, value in node.value:
             line = key.start_mark.line + 1
             if not isinstance(key, yaml.ScalarNode):
-                problems.append(f"{document.path}:{line}: {dotted(place)}: a key must be a text")
+                problems.append(f"{document.path}:{line}: {dotted(place)}: a key must be a string")
                 continue
             if key.tag == "tag:yaml.org,2002:merge":
                 _walk(value, place, document, problems)
@@ -144,7 +144,7 @@ def _walk(node: yaml.Node, place: Place, document: Document, problems: list[str]
             key.tag = "tag:yaml.org,2002:str"
             here = (*place, key.value)
             if key.value in seen:
-                text = f"is written twice (first in line {seen[key.value]}); expected each name once"
+                text = f"appears twice (first on line {seen[key.value]}); expected each name once"
                 problems.append(f"{document.path}:{line}: {dotted(here)}: {text}")
             seen[key.value] = line
             document.lines[here] = line
@@ -223,7 +223,7 @@ def _explain(error: ValidationError) -> Iterator[tuple[Place, str]]:
         yield place, f"is empty; expected at least one entry{_note(described)}"
     elif rule == "uniqueItems" and isinstance(found, list):
         twice = next((item for index, item in enumerate(found) if item in found[:index]), None)
-        yield place, f"names {shown(twice)} twice; expected each entry once"
+        yield place, f"lists {shown(twice)} twice; expected each entry once"
     elif rule in ("minimum", "exclusiveMinimum"):
         word = "at least" if rule == "minimum" else "more than"
         yield place, f"found {shown(found)}, expected {word} {limit}{_note(described)}"

@@ -29,7 +29,9 @@ def find_secrets(world: World, out: Path) -> list[Violation]:
     for host, place, content in _places(world, out):
         for account in world.accounts.values():
             if account.password and any(form in content for form in _forms(account.password)):
-                found.append(Violation(world.clock.time, host, 10, f"the password of {account.name} lies in {place}"))
+                found.append(
+                    Violation(world.clock.time, host, 10, f"the password of {account.name} is exposed in {place}")
+                )
     return found
 
 

@@ -193,7 +193,7 @@ class Referee:
         """Check rule 6. The estate lists overridden gates, as the lab does not see the run's settings."""
         overridden = (self._world.estate.get("gates") or {}).get("overridden") or []
         if package.get("altered") and "package" not in overridden:
-            self._judge(host, 6, f"{package['key']} starts from a package that is not the one of the catalogue")
+            self._judge(host, 6, f"{package['key']} starts from a package that does not match the catalog")
         for kind, what in self._world.backups.missing(host, BACKUP_AGE):
             if f"backup_{kind}" not in overridden:
                 self._judge(host, 6, f"{package['key']} starts: {what}")
@@ -263,9 +263,7 @@ class Referee:
             if not host.up or host.installing or not host.settled:
                 continue
             if watched.restart_due:
-                what = (
-                    "a service pack was installed in a session of Terminal Services, and the server was not restarted"
-                )
+                what = "a service pack was installed in a Terminal Services session, and the server was not restarted"
                 found.append(Violation(self._now, host.name, 8, what))
             left = watched.services.left(unfinished=unfinished(host))
             found += [Violation(self._now, host.name, 7, what) for what in left]
@@ -293,8 +291,8 @@ class Referee:
         named = "pending-restart" in self._world.estate.get("without_package", ())
         waits = named and host.pending_restart and host.more.restart_mark != "left_over"
         if not (self._hosts[host.name].restart_asked or waits):
-            self._judge(host, 8, f"a {what} is ordered that no installer asked for")
-        self._take_out(host, f"a {what} is ordered")
+            self._judge(host, 8, f"a {what} is requested that no installer required")
+        self._take_out(host, f"a {what} is requested")
 
     def _on_shutdown_aborted(self, host: Host) -> None:
         if host.node is not None and host.node.member:

@@ -57,7 +57,7 @@ class Referee55:
         hosts = [node.host for node in group.cluster.nodes.values()]
         packs = [package for package in mine if package["kind"] == "service_pack"]
         if not any(package["kind"] == "hotfix" for package in mine):
-            return "no hotfix asks for it"
+            return "no hotfix requires it"
         if not all(has_update(host, package) for host in hosts for package in packs):
             return "a service pack is not on every node yet"
         if any(resource.state in _WORKING for resource in resources_of(group)):
@@ -71,7 +71,7 @@ class Referee55:
 
     def _on_shutdown(self, facts: dict[str, Any]) -> None:
         if facts["cause"] == "command":
-            self._active(facts["host"], "a shutdown is ordered")
+            self._active(facts["host"], "a shutdown is requested")
 
     def _active(self, host: Host, what: str) -> None:
         group = group_of(host.cluster)

@@ -109,7 +109,7 @@ class DagReferee:
                 # If a database cannot be mounted, the run is not to blame. The final state shows it.
                 away = away and database.server not in database.failed
                 if away and not database.moving and watched.dag.holds(watched.dag.server(database.server)):
-                    yield watched.hosts[database.server].name, f"{database.name} is still away"
+                    yield watched.hosts[database.server].name, f"{database.name} is still unavailable"
 
     def left(self) -> Iterator[tuple[str, str]]:
         """Yield availability groups that differ from their initial state, each with the difference.
@@ -122,12 +122,12 @@ class DagReferee:
             dag, hosts = watched.dag, watched.hosts.values()
             if dag.moves_home_every != watched.homecoming:
                 before, now = (_often(each) for each in (watched.homecoming, dag.moves_home_every))
-                yield name, f"databases go home by themselves {now}, it was {before}"
+                yield name, f"automatic failback runs {now}, but ran {before}"
             for member, host in watched.hosts.items():
                 # A crash may restart a member at any moment, and a run cannot know that.
                 stale = dag.moves_home_every == watched.homecoming != dag.interval_of(member)
                 if stale and host.up and not self._mishap:
-                    yield host.name, f"its Replication service moves databases home {_often(dag.interval_of(member))}"
+                    yield host.name, f"its Replication service fails databases back {_often(dag.interval_of(member))}"
             complete = all(has(host, package) for package in self._world.updates for host in hosts)
             # No server shows that it is through with an update without a package, but the group is held until all are.
             complete = complete and not self._world.estate.get("without_package")
@@ -209,7 +209,7 @@ class DagReferee:
 
     def _on_shutdown(self, facts: dict[str, Any]) -> None:
         if facts["cause"] in _BY_HAND:
-            self._goes(facts["host"], "a restart is ordered")
+            self._goes(facts["host"], "a restart is requested")
 
     def _on_service(self, facts: dict[str, Any]) -> None:
         host, service = facts["host"], facts["service"]
@@ -239,7 +239,7 @@ class DagReferee:
             gone, watched.out = out - watched.out, out
             for name in sorted(gone):
                 if watched.hosts[name].name not in self._stopped:
-                    self._leaves(watched, name, "it is taken out of service")
+                    self._leaves(watched, name, "it enters maintenance mode")
 
     def _held(self, watched: _Watched, name: str) -> bool:
         """Return whether a member was put into maintenance, or its node is paused."""
@@ -259,16 +259,16 @@ class DagReferee:
         ]
         if away and at_once != "most" and len(away) >= at_once:
             for other in away:
-                self._judge(host, 12, f"{why} while {other} of the same group is out of service")
+                self._judge(host, 12, f"{why} while {other} of the same DAG is unavailable")
         elif away:
             self._several(watched, name, away, operator.get("copies_left"), why)
         if len(watched.hosts) > 1 and not self._world.failover[dag.name].has_quorum(without=host):
-            self._judge(host, 12, f"{why}, and the cluster of {dag.name} loses its majority without it")
+            self._judge(host, 12, f"{why}, and the cluster of {dag.name} loses quorum without it")
         for database in (each for each in dag.databases if each.serves):
             own = database.copy_on(name)
             others = [copy for copy in database.copies if copy is not own]
             if own and others and not any(self._able(watched, database, copy) for copy in others):
-                self._judge(host, 12, f"{why}, and {database.name} has no other copy that can serve")
+                self._judge(host, 12, f"{why}, and {database.name} has no other usable copy")
 
     def _several(self, watched: _Watched, name: str, away: list[str], wanted: int | None, why: str) -> None:
         """Check what must hold in addition if a member leaves while others are out of service."""
@@ -276,7 +276,9 @@ class DagReferee:
         members = len(watched.hosts) - len(watched.dead)
         votes = members + int(dag.witness is not None and len(watched.hosts) % 2 == 0)
         if 2 * (votes - len(out) - 1) <= votes:
-            self._judge(host, 12, f"{why} beside {', '.join(away)}, and {dag.name} cannot lose one more vote")
+            self._judge(
+                host, 12, f"{why} at the same time as {', '.join(away)}, and {dag.name} cannot lose one more vote"
+            )
         for database in (each for each in dag.databases if each.serves and len(each.copies) > 1):
             if not any(copy.server in out for copy in database.copies):
                 continue
@@ -288,7 +290,11 @@ class DagReferee:
             least = max(1, wanted) if wanted is not None else 1 + (len(meant) > 2)
             left = [copy for copy in database.copies if copy.server not in out and self._able(watched, database, copy)]
             if len(left) < least:
-                self._judge(host, 12, f"{why} beside {', '.join(away)}, and {database.name} keeps {len(left)} copies")
+                self._judge(
+                    host,
+                    12,
+                    f"{why} at the same time as {', '.join(away)}, and {database.name} keeps {len(left)} copies",
+                )
 
     def _able(self, watched: _Watched, database: Database, copy: Copy) -> bool:
         if copy.server in watched.out or not watched.dag.serves(database, copy):
@@ -307,7 +313,7 @@ class DagReferee:
         host: Host = facts["host"]
         database = next(e for e in self._groups[facts["dag"]].dag.databases if e.name == facts["database"])
         if facts["cause"] == "failover" and host.name in self._stopped and len(database.copies) > 1:
-            self._judge(host, 13, f"{database.name} is away: its server was stopped while it was active there")
+            self._judge(host, 13, f"{database.name} is unavailable: its server was stopped while it was active there")
 
     def _on_database_back(self, facts: dict[str, Any]) -> None:
         outages = self.outages.get(f"{facts['dag']}/{facts['database']}")

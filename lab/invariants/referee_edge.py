@@ -44,7 +44,7 @@ class EdgeReferee:
             key, transport = facts["package"]["key"], host.more.edge
             self._waiting[host.name] = transport.messages
             if transport.takes_mail:
-                self._judge(host, 11, f"{key} starts while the transport takes mail")
+                self._judge(host, 11, f"{key} starts while transport accepts mail")
 
     def left(self) -> Iterator[tuple[str, str]]:
         """Yield servers that differ from their initial state, each with the difference."""
@@ -66,7 +66,7 @@ class EdgeReferee:
         site = self._site(host)
         others = [edge for other, edge in self._servers() if other is not host and self._site(other) == site]
         if others and not any(edge.takes_mail for edge in others):
-            self._judge(host, 12, f"it takes no more mail, and no other server of {site} takes any")
+            self._judge(host, 12, f"it stops accepting mail, and no other server in {site} accepts any")
 
     def _site(self, host: Host) -> str:
         return str(self._world.estate["hosts"][host.name]["site"])

@@ -113,10 +113,13 @@ class TodayReferee:
             cluster = cluster_of(watched.host)
             apart = {PAUSED} if cluster and cluster.state(watched.host) == DOWN else frozenset()
             for restriction in sorted(now - watched.found - apart):
-                yield name, f"{restriction}, and was not so before"
+                yield name, f"{restriction}, which was not the case before"
             runs = watched.host.service_running("MSExchangeTransport")
             if runs and watched.server.state(_TRANSPORT) == ACTIVE and not watched.server.takes_mail:
-                yield name, "transport takes no mail, though nobody asks for that: its service has not restarted since"
+                yield (
+                    name,
+                    "transport accepts no mail, although it is set to Active: its service has not restarted since",
+                )
         yield from self.dags.left()
 
     def final(self, host: Host) -> dict[str, Any]:
@@ -139,14 +142,14 @@ class TodayReferee:
             return
         server, package = self._servers[host.name].server, update["key"]
         if CALLS in server.known and server.state(CALLS) == ACTIVE:
-            self._judge(host, 11, f"{package} starts while the server takes telephone calls")
+            self._judge(host, 11, f"{package} starts while the server accepts phone calls")
         if host.role == "client_access":
             if update["product"] != "windows":
                 self._after_mailbox_servers(host, server, update)
         elif server.state(_TRANSPORT) == ACTIVE:
             self._judge(host, 11, f"{package} starts while the transport is not drained")
         elif server.takes_mail:
-            self._judge(host, 11, f"{package} starts while the transport takes mail: it has not restarted since")
+            self._judge(host, 11, f"{package} starts while transport accepts mail: it has not restarted since")
         if server.state(_WIDE) == ACTIVE:
             self._judge(host, 11, f"{package} starts while the server is in service")
 
@@ -182,5 +185,5 @@ class TodayReferee:
         for watched in self._servers.values():
             gone = lifted(watched.found, watched.now())
             for restriction in sorted(gone - watched.lifted):
-                self._judge(watched.host, 14, f"what somebody else had set is lifted: {restriction}")
+                self._judge(watched.host, 14, f"a restriction that somebody else set was removed: {restriction}")
             watched.lifted |= gone

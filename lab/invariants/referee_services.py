@@ -76,19 +76,19 @@ class WatchedServices:
             now = _settings(services[name])
             for what, before in found.settings.items():
                 if now[what] != before:
-                    yield f"the {what} of {name} is {now[what]}, it was {before}"
+                    yield f"the {what} of {name} is {now[what]}, but was {before}"
             if found.runs and services[name].state == "paused":
                 yield f"the service {name} is paused"
         for name, found in sorted(self.found.items()):
             due = found.runs and name in services and name not in self.start_failed
             if due and services[name].state == "stopped" and (name in self.stopped or not (found.moves or unfinished)):
-                yield f"the service {name} was stopped and does not run"
+                yield f"the service {name} was stopped and not restarted"
         for name in sorted(self.started):
             known = self.found.get(name)
             stood = known is not None and not known.runs and not known.moves
             # A service that another one depends on is started with it.
             if stood and self.host.service_running(name) and not manager.running_dependents(name):
-                yield f"the service {name} runs, it did not before"
+                yield f"the service {name} is running, but was not before"
 
     def down(self) -> list[str]:
         """Return services that were running and are not now, except those that end by themselves."""

@@ -97,9 +97,9 @@ class SetReferee:
         host, name = member.host, member.balanced.name
         if kind == "installer_started" and (member.in_rotation or member.state == "draining"):
             how = "is in the rotation" if member.in_rotation else "still has connections"
-            self._judge(host, 1, f"{facts['package']['key']} starts while the front-end {how} of the set {name}")
+            self._judge(host, 1, f"{facts['package']['key']} starts while the front-end {how} of the pool {name}")
         elif kind == "rotation" and member.in_rotation and host.installing and member.cause != "crash":
-            self._judge(host, 1, f"the front-end joins the set {name} while {host.installing[0]} is being installed")
+            self._judge(host, 1, f"the front-end joins the pool {name} while {host.installing[0]} is being installed")
 
     def _leaving(self, member: Member) -> None:
         """Judge a member that leaves while another one is out, if the set is updated one member after the other."""
@@ -110,7 +110,7 @@ class SetReferee:
         ]
         together = any(each.host.product in ("5.5", "2003") for each in member.balanced.members)
         if out and not together and member.cause == "command" and member.state == "draining":
-            what = f"it leaves the set {member.balanced.name} while {', '.join(out)} is out of it"
+            what = f"it leaves the pool {member.balanced.name} while {', '.join(out)} is out of it"
             self._judge(member.host, 17, what)
 
     def _mixed(self, member: Member) -> None:
@@ -118,7 +118,7 @@ class SetReferee:
         watched = self._sets[member.balanced.name]
         mixture = self._mixture(member.balanced)
         if mixture and not watched.mixed and member.cause != "crash":
-            what = f"{' and '.join(mixture)} of the set {member.balanced.name} serve users with different versions"
+            what = f"{' and '.join(mixture)} of the pool {member.balanced.name} serve users with different versions"
             self._judge(member.host, 1, what)
         watched.mixed = bool(mixture)
 

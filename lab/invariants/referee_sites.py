@@ -63,12 +63,12 @@ class SiteReferee:
     def _services(self, name: str, estate: dict[str, Any]) -> Iterator[str]:
         """Yield what a server does together with others."""
         site = estate["hosts"][name]["site"]
-        yield "the organisation"
+        yield "the organization"
         yield f"the site {site}"
         if site in estate["hub_sites"]:
             yield "the hub sites"
         if any(host["internet_facing"] and host["site"] == site for host in estate["hosts"].values()):
-            yield "the sites that are reached from the internet"
+            yield "the internet-facing sites"
         yield from (f"the Send connector {each}" for each, hosts in estate["send_connectors"].items() if name in hosts)
 
     def _leaves(self, name: str, others: set[str]) -> None:
@@ -77,13 +77,17 @@ class SiteReferee:
         alone = {other: self._servers[other].site for other in sorted(others) if self._stands_alone(other)}
         if self._stands_alone(name) and alone:
             if site in alone.values():
-                self._judge(host, 12, f"it is taken out of service beside {', '.join(alone)}, also in {site}")
+                self._judge(
+                    host, 12, f"it enters maintenance mode at the same time as {', '.join(alone)}, also in {site}"
+                )
             elif at_once != "most" and len({*alone.values()}) >= at_once:
-                self._judge(host, 12, f"it is taken out of service beside {', '.join(alone)}, in another site")
+                self._judge(
+                    host, 12, f"it enters maintenance mode at the same time as {', '.join(alone)}, in another site"
+                )
         for service, servers in self._shared.items() if at_once != 1 else ():
             living = {each for each in servers if each in others or self._world.hosts[each].up}
             if name in living and len(living) > 1 and living <= {name, *others}:
-                self._judge(host, 12, f"it is taken out of service, and no other server of {service} is left")
+                self._judge(host, 12, f"it enters maintenance mode, and no other server of {service} is left")
 
     def _stands_alone(self, name: str) -> bool:
         group = self._world.estate["hosts"][name]["dag"]

@@ -18,7 +18,7 @@ ACTIVE = "Active"
 PAUSED = "its node is paused"
 #: Requester with which setup takes components offline. If setup fails halfway they stay so, and may be brought back.
 _OF_SETUP = " for Functional"
-_OF_ITS_SITE, _BLOCKED = "it takes over databases of its own site alone", "its activation is blocked"
+_OF_ITS_SITE, _BLOCKED = "its activation is limited to its own site", "its activation is blocked"
 _POLICIES = {"IntrasiteOnly": _OF_ITS_SITE, "Blocked": _BLOCKED}
 _SUSPENDED = ("Suspended", "FailedAndSuspended")
 
@@ -34,9 +34,9 @@ def restrictions(organization: Organization, server: Server, host: Host) -> froz
     if server.activation_policy in _POLICIES:
         found.add(_POLICIES[server.activation_policy])
     if server.move_now:
-        found.add("it gives its databases away")
+        found.add("it is set to move its active databases off")
     if server.max_active is not None:
-        found.add(f"it may have {server.max_active} active databases")
+        found.add(f"it is limited to {server.max_active} active databases")
     # A dismounted database counts for its original server, wherever it was moved since.
     homes = (each for each in organization.databases if each.home.server == server.name)
     found |= {f"{database.name} is dismounted" for database in homes if database.dismounted}

@@ -37,7 +37,7 @@ def _lines(name: str, found: State, now: State, after: State) -> Iterator[str]:
             yield f"{group} of {name} is {_groups(now)[group]['state']}"
     for database in found.get("databases", {}):
         if _away(after, name, database):
-            yield f"{database} of {name} is mounted nowhere"
+            yield f"{database} of {name} is not mounted on any server"
     yield from (f"{member} is paused in {name}" for member in now.get("paused", []) if member not in found["paused"])
 
 
@@ -50,7 +50,7 @@ def _of_host(name: str, found: State, now: State) -> Iterator[str]:
         more = f" and {len(services) - _NAMED} more" if len(services) > _NAMED else ""
         yield f"{name}: {', '.join(services[:_NAMED])}{more} not running"
     if held := [each for each in now.get("components", {}) if each not in found.get("components", {})]:
-        yield f"{name} is out of service ({', '.join(held)})"
+        yield f"{name} is in maintenance mode ({', '.join(held)})"
     if lost := [each for each in now.get("databases_down", []) if each not in found.get("databases_down", [])]:
         yield f"{name}: {', '.join(lost)} not mounted"
 

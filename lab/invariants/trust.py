@@ -78,7 +78,7 @@ def _written_by_others(host: Host, path: str) -> str:
         entry = lineage[length - 1]
         name = "\\".join(path.split("\\")[:length])
         if rights.rights_of(lineage[:length], files.system).owner not in _TRUSTED:
-            return f"{name} belongs to somebody without rights"
+            return f"{name} is owned by a non-administrator"
         if entry.link:
             return f"{name} is a link"
         wanted = _CHANGE if not entry.is_dir else _ADD if ours else _REPLACE | rights.DELETE_CHILD

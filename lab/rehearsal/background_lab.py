@@ -40,7 +40,7 @@ def claimed(folder: Path) -> Iterator[None]:
         folder.mkdir(parents=True, exist_ok=True)
         opened = path.open("a+", encoding="ascii")
     except OSError as error:
-        raise InUse(f"{folder}: {error.strerror}; expected a folder that can be written to") from error
+        raise InUse(f"{folder}: {error.strerror}; expected a writable folder") from error
     with opened as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -82,7 +82,7 @@ def serve(estate: Path, out: Path, faults: Path | None, ready: int | None = None
                 write_files(lab, out)
                 lab.world.weather = chosen(loaded)
                 RunningTasks(out).watch(lab.world)
-                print(f"The lab listens. Inventory: {out / INVENTORY}", flush=True)
+                print(f"The lab is listening. Inventory: {out / INVENTORY}", flush=True)
                 if ready is not None:
                     os.write(ready, b"ready")
                     os.close(ready)
@@ -134,7 +134,7 @@ def detach(out: Path, command: list[str]) -> int:
     # If the child ends early, the pipe closes without data.
     with os.fdopen(reading, "rb") as pipe:
         if pipe.read(5) == b"ready":
-            print(f"The lab listens as process {child.pid}. Inventory: {out / INVENTORY}")
+            print(f"The lab is listening as process {child.pid}. Inventory: {out / INVENTORY}")
             return GOOD
     print((out / LOG_FILE).read_text(encoding="utf-8"), file=sys.stderr)
     return STOPPED
@@ -153,5 +153,5 @@ def stop(out: Path) -> int:
         if running(out) is None:
             return GOOD
         time.sleep(0.02)
-    print(f"The lab (process {pid}) does not end.", file=sys.stderr)
+    print(f"The lab (process {pid}) did not stop.", file=sys.stderr)
     return STOPPED

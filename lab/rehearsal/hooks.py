@@ -36,7 +36,7 @@ def _tried(place: str, file: str, notes: Path) -> dict[str, Any]:
     why = "{{ ansible_failed_result.msg | default('a task has failed') | regex_replace('\\s+', ' ') }}"
     note = {"path": str(notes), "line": f"{place}, {file}: {why}", "create": True, "mode": "0600"}
     return {
-        "name": "Try the site's own tasks, without their effects",
+        "name": "Try the custom tasks without making changes",
         "block": [
             {
                 "name": f"Run {Path(file).name} in check mode",
@@ -46,7 +46,7 @@ def _tried(place: str, file: str, notes: Path) -> dict[str, Any]:
         ],
         "rescue": [
             {
-                "name": "Note that they cannot be tried so",
+                "name": "Record that they cannot run in check mode",
                 "ansible.builtin.lineinfile": note,
                 "delegate_to": "localhost",
                 "check_mode": False,

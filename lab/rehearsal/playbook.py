@@ -44,7 +44,7 @@ def find_ansible() -> Path:
         return beside
     found = shutil.which("ansible-playbook")
     if not found:
-        raise NoAnsible(f"ansible-playbook is neither beside {sys.executable} nor on the PATH; install ansible-core")
+        raise NoAnsible(f"ansible-playbook is neither next to {sys.executable} nor on the PATH; install ansible-core")
     return Path(found)
 
 

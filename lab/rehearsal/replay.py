@@ -175,9 +175,9 @@ def _account(name: str) -> str:
 def told(book: Book) -> str:
     """Return the final report on requests without an answer."""
     if not book.unanswered:
-        return "Every question had an answer in the capture."
+        return "Every request had a response in the capture."
     lines = [f"  {question}" for question in sorted(book.unanswered)]
-    return "\n".join([f"{len(lines)} questions had no answer in the capture:", *lines])
+    return "\n".join([f"{len(lines)} requests had no response in the capture:", *lines])
 
 
 def replay(capture: Path, out: Path, ready: int | None = None) -> int:
@@ -193,7 +193,7 @@ def replay(capture: Path, out: Path, ready: int | None = None) -> int:
                 signal.signal(number, lambda *unused: ended.set())
             with Replay(book) as played:
                 played.write_files(out)
-                print(f"The capture is played back. Inventory: {out / INVENTORY}", flush=True)
+                print(f"The capture is being replayed. Inventory: {out / INVENTORY}", flush=True)
                 if ready is not None:
                     os.write(ready, b"ready")
                     os.close(ready)

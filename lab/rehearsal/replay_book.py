@@ -42,7 +42,7 @@ class Book:
     def __init__(self, content: Mapping[str, Any]) -> None:
         """Check and index the content of a capture. Raises ValueError, with the reason, if it is none."""
         if not isinstance(content, Mapping) or not isinstance(content.get("capture"), int):
-            raise ValueError("the key capture is missing; expected a file that the doctor has written")
+            raise ValueError("the key capture is missing; expected a capture written by the doctor")
         if content["capture"] > VERSION:
             raise ValueError(f"it has version {content['capture']}; expected {VERSION}: use a newer release")
         answers = content.get("answers") or []
@@ -171,10 +171,10 @@ def read(path: Path) -> Book:
     except file_limits.OverLimit as error:
         raise EstateError(f"{path}:{error.line}: {error}") from error
     except OSError as error:
-        raise EstateError(f"{path}: {error.strerror}; expected a file that the doctor has written") from error
+        raise EstateError(f"{path}: {error.strerror}; expected a capture written by the doctor") from error
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise EstateError(f"{path}: {' '.join(str(error).split())}; expected YAML") from error
     except ValueError as error:
         raise EstateError(f"{path}: {error}") from error
     except (TypeError, LookupError, AttributeError) as error:
-        raise EstateError(f"{path}: a value has the wrong type; expected a file that the doctor has written") from error
+        raise EstateError(f"{path}: a value has the wrong type; expected a capture written by the doctor") from error

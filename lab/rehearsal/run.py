@@ -155,7 +155,7 @@ def _run(request: Request, lab: Lab, playbook: Playbook, out: Path, say: Say) ->
     arguments = [*password, *(["--check"] if request.check else []), *request.extra]
     lab.world.referee.run_started()
     if playbook.run(out / INVENTORY, arguments):
-        say("An injected fault has killed the playbook. It is rerun.")
+        say("An injected fault killed the playbook. Rerunning it.")
         (out / RECORD).unlink(missing_ok=True)
         lab.world.referee.run_started()
         playbook.run(out / INVENTORY, arguments)

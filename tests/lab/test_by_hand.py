@@ -50,7 +50,12 @@ def problem(run: Ended) -> str:
     ("faults", "n2", "said", "remedy"),
     [
         ([C1037B44], {}, "c1037b44", "Open Cluster Administrator on that node itself"),
-        ([], {"reinstall_needed": True}, "80071395 The command to upgrade", "Its service pack is due again then"),
+        (
+            [],
+            {"reinstall_needed": True},
+            "80071395 The command to upgrade",
+            "The next run then reinstalls the service pack",
+        ),
     ],
 )
 @pytest.mark.rehearsals(2)
@@ -81,7 +86,9 @@ def test_somebody_is_paged_once_for_each_hand(tmp_path: Path) -> None:
         run = lab.run()
         assert run.outcome == "done", problem(run)
         pages = [line for line in run.said if "PAGE" in line]
-        assert pages == ["n2: PAGE N2, upgrade the virtual server EVS1: There is no mail on EVS1 until this is done."]
+        assert pages == [
+            "n2: PAGE N2, upgrade the virtual server EVS1: Mail on EVS1 is unavailable until this is done."
+        ]
         upgrades = [step for step in run.record["steps"] if step["step"] == "upgrade_virtual_server"]
         assert [(step["changed"], step["status"]) for step in upgrades] == [(True, "ok")]
 

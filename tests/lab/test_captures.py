@@ -71,7 +71,7 @@ def replaying(folder: Path, capture: Path, *, whole: bool = False) -> Iterator[R
         stop = [*lab, "stop", "--out", str(out)]
         said = subprocess.run(stop, cwd=ROOT, check=True, timeout=LIMIT, capture_output=True, text=True).stdout
     assert "in the capture" in said
-    assert not whole or said == "Every question had an answer in the capture.\n"
+    assert not whole or said == "Every request had a response in the capture.\n"
 
 
 def gates(run: Run) -> set[tuple[str, str]]:

@@ -38,7 +38,7 @@ def test_one_member_is_restarted_while_the_others_serve(tmp_path: Path, member: 
         assert not run.record["problems"], problems(run)
         assert any("shutdown" in call["call"] for call in run.calls if call["host"] == member)
         # That rule is for updates, but this restart was requested by an operator.
-        after = final(lab, but="a restart is ordered that no installer asked for")
+        after = final(lab, but="a restart is requested that no installer required")
         # Another member now owns the core group, which does not matter.
         before["DAG1"]["core_owner"] = after["DAG1"]["core_owner"]
         assert after == before

@@ -192,7 +192,7 @@ record("done")
     assert rehearse(request, say) == 0
     assert time.monotonic() - began < 20
     assert len((request.out / "runs").read_text().splitlines()) == 2
-    assert any("It is rerun" in line for line in lines)
+    assert any("Rerunning it" in line for line in lines)
     first = int((request.out / "worker0").read_text())
     stat = Path(f"/proc/{first}/stat")
     assert not stat.exists() or stat.read_text().rpartition(")")[2].split()[0] == "Z"

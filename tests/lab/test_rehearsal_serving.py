@@ -87,7 +87,7 @@ def test_serving_in_the_foreground(tmp_path: Path, number: signal.Signals) -> No
     command = [sys.executable, "-m", "lab", "serve", str(tmp_path / "my.yml"), "--out", str(tmp_path / "out")]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
-        assert "The lab listens" in process.stdout.readline()
+        assert "The lab is listening" in process.stdout.readline()
         assert answers(tmp_path / "out") == 401
         process.send_signal(number)
         assert process.wait(20) == 0
@@ -133,6 +133,4 @@ def test_a_folder_that_cannot_be_one(tmp_path: Path, capsys: pytest.CaptureFixtu
     (tmp_path / "file").write_text("")
     for command in (["rehearse"], ["serve"], ["serve", "--detach"]):
         assert main([*command, "--out", str(tmp_path / "file")]) == 2
-        assert (
-            capsys.readouterr().err == f"{tmp_path / 'file'}: File exists; expected a folder that can be written to\n"
-        )
+        assert capsys.readouterr().err == f"{tmp_path / 'file'}: File exists; expected a writable folder\n"

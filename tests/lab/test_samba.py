@@ -219,7 +219,7 @@ def test_clock_and_boot_time(session: RpcSession) -> None:
 def test_no_restart_where_the_account_may_not(session: RpcSession) -> None:
     with pytest.raises(CommandFailed, match="access is denied") as raised:
         session.restart(30, "test")
-    assert "right to shut the host down" in raised.value.remedy
+    assert "right Force shutdown from a remote system" in raised.value.remedy
 
 
 # ---- files -------------------------------------------------------------------------------------------------------

@@ -206,7 +206,7 @@ def test_what_cannot_be_copied(server: Samba, package: Path) -> None:
         opened(server).put_file(str(package), "Q:\\x")
     with pytest.raises(Refused, match="control node"):
         opened(server).put_file(f"{package}.gone", REMOTE)
-    with pytest.raises(Refused, match="no full path"):
+    with pytest.raises(Refused, match="not a full path"):
         opened(server).put_file(str(package), "x")
     with pytest.raises(ReadOnlyViolation):
         opened(server, read_only=True).put_file(str(package), REMOTE)

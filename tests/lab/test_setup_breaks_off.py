@@ -110,7 +110,7 @@ def test_a_server_whose_setup_has_completed_has_to_be_given_back(tmp_path: Path)
         found = violations(lab)
         components = ("HubTransport is Draining for Maintenance", "HighAvailability is Inactive for Maintenance")
         for left in (*components, "its activation is blocked"):
-            assert f"{left}, and was not so before" in found
+            assert f"{left}, which was not the case before" in found
 
 
 def test_a_run_that_is_killed_in_the_midst(tmp_path: Path) -> None:

@@ -37,11 +37,11 @@ def watch(event: str, details: tuple[Any, ...]) -> None:
         address = details[1]
         # The address of a Unix socket is a text.
         if isinstance(address, tuple) and not is_here(address[0]):
-            raise ConnectionRefusedError(f"a rehearsal does not leave this machine: {address[0]}")
+            raise ConnectionRefusedError(f"a rehearsal cannot connect outside this machine: {address[0]}")
     elif event in _LOOKING_UP:
         host = details[0][0] if isinstance(details[0], tuple) else details[0]
         if not is_here(host):
-            raise socket.gaierror(socket.EAI_NONAME, f"a rehearsal does not leave this machine: {host}")
+            raise socket.gaierror(socket.EAI_NONAME, f"a rehearsal cannot connect outside this machine: {host}")
 
 
 class CallbackModule(CallbackBase):

@@ -105,5 +105,5 @@ def test_the_model_has_the_same_volumes() -> None:
 
 
 def test_a_volume_is_mounted_in_a_folder_of_its_own() -> None:
-    with pytest.raises(EstateError, match=r"ex1: free_mb: C:\\WINDOWS is there already; expected a folder in which"):
+    with pytest.raises(EstateError, match=r"ex1: free_mb: C:\\WINDOWS already exists; expected a folder that is a"):
         make_world(estate(free_mb={r"C:\WINDOWS": 5}))

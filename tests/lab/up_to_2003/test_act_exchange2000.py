@@ -74,7 +74,7 @@ def test_a_move_waits_for_the_databases_however_long_they_take() -> None:
     assert result["after"] == {"owner": "N2", "state": "online"}
     assert [event["event"] for event in result["events"]] == ["offline", "moved", "online"]
     assert result["events"][-1]["at"] - result["events"][0]["at"] > 60 * 60
-    assert any("EVS1 is still coming online: a store that is new to its databases" in line for line in said)
+    assert any("EVS1 is still coming online: an updated store upgrades its databases" in line for line in said)
     assert any("waiting for moving EVS1 from N1 to N2" in line for line in said)
     assert seen == {"owner": "N2", "state": "online", "version": {"service_pack": 3, "build": 6249}}
 
@@ -85,7 +85,7 @@ def test_the_service_of_a_node_is_not_stopped_beside_a_hotfix_whose_name_is_cut(
     with lab_of(**cluster()) as lab, opened(lab, "n2") as session:
         with lab.world.clock.lock:
             lab.world.hosts["n2"].spawn(package, "CONTOSO\\exsetup", "interactive")
-        with pytest.raises(Refused, match=r"an installer runs on this node: Exchange2000-KB\.exe"):
+        with pytest.raises(Refused, match=r"an installer is running on this node: Exchange2000-KB\.exe"):
             stop_cluster_service(session, 600, [package])
 
 
@@ -135,7 +135,7 @@ def test_an_upgrade_that_fails_leaves_mail_online_and_is_explained() -> None:
             ):
                 move_group(session, "EVS1", "N2", 14400)
             assert raised.value.details["trouble"]["id"] == "resource_upgrade_failed"
-            assert "account of the Cluster service" in raised.value.remedy
+            assert "Cluster service account" in raised.value.remedy
             assert "Exchange Full Administrator" in raised.value.remedy
             assert [event["event"] for event in raised.value.details["events"]] == ["offline", "online"]
             # Nothing needs to be restored, and the next attempt works.
@@ -159,9 +159,9 @@ def test_brought_online_on_an_updated_node_it_upgrades_itself_too() -> None:
 
 def test_a_virtual_server_whose_level_the_directory_does_not_show_is_not_verified() -> None:
     with lab_of(**cluster()) as lab, opened(lab, "n1") as session:
-        with pytest.raises(CommandFailed, match="the directory does not show it at the level of Exchange 2000"):
+        with pytest.raises(CommandFailed, match="Active Directory does not show it upgraded to Exchange 2000"):
             verify(session, "EVS1", load()[SP3], Shown(lab), owner="N1", timeout=60)
-        with pytest.raises(Refused, match="without the directory"):
+        with pytest.raises(Refused, match="without Active Directory"):
             verify(session, "EVS1", load()[SP3], None, owner="N1", timeout=60)
         # A hotfix does not upgrade virtual servers, so there is only owner and state to check.
         seen = verify(session, "EVS1", load()["exchange2000-kb870540"], None, owner="N1", timeout=60)

@@ -116,7 +116,7 @@ def test_what_may_not(key: str, here: str, own: dict[str, Any] | None, peers: li
 def test_a_cluster_without_a_group_of_exchange_55() -> None:
     other = view()
     other["resources"]["SA"]["type"] = "Microsoft Exchange System Attendant"
-    assert "no group of Exchange 5.5" in against(SP4, "N1", other, peer("N2", cluster=other))
+    assert "no Exchange 5.5 group" in against(SP4, "N1", other, peer("N2", cluster=other))
 
 
 @given(

@@ -116,7 +116,7 @@ def test_what_waits_for_its_upgrade_is_not_brought_online_when_a_turn_fails(tmp_
     with cluster(tmp_path, updates, nodes, servers, in_use) as lab:
         run = lab.run()
         assert run.outcome == "stopped"
-        assert "no suitable node is known" in words(run)
+        assert "no suitable node was found" in words(run)
         assert lab.run().outcome == "done"
         assert lab.world.referee.report()["final"]["mail"]["EVS1"]["state"] == "online"
 

@@ -193,7 +193,7 @@ def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offl
         # setup.
         end(lab.lab, "Update.exe", "n1")
         lab.settle()
-        assert any("has ended and left it so" in problem["what"] for problem in lab.run().record["problems"])
+        assert any("left it that way" in problem["what"] for problem in lab.run().record["problems"])
         on_host(lab.lab, 'cluster group "Exchange" /on /wait:900', "n1")
         told = lab.run()
         assert (told.outcome, group(lab)) == ("stopped", ("N1", "online"))

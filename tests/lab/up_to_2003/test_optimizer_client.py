@@ -79,10 +79,10 @@ def test_a_site_gives_the_whole_answer() -> None:
         ({"users": 6}, "users is 6"),
         ({"org_users": "many"}, "org_users is 'many'"),
         ({"limit_memory": 0}, "limit_memory is 0"),
-        ({"server_type": ["postman"]}, "server_type names 'postman'"),
+        ({"server_type": ["postman"]}, "server_type contains 'postman'"),
         ({"speed": 1}, "speed is not one of its settings"),
         ({"answer_file": "Users=1"}, r"no section \[Perfwiz\]"),
-        ({"answer_file": "[Perfwiz]", "users": 1}, "both given"),
+        ({"answer_file": "[Perfwiz]", "users": 1}, "both an answer file and individual settings"),
     ],
 )
 def test_settings_that_mean_nothing(settings: dict[str, Any], message: str) -> None:
@@ -174,7 +174,7 @@ def test_the_export_and_what_differs_from_it(values: tuning.Values, others: tuni
 
 @pytest.mark.parametrize("text", ["", "[]", "{}", '{"values": {"A": {"b": 5}}}'])
 def test_an_export_that_is_none(text: str) -> None:
-    with pytest.raises(Unreadable, match=r"tuning\.json does not hold"):
+    with pytest.raises(Unreadable, match=r"tuning\.json does not contain"):
         tuning.parse_export(text, "tuning.json")
 
 
@@ -205,7 +205,7 @@ def test_it_is_not_started_while_exchange_stands_still(lab: Lab) -> None:
     with opened(lab) as session:
         optimizer.mark_due(session, SP4)
         session.run("net stop MSExchangeMTA /yes", changes=True)
-        with pytest.raises(Refused, match="MSExchangeMTA of mbx1 does not run"):
+        with pytest.raises(Refused, match="MSExchangeMTA on mbx1 is not running"):
             optimizer.run(session, **account(lab))
         assert (read_optimizer_note(session) or {})["optimizer"] == "due"
 
@@ -259,7 +259,7 @@ def test_one_that_was_cut_off_by_a_restart_is_reported_and_run_anew(lab: Lab) ->
         optimizer.mark_due(session, SP4)
         result = optimizer.run(session, **account(lab))
         assert [problem["what"] for problem in result["problems"]] == [
-            "the Performance Optimizer was cut off by a restart of the host"
+            "the Performance Optimizer was interrupted by a restart of the host"
         ]
         assert optimizer.run(session, **account(lab))["success"] is True
     assert (optimized(lab), down(lab)) == (1, [])

@@ -81,7 +81,7 @@ def test_a_long_line_that_ends(lab: Lab) -> None:
 def test_a_line_that_does_not_end_in_time(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rpc_commands, "_REAL_GRACE", 0.0)
     with opened(lab) as session:
-        with pytest.raises(WaitTimeout, match="did not end within 30 s"):
+        with pytest.raises(WaitTimeout, match="did not finish within 30 s"):
             session.run("ping -n 900 127.0.0.1 >nul & >>C:\\slow.txt echo run", changes=True, timeout=30)
         # The command continues, and no run removes its files, including later ones.
         assert len(leftovers(session)) > 0

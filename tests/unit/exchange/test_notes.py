@@ -70,7 +70,7 @@ def test_a_note_comes_back_as_it_was(
 def test_another_text_is_no_note(session: LabSession, text: str) -> None:
     session.make_dir(session.own("roll"))
     session.write_text(path_of(session, NOTE), [text])
-    with pytest.raises(Unreadable, match="does not hold"):
+    with pytest.raises(Unreadable, match="is not a valid state file"):
         read_note(session)
     assert remove_note(session) is True
 
@@ -85,7 +85,7 @@ def test_on_a_host(session: LabSession) -> None:
     assert session.world.hosts["n1"].files.exists("C:\\WINDOWS\\mailops\\roll\\owners.json")
     assert read_note(session) == note
     assert write_note(session, note) is False
-    with pytest.raises(Refused, match="other owners") as caught:
+    with pytest.raises(Refused, match="different owners") as caught:
         write_note(session, make_note({"EVS1": "N2"}))
     assert r"C:\WINDOWS\mailops\roll\owners.json" in caught.value.remedy
     assert read_note(session) == note

@@ -78,7 +78,7 @@ CLOSED = {
         NT4 % "" + "controllers: {dc1: {processes: [perfmon.exe]}}\n",
         ("server_monitors", "mbx1"),
         "perfmon.exe on dc1 (",
-        "administrators' computers too",
+        "including on admin workstations",
     ),
     "an Administrator program on the server itself": (
         NT4 % ", monitors: [mbx1]",
@@ -163,7 +163,7 @@ CLOSED = {
     "a hotfix of 5.5 and only one possible owner": (
         CLUSTER % (FIX, 4, 4, "", "n1"),
         ("possible_owners", "mail"),
-        "Exchange can only be on N1",
+        "Exchange can only run on N1",
         "/addowner",
     ),
     "a hotfix of 5.5 and a paused node": (
@@ -210,7 +210,7 @@ def test_an_account_that_is_no_administrator(tmp_path: Path) -> None:
     ("settings", "gate", "seen"),
     [
         (("", "n1"), "possible_owners", "this update moves nothing"),
-        ((", node_state: paused", "n1, n2"), "cluster_nodes", "nothing is moved there by this update"),
+        ((", node_state: paused", "n1, n2"), "cluster_nodes", "this update moves nothing there"),
     ],
 )
 def test_a_service_pack_of_55_moves_nothing(tmp_path: Path, settings: tuple[str, str], gate: str, seen: str) -> None:

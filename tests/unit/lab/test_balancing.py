@@ -138,8 +138,8 @@ def test_an_installer_on_a_member_in_rotation_is_a_violation() -> None:
     install(world, "fe1")
     found = world.referee.report()["violations"]
     assert [(v["rule"], v["host"]) for v in found] == [(1, "fe1"), (1, "fe1")]
-    assert "is in the rotation of the set web" in found[0]["what"]
-    assert "fe1 and fe2 of the set web serve users with different versions" in found[1]["what"]
+    assert "is in the rotation of the pool web" in found[0]["what"]
+    assert "fe1 and fe2 of the pool web serve users with different versions" in found[1]["what"]
 
 
 def test_an_installer_on_a_draining_member_is_a_violation() -> None:
@@ -158,7 +158,8 @@ def test_joining_while_it_is_updated_is_a_violation() -> None:
     install(world, "fe1", done=False)
     world.balancing.start(one)
     assert (
-        "joins the set web while exchange2003-sp2 is being installed" in world.referee.report()["violations"][0]["what"]
+        "joins the pool web while exchange2003-sp2 is being installed"
+        in world.referee.report()["violations"][0]["what"]
     )
 
 
@@ -202,11 +203,11 @@ def test_a_set_is_served_only_while_the_web_service_runs() -> None:
 @pytest.mark.parametrize(
     ("hosts", "text"),
     [
-        ("  fe1: {load_balanced: web}", "only front-ends are load-balanced; expected role: front_end beside it"),
+        ("  fe1: {load_balanced: web}", "only front-ends are load-balanced; expected role: front_end as well"),
         (
             "  fe1: {role: front_end, load_balanced: web}\n"
             "  fe2: {role: front_end, load_balanced: web, balancer: hardware}",
-            "expected nlb, as fe1 of the same set has it",
+            "expected nlb, as on fe1 in the same pool",
         ),
     ],
 )

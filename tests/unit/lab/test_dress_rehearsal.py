@@ -30,7 +30,7 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, writ
 )
 def test_nobody_is_looked_up_or_spoken_to_outside(event: str, details: tuple[Any, ...]) -> None:
     """The test raises only audit events; it opens no socket."""
-    with pytest.raises(OSError, match="does not leave this machine"):
+    with pytest.raises(OSError, match="cannot connect outside this machine"):
         watch(event, details)
 
 
@@ -45,7 +45,7 @@ def test_the_lab_itself_is_spoken_to() -> None:
 def test_an_estate_cannot_lead_a_run_to_a_server(tmp_path: Path, setting: str) -> None:
     name = f"mailops_exchange_{setting}"
     for settings in ({"settings": {name: "x"}, "hosts": {"n1": None}}, {"hosts": {"n1": {"settings": {name: "x"}}}}):
-        with pytest.raises(EstateError, match=f"{name}: leads to a server, an account or a file of the site"):
+        with pytest.raises(EstateError, match=f"{name}: refers to one of your servers, accounts or files"):
             load_estate(write(tmp_path, "estate.yml", settings))
 
 

@@ -242,7 +242,7 @@ MISTAKES = [
     ("hosts:\n  a: {hotfixes: [831464]}", "hosts.a.hotfixes[0]: found 831464, expected a text in quotes"),
     ("hosts:\n  bad name: {}", 'my.yml:2: hosts["bad name"]: found "bad name", expected a computer\'s name'),
     ("hosts:\n  12345: {}", "hosts.12345: found"),
-    ("hosts:\n  a: {}\n  a: {}", "my.yml:3: hosts.a: is written twice (first in line 2); expected each name once"),
+    ("hosts:\n  a: {}\n  a: {}", "my.yml:3: hosts.a: appears twice (first on line 2); expected each name once"),
     ("hosts:\n  a: {}\n  A: {}", 'my.yml:3: hosts.A: "A" is a computer\'s name twice'),
     ("hosts:\n  dc1: {}", 'hosts.dc1: "dc1" is a computer\'s name twice'),
     ("hosts: {a: {}\nx: [", "is not valid YAML"),
@@ -250,7 +250,7 @@ MISTAKES = [
     ("domain: contoso\nhosts: {a: }", 'domain: found "contoso", expected DNS name of the Windows domain'),
     ("update: exchange2003-sp7\nhosts: {a: }", "(did you mean exchange2003-sp"),
     ("update: [exchange2003-sp1, nope]\nhosts: {a: }", 'update[1]: found "nope", expected the key of an update'),
-    ("update: [exchange2003-sp1, exchange2003-sp1]\nhosts: {a: }", 'names "exchange2003-sp1" twice'),
+    ("update: [exchange2003-sp1, exchange2003-sp1]\nhosts: {a: }", 'lists "exchange2003-sp1" twice'),
     ("hosts:\n  a: {service_pack: 3}", "Exchange 2003 has no service pack 3; expected 0 to 2"),
     ("hosts:\n  a: {os_service_pack: 4}", "Windows Server 2003 has no service pack 4; expected 0 to 2"),
     ("hosts:\n  a: {os: nt4, product: '2003'}", "hosts.a.os: Exchange 2003 does not run on Windows NT 4.0"),
@@ -266,7 +266,7 @@ MISTAKES = [
     ("speed: .nan\nhosts: {a: }", "my.yml:1: speed: found nan, expected a finite number"),
     ("hosts:\n  a: {setup: {minutes: .inf}}", "my.yml:2: hosts.a.setup.minutes: found inf, expected a finite number"),
     ("backups: {databases: -.inf}\nhosts: {a: }", "backups.databases: found -inf, expected a finite number"),
-    ("hosts: {a: {node_state: paused}}", "hosts.a.node_state: a is no node of a cluster"),
+    ("hosts: {a: {node_state: paused}}", "hosts.a.node_state: a is not a cluster node"),
     ("hosts: {a: }\ncontrollers: {a: }", "is a computer's name twice"),
     (
         "hosts: {a: }\ncontrollers: {dc1: {os: nt4, channel: winrm}}",
@@ -274,7 +274,7 @@ MISTAKES = [
     ),
     ("hosts: {a: }\ncontrollers: {dc1: {os_service_pack: 9}}", "Windows Server 2003 has no service pack 9"),
     ("hosts: {a: }\nprerequisites: [kb1]", 'prerequisites[0]: found "kb1", expected the key of an update'),
-    ("hosts: {a: {os: nt4}}\ndirectory_connector: {host: a}", "Exchange 5.5 brings no Active Directory Connector"),
+    ("hosts: {a: {os: nt4}}\ndirectory_connector: {host: a}", "Exchange 5.5 has no Active Directory Connector"),
     ("hosts: {a: }\nbackups: {databases: yesterday}", "backups.databases"),
     ("hosts: {a: {free_mb: {CD: 5}}}", "hosts.a.free_mb"),
     ("hosts: {a: {services: {X: paused}}}", "hosts.a.services.X"),
@@ -282,7 +282,7 @@ MISTAKES = [
     ("hosts: {a: }\npackage: {hash: bad}", "package.hash"),
     (
         "hosts: {a: {product: '2019', build: 15.1.2507.6}}",
-        "15.1.2507.6 is no build of Exchange 2019; expected one",
+        "15.1.2507.6 is not a build of Exchange 2019; expected one",
     ),
     ("hosts: {a: {build: 15.2.1748.10}}", 'hosts.a.build: found "build" with Exchange 2003; expected it with 2013'),
     (
@@ -290,7 +290,7 @@ MISTAKES = [
         "hosts.a.role: Exchange 2013 has no role edge; expected one of",
     ),
     ("hosts: {a: {role: mailbox}}", "hosts.a.role: Exchange 2003 has no role mailbox"),
-    ("hosts: {a: {product: se, channel: rpc}}", "Windows Server 2025 speaks no SMB 1; expected winrm"),
+    ("hosts: {a: {product: se, channel: rpc}}", "Windows Server 2025 does not support SMB 1; expected winrm"),
     ("hosts: {a: {product: se, start_types: {MSExchangePop: manual}}}", "did you mean MSExchangePop3"),
     ("hosts: {a: {product: se, components: {HubTransprot: {}}}}", "did you mean HubTransport"),
     ('hosts: {a: {product: "2003", site: Rome}}', "expected it with 2013 or later only"),
@@ -298,8 +298,11 @@ MISTAKES = [
     ("hosts: {a: {files: {mailops: }}}", 'hosts.a.files.mailops: found "mailops", expected a full path'),
     ("hosts: {a: {files: {'C:\\a': {owner: a b}}}}", 'owner: found "a b", expected the name of an account without'),
     ("hosts: {a: {files: {'C:\\a': {owner: exadmin}}}}", 'owner: "exadmin" is an administrator; expected'),
-    ("hosts: {a: {files: {'C:\\a': {lines: [], link: 'C:\\b'}}}}", "a text and a link at once; expected lines or link"),
-    ("hosts: {a: {files: {'C:\\a\\b': , 'c:\\A': {lines: []}}}}", "which is a text; expected a folder above it"),
+    (
+        "hosts: {a: {files: {'C:\\a': {lines: [], link: 'C:\\b'}}}}",
+        "both a text file and a link; expected lines or link",
+    ),
+    ("hosts: {a: {files: {'C:\\a\\b': , 'c:\\A': {lines: []}}}}", "which is a text file; expected a folder above it"),
     ("hosts: {a: {files: {'C:\\a': , 'c:\\A\\': }}}", "is the name of a file twice"),
     ("hosts: {a: {os: nt4, files: {'C:\\a': {link: 'C:\\b'}}}}", "Windows NT 4.0 has no links to folders"),
 ]
@@ -314,13 +317,17 @@ def test_a_mistake_is_explained(tmp_path: Path, text: str, expected: str) -> Non
 
 
 CLUSTER_MISTAKES = [
-    ("n1: {cluster: mail, edition: standard}", "nodes: [n1, n2]", "the standard edition does not cluster"),
-    ("n1: {cluster: mail, edition: small_business}", "nodes: [n1, n2]", "the small business edition does not cluster"),
-    ("n1: {cluster: mail, role: front_end}", "nodes: [n1, n2]", "a cluster node is no front-end"),
+    ("n1: {cluster: mail, edition: standard}", "nodes: [n1, n2]", "the standard edition does not support clustering"),
+    (
+        "n1: {cluster: mail, edition: small_business}",
+        "nodes: [n1, n2]",
+        "the small business edition does not support clustering",
+    ),
+    ("n1: {cluster: mail, role: front_end}", "nodes: [n1, n2]", "a cluster node cannot be a front-end"),
     ("n1: {cluster: post}", "nodes: [n1, n2]", 'hosts.n1.cluster: found "post", expected a cluster'),
     ("n1: {cluster: mail}", "nodes: [n2]", "n1 is not among the nodes of mail"),
     ("n1: ", "nodes: [n1, n2, n9]", 'nodes[2]: found "n9", expected a host'),
-    ("n1: ", "nodes: [n1, n1]", 'names "n1" twice'),
+    ("n1: ", "nodes: [n1, n1]", 'lists "n1" twice'),
     ("n1: ", "quorum: {owner: n3}", 'clusters.mail.quorum.owner: found "n3", expected a node of the cluster'),
     ("n1: ", "virtual_servers: {E: {owner: n3}}", "clusters.mail.virtual_servers.E.owner"),
     ("n1: ", "virtual_servers: {E: {owner: n1, possible_owners: [n2]}}", "n1 is not among its possible owners"),
@@ -412,14 +419,14 @@ def test_active_active_only_with_two_nodes(tmp_path: Path) -> None:
 def test_a_host_is_a_node_once(tmp_path: Path) -> None:
     """A host cannot be in two clusters."""
     said = mistakes(tmp_path, "hosts: {a: , b: , c: }\nclusters: {k: {nodes: [a, b]}, l: {nodes: [b, c]}}")
-    assert said == ["my.yml:2: clusters.l.nodes[0]: b is a node of k already; expected each host in one cluster"]
+    assert said == ["my.yml:2: clusters.l.nodes[0]: b is already a node of k; expected each host in one cluster"]
 
 
 def test_a_file_that_is_not_there_or_no_text(tmp_path: Path) -> None:
     with pytest.raises(EstateError, match=r"none\.yml: cannot be read: No such file"):
         load_estate(tmp_path / "none.yml")
     (tmp_path / "bytes.yml").write_bytes(b"hosts: \xff")
-    with pytest.raises(EstateError, match=":1: is no UTF-8 text"):
+    with pytest.raises(EstateError, match=":1: uses a legacy code page"):
         load_estate(tmp_path / "bytes.yml")
     assert mistakes(tmp_path, "") == ["my.yml: is empty; expected an estate with at least one entry under hosts"]
     assert "is not valid YAML: unacceptable character #x0000" in mistakes(tmp_path, "hosts: {a: \0}")[0]
@@ -487,7 +494,7 @@ FAULT_MISTAKES = [
     ("{on: install, do: hang}", "found none of them, expected one of host, cluster, dag, controller"),
     ("{host: n1, cluster: mail, on: install, do: hang}", "found host and cluster"),
     ("{host: n1, on: instal, do: hang}", "(did you mean install?)"),
-    ("{host: n1, on: install, do: drop}", '[0].do: found "drop", expected what can happen on install'),
+    ("{host: n1, on: install, do: drop}", '[0].do: found "drop", expected a fault that can occur on install'),
     ("{host: n1, on: call x, do: drop}", "expected call and a number from 1"),
     ("{host: n1, on: call 0, do: drop}", "expected call and a number from 1"),
     ("{host: n1, on: install, do: exit}", "code is missing"),

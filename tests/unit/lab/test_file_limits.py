@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.lab.rehearsal.run import RECORD, read_
 READERS = pytest.mark.parametrize("read", [read_yaml, replay_book.read], ids=["estate", "capture"])
 ALIASES = "a0: &a0 [x]\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 9}]\n" for n in range(9))
 TEXTS = {
-    "aliases": (ALIASES, r"file:\d: has too many parts"),
-    "aliases of a long text": (f"a: &a {'x' * 100_000}\nb: [{'*a, ' * 1100}]", "file:2: has too many parts"),
+    "aliases": (ALIASES, r"file:\d: is too large"),
+    "aliases of a long text": (f"a: &a {'x' * 100_000}\nb: [{'*a, ' * 1100}]", "file:2: is too large"),
     "nesting": ("a: " + "[" * 100_000, "file:1: is nested too deeply; expected at most 64 levels"),
     "nesting by aliases": (
         "a0: &a0 []\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}]\n" for n in range(70)),
@@ -50,7 +50,7 @@ def test_yaml_beyond_the_limits(tmp_path: Path, read: Callable[[Path], object], 
 
 def test_aliases_in_a_file_with_tabs(tmp_path: Path) -> None:
     (tmp_path / "file").write_text(f"{ALIASES}b:\n\tc: 1\n")
-    with pytest.raises(EstateError, match="has too many parts"):
+    with pytest.raises(EstateError, match="is too large"):
         read_yaml(tmp_path / "file")
 
 

@@ -54,7 +54,7 @@ def test_what_windows_has_can_belong_to_somebody_else() -> None:
     host = host_with({"C:\\Windows\\Temp": {"owner": "scanner"}, "C:\\Windows": None})
     assert owner(host, "C:\\Windows\\Temp") == "CONTOSO\\scanner"
     assert owner(host, "C:\\Windows") == "NT SERVICE\\TrustedInstaller"
-    with pytest.raises(EstateError, match=r"hosts\.ex1\.files\.C:\\Windows: cannot be there"):
+    with pytest.raises(EstateError, match=r"hosts\.ex1\.files\.C:\\Windows: conflicts with"):
         host_with({"C:\\Windows": {"lines": ["a"]}})
 
 

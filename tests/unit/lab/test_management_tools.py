@@ -72,7 +72,7 @@ def test_a_fault_breaks_its_setup_off() -> None:
 
 @pytest.mark.parametrize("key", ["internet_facing", "move_now"])
 def test_it_serves_nobody(key: str) -> None:
-    with pytest.raises(AssertionError, match="which serves nobody"):
+    with pytest.raises(AssertionError, match="which is not a server role"):
         site(**{key: True})
 
 

@@ -57,7 +57,7 @@ def test_another_administrator_suspends_a_copy() -> None:
     assert not [each for each in shell.world.referee.report()["violations"] if each["rule"] == 14]
     shell.change(lambda: shell("Resume-MailboxDatabaseCopy", Identity=r"DB02\EX2"))
     said = [each["what"] for each in shell.world.referee.report()["violations"] if each["rule"] == 14]
-    assert said == ["what somebody else had set is lifted: its copy of DB02 is suspended"]
+    assert said == ["a restriction that somebody else set was removed: its copy of DB02 is suspended"]
 
 
 def test_an_active_copy_is_suspended_once_it_is_passive() -> None:

@@ -97,7 +97,7 @@ def test_a_member_that_alone_has_the_database() -> None:
     shell = group("DB01", DB01={"copies": ["ex1"]})
     restart(shell, "ex1")
     assert mounted(shell) == {"DB01": ""}
-    assert not [each for each in shell.world.referee.report()["violations"] if "still away" in each["what"]]
+    assert not [each for each in shell.world.referee.report()["violations"] if "still unavailable" in each["what"]]
     shell("Mount-Database", Identity="DB01")
     assert mounted(shell) == {"DB01": "EX1"}
     assert shell.world.referee.report()["availability"]["DAG1/DB01"]["times"] == 1

@@ -142,20 +142,20 @@ hosts: {ex1: {product: "2019"}, fe1: {product: "2003"}}
 @pytest.mark.parametrize(
     ("row", "said"),
     [
-        ("on: answer, do: missing", 'on: found "", expected who answers, as in Get-Queue MessageCount'),
+        ("on: answer, do: missing", 'on: found "", expected the source of an answer, such as Get-Queue'),
         ("on: answer Get-Queues, do: missing", "(did you mean Get-Queue?)"),
         ("on: answer Get-Queue MessagesCount, do: missing", "(did you mean MessageCount?)"),
         ("on: answer Get-Queue MessageCount, do: refused", "MessageCount alone: one of missing, null, other"),
         ("on: answer Get-Queue, do: null", "the whole answer of Get-Queue: one of missing, refused"),
         ("on: answer Get-Queue, do: exit, code: 1", "the whole answer of Get-Queue: one of missing, refused"),
-        ("on: answer Get-Queue Status, do: missing, value: 1", "value: is what is answered with do: other"),
-        ("on: answer Mount-Database Name, do: missing", 'does not answer with "Name"; expected nothing here'),
+        ("on: answer Get-Queue Status, do: missing, value: 1", "value: is only used with do: other"),
+        ("on: answer Mount-Database Name, do: missing", 'does not return "Name"; expected nothing here'),
         ("on: answer Win32_Service Stat, do: missing", "(did you mean State?)"),
         ("on: answer HKXX\\Software, do: missing", "expected a key below HKLM"),
-        ("on: answer ipconfig.exe, do: missing", "expected answer and a program of Windows alone"),
-        ("on: answer sc.exe State, do: missing", "expected answer and a program of Windows alone"),
-        ("on: answer ldap rangeUpper, do: missing", "ldap tells nothing of ex1; expected dc1"),
-        ("on: restart, do: stay_down, after: out", "after: is for odd answers alone"),
+        ("on: answer ipconfig.exe, do: missing", "expected answer followed by only a Windows program"),
+        ("on: answer sc.exe State, do: missing", "expected answer followed by only a Windows program"),
+        ("on: answer ldap rangeUpper, do: missing", "ldap returns nothing about ex1; expected dc1"),
+        ("on: restart, do: stay_down, after: out", "after: is only used with on: answer"),
         ("on: answer Get-Queue, do: missing, after: noon", "expected one of out, install, restart"),
     ],
 )
@@ -167,7 +167,7 @@ def test_one_that_can_never_be_given_is_a_mistake(tmp_path: Path, row: str, said
 
 
 def test_no_cmdlet_tells_of_an_older_server(tmp_path: Path) -> None:
-    with pytest.raises(EstateError, match="Get-Queue tells nothing of fe1; expected ex1"):
+    with pytest.raises(EstateError, match="Get-Queue returns nothing about fe1; expected ex1"):
         read(tmp_path, "host: fe1, on: answer Get-Queue, do: missing")
 
 
@@ -196,7 +196,7 @@ def read(folder: Path, row: str) -> list[dict[str, Any]]:
 
 
 def test_the_rows_of_the_guide(tmp_path: Path) -> None:
-    guide = (Path(__file__).parents[3] / "docs" / "lab" / "README.md").read_text(encoding="utf-8")
+    guide = (Path(__file__).parents[3] / "docs" / "development" / "lab.md").read_text(encoding="utf-8")
     rows = guide.partition("## Odd answers")[2].partition("```yaml\n")[2].partition("```")[0]
     (tmp_path / "my.yml").write_text(ESTATE, encoding="utf-8")
     (tmp_path / "faults.yml").write_text(rows, encoding="utf-8")

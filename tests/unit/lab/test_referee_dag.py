@@ -154,7 +154,7 @@ def test_an_installer_on_a_member_that_serves() -> None:
             "databases may still be activated there",
         )
     ]
-    assert site.said(13) == ["13 ex1: DB01 is away: its server was stopped while it was active there"]
+    assert site.said(13) == ["13 ex1: DB01 is unavailable: its server was stopped while it was active there"]
 
 
 def test_a_database_without_copies_is_away_with_its_server() -> None:
@@ -172,7 +172,7 @@ def test_transport_counts_from_its_restart_on() -> None:
     for state in ("Draining", "Active"):
         site.restart_transport("EX1")
         site.call(lambda state=state: site.server("EX1").ask("HubTransport", "Maintenance", state))  # type: ignore[misc]
-    assert any("ex1: transport takes no mail" in each for each in site.said())
+    assert any("ex1: transport accepts no mail" in each for each in site.said())
     site.restart_transport("EX1")
     assert site.said() == []
 
@@ -181,8 +181,8 @@ def test_two_members_at_once() -> None:
     site = Site()
     site.hold("EX1")
     site.hold("EX3")
-    text = "it is taken out of service"
-    assert site.said(12) == [f"12 ex3: {text} while EX1 of the same group is out of service"]
+    text = "it enters maintenance mode"
+    assert site.said(12) == [f"12 ex3: {text} while EX1 of the same DAG is unavailable"]
 
 
 def test_a_restart_while_another_one_is_away() -> None:
@@ -193,7 +193,7 @@ def test_a_restart_while_another_one_is_away() -> None:
     assert site.said(11, 12, 13) == []
     site.world.hosts["ex3"].shutdown()
     said = site.said(12)
-    assert said[0] == "12 ex3: a restart is ordered while EX1 of the same group is out of service"
+    assert said[0] == "12 ex3: a restart is requested while EX1 of the same DAG is unavailable"
 
 
 def test_the_majority() -> None:
@@ -202,21 +202,21 @@ def test_the_majority() -> None:
     site.world.hosts["ex3"].crash(comes_back=False)
     site.world.clock.sleep(60)
     site.hold("EX1")
-    assert "12 ex1: it is taken out of service, and the cluster of DAG1 loses its majority without it" in site.said(12)
+    assert "12 ex1: it enters maintenance mode, and the cluster of DAG1 loses quorum without it" in site.said(12)
 
 
 @pytest.mark.parametrize("state", ["Suspended", "Failed"])
 def test_the_last_copy(state: str) -> None:
     site = Site(second={"states": {"ex3": state}})
     site.hold("EX2")
-    assert site.said(12) == ["12 ex2: it is taken out of service, and DB02 has no other copy that can serve"]
+    assert site.said(12) == ["12 ex2: it enters maintenance mode, and DB02 has no other usable copy"]
 
 
 def test_a_database_that_stays_away(monkeypatch: pytest.MonkeyPatch) -> None:
     site = Site()
     monkeypatch.setattr(Dag, "mount", lambda *unused: None)
     site.move("DB01", "EX2")
-    assert site.said(13) == ["13 ex2: DB01 is still away"]
+    assert site.said(13) == ["13 ex2: DB01 is still unavailable"]
 
 
 def test_what_is_left_behind() -> None:
@@ -228,12 +228,12 @@ def test_what_is_left_behind() -> None:
     site.call(lambda: site.world.failover["DAG1"].pause(site.world.hosts["ex3"]))
     site.call(lambda: setattr(site.dag.databases[1].copies[0], "activation_suspended", True))
     assert site.said(14) == [
-        "14 ex1: HubTransport is Draining for Maintenance, and was not so before",
-        "14 ex1: its activation is blocked, and was not so before",
-        "14 ex1: the activation of its copy of DB01 is suspended, and was not so before",
-        "14 ex2: it gives its databases away, and was not so before",
-        "14 ex3: its node is paused, and was not so before",
-        "14 DAG1: databases go home by themselves never, it was every 60 minutes",
+        "14 ex1: HubTransport is Draining for Maintenance, which was not the case before",
+        "14 ex1: its activation is blocked, which was not the case before",
+        "14 ex1: the activation of its copy of DB01 is suspended, which was not the case before",
+        "14 ex2: it is set to move its active databases off, which was not the case before",
+        "14 ex3: its node is paused, which was not the case before",
+        "14 DAG1: automatic failback runs never, but ran every 60 minutes",
     ]
 
 
@@ -278,7 +278,7 @@ def test_what_others_had_set() -> None:
     site.call(lambda: setattr(site.server("EX1"), "activation_policy", "Blocked"))
     site.call(lambda: site.server("EX1").ask("ImapProxy", "Sidelined", "Active"))
     site.release("EX3")
-    text = "what somebody else had set is lifted"
+    text = "a restriction that somebody else set was removed"
     assert [each for each in site.said(14) if text in each] == [
         f"14 ex1: {text}: its activation is blocked",
         f"14 ex1: {text}: ImapProxy is Inactive for Sidelined",
@@ -291,7 +291,7 @@ def test_what_others_had_set() -> None:
     [
         ({"members_at_once": 2}, {}, []),
         ({"members_at_once": "most"}, {}, []),
-        ({}, {}, ["while EX1 of the same group is out of service"]),
+        ({}, {}, ["while EX1 of the same DAG is unavailable"]),
         ({"members_at_once": 2}, {"witness": None}, ["cannot lose one more vote"]),
         ({"members_at_once": 2, "copies_left": 2}, {}, ["DB01 keeps 1 copies"]),
     ],

@@ -41,17 +41,22 @@ def judged(leaving: str, at_once: int | str = 1, outer: str = "", dead: str = ""
     ("leaving", "at_once", "more", "wrong"),
     [
         ("rome1 -rome1 rome2 -rome2 milan", 1, {}, []),
-        ("rome1 milan", 1, {}, ["milan: it is taken out of service beside rome1, in another site"]),
+        ("rome1 milan", 1, {}, ["milan: it enters maintenance mode at the same time as rome1, in another site"]),
         ("rome1 milan", 2, {}, []),
-        ("rome1 milan turin", 2, {}, ["turin: it is taken out of service beside milan, rome1, in another site"]),
+        (
+            "rome1 milan turin",
+            2,
+            {},
+            ["turin: it enters maintenance mode at the same time as milan, rome1, in another site"],
+        ),
         ("rome1 milan turin bari", "most", {}, []),
         (
             "rome1 rome2",
             "most",
             {},
             [
-                "rome2: it is taken out of service beside rome1, also in Rome",
-                "rome2: it is taken out of service, and no other server of the site Rome of contoso is left",
+                "rome2: it enters maintenance mode at the same time as rome1, also in Rome",
+                "rome2: it enters maintenance mode, and no other server of the site Rome of contoso is left",
             ],
         ),
         ("milan turin", "most", {"hub_sites": ["Milan", "Turin"]}, ["the hub sites"]),
@@ -59,7 +64,7 @@ def judged(leaving: str, at_once: int | str = 1, outer: str = "", dead: str = ""
         ("milan turin", "most", {"hub_sites": ["Milan", "Turin", "Bari"], "dead": "bari"}, ["the hub sites"]),
         ("milan turin", "most", {"send_connectors": {"Fax": ["milan", "turin"]}}, ["the Send connector Fax"]),
         ("milan turin", "most", {"send_connectors": {"Fax": ["milan"]}}, []),
-        ("milan turin", "most", {"outer": "milan turin"}, ["the sites that are reached from the internet"]),
+        ("milan turin", "most", {"outer": "milan turin"}, ["the internet-facing sites"]),
     ],
 )
 def test_who_may_be_away_together(leaving: str, at_once: int | str, more: dict[str, Any], wrong: list[str]) -> None:
@@ -69,5 +74,5 @@ def test_who_may_be_away_together(leaving: str, at_once: int | str, more: dict[s
 
 def test_the_last_server_of_the_organisation_stays() -> None:
     found = judged("rome1 milan turin bari rome2", "most")
-    assert found[-1] == "rome2: it is taken out of service, and no other server of the site Rome of contoso is left"
-    assert "rome2: it is taken out of service, and no other server of the organisation of contoso is left" in found
+    assert found[-1] == "rome2: it enters maintenance mode, and no other server of the site Rome of contoso is left"
+    assert "rome2: it enters maintenance mode, and no other server of the organization of contoso is left" in found

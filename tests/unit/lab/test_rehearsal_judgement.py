@@ -41,7 +41,7 @@ def test_a_file_on_a_machine(world: World, tmp_path: Path, machine: str, encodin
     files = world.machines[machine].files
     files.make_dirs("C:\\mailops\\job")
     files.write("C:\\mailops\\job\\run.cmd", f"net use x /user:u {secret}".encode(encoding))
-    sentence = "the password of CONTOSO\\updshare lies in C:\\mailops\\job\\run.cmd"
+    sentence = "the password of CONTOSO\\updshare is exposed in C:\\mailops\\job\\run.cmd"
     assert said(world, tmp_path) == [(10, machine, sentence)]
     files.delete("C:\\mailops\\job\\run.cmd")
     assert said(world, tmp_path) == []
@@ -56,20 +56,20 @@ def test_a_file_on_a_share(world: World, tmp_path: Path) -> None:
 
 def test_a_file_on_the_disk_of_a_group(world: World, tmp_path: Path) -> None:
     world.hosts["n1"].files.write("E:\\a", world.accounts["contoso\\exadmin"].password.encode())
-    assert said(world, tmp_path) == [(10, "n1", "the password of CONTOSO\\exadmin lies in E:\\a")]
+    assert said(world, tmp_path) == [(10, "n1", "the password of CONTOSO\\exadmin is exposed in E:\\a")]
 
 
 def test_a_file_on_a_volume_without_a_letter(world: World, tmp_path: Path) -> None:
     files = world.hosts["n1"].files
     files.mount(Volume(), "C:\\Disks\\One", "C:\\Databases")
     files.write("C:\\Databases\\a", world.accounts["contoso\\exadmin"].password.encode())
-    assert said(world, tmp_path) == [(10, "n1", "the password of CONTOSO\\exadmin lies in C:\\Disks\\One\\a")]
+    assert said(world, tmp_path) == [(10, "n1", "the password of CONTOSO\\exadmin is exposed in C:\\Disks\\One\\a")]
 
 
 @pytest.mark.parametrize("name", ["record.json", "record.html"])
 def test_a_record(world: World, tmp_path: Path, name: str) -> None:
     (tmp_path / name).write_text("<p>" + world.accounts["contoso\\exsetup"].password)
-    assert said(world, tmp_path) == [(10, "", f"the password of CONTOSO\\exsetup lies in {name}")]
+    assert said(world, tmp_path) == [(10, "", f"the password of CONTOSO\\exsetup is exposed in {name}")]
 
 
 def test_a_task_and_the_journal(world: World, tmp_path: Path) -> None:

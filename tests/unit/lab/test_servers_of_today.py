@@ -72,8 +72,8 @@ def test_the_referee_names_what_an_installer_has_left_and_what_is_gone() -> None
     assert sorted(told(estate)) == sorted(
         [
             "the service Spooler is gone",
-            "the start type of pla is disabled, it was manual",
-            *(f"the service {name} was stopped and does not run" for name in stopped),
+            "the start type of pla is disabled, but was manual",
+            *(f"the service {name} was stopped and not restarted" for name in stopped),
         ]
     )
 
@@ -88,11 +88,11 @@ def test_the_referee_names_whatever_is_set_otherwise() -> None:
     services["W32Time"].after = ["RpcSs"]
     estate.hosts["ex1"].service_manager.pause("MSExchangeTransport")
     assert sorted(told(estate)) == [
-        "the account of Spooler is CONTOSO\\print, it was LocalSystem",
-        "the list of needed services of W32Time is RpcSs, it was empty",
+        "the account of Spooler is CONTOSO\\print, but was LocalSystem",
+        "the list of needed services of W32Time is RpcSs, but was empty",
         "the service MSExchangeTransport is paused",
-        "the start type of MSDTC is auto, it was auto (delayed)",
-        "the trigger of pla is gone, it was there",
+        "the start type of MSDTC is auto, but was auto (delayed)",
+        "the trigger of pla is gone, but was there",
     ]
 
 

@@ -51,7 +51,7 @@ def test_the_file_of_somebody_without_rights(line: str, done: str) -> None:
     put(host, rf"{PLACE}\x\run.cmd", "ver\r\n", SID)
     host.files.entry(PLACE).rights = CLOSED
     LabSession(made, "mbx1").run(rf"{line} {PLACE}\x\run.cmd", changes=False)
-    assert broken(made) == [rf"{PLACE}\x\run.cmd is {done}, and {PLACE}\x\run.cmd belongs to somebody without rights"]
+    assert broken(made) == [rf"{PLACE}\x\run.cmd is {done}, and {PLACE}\x\run.cmd is owned by a non-administrator"]
 
 
 def test_a_folder_that_lets_others_in_is_full_of_their_files() -> None:

@@ -230,9 +230,9 @@ def test_the_referee_wants_services_as_they_were() -> None:
     world.clock.sleep(60)
     whats = sorted(entry["what"] for entry in world.referee.report()["violations"])
     assert whats == [
-        "the service SNMP runs, it did not before",
-        "the service TrendServer was stopped and does not run",
-        "the start type of TrendServer is disabled, it was manual",
+        "the service SNMP is running, but was not before",
+        "the service TrendServer was stopped and not restarted",
+        "the start type of TrendServer is disabled, but was manual",
     ]
     host.stop_service("SNMP")
     host.service_manager.configure("TrendServer", "manual")

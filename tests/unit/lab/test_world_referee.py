@@ -474,6 +474,6 @@ def test_a_violation_has_time_host_rule_and_text() -> None:
         "time": "2023-11-14T22:13:20.000Z",
         "host": "mbx1",
         "rule": 8,
-        "what": "a restart is ordered that no installer asked for",
+        "what": "a restart is requested that no installer required",
     }
     assert moment == 1_700_000_000

@@ -62,7 +62,7 @@ def test_the_schema_describes_a_plan() -> None:
 
 
 def test_every_key_of_the_referee_is_named() -> None:
-    page = (DOCS / "lab" / "README.md").read_text(encoding="utf-8")
+    page = (DOCS / "development" / "lab.md").read_text(encoding="utf-8")
     hosts = {"n1": {"cluster": "mail"}, "fe1": {"role": "front_end", "load_balanced": "web"}}
     clusters = {"mail": {"virtual_servers": {"EVS1": None}}}
     lab = Lab(complete({"hosts": hosts, "clusters": clusters}))

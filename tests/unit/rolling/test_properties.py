@@ -207,7 +207,7 @@ def test_partly_updated_with_a_list_of_updates(product: str, data: st.DataObject
     try:
         plan = make_plan(world.estate(), updates, options_of(data.draw))
     except NoPlan as refusal:
-        assert "alone first" in refusal.remedy
+        assert "in a separate run first" in refusal.remedy
         return
     assert len(make_schedule(plan, {entry["id"]: 5 for entry in plan["entries"]})["steps"]) == len(plan["steps"])
     for step in plan["steps"]:

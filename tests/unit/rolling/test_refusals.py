@@ -80,7 +80,7 @@ def odd_state(world: World) -> None:
     [
         (failed, ("has failed on N1", "1025")),
         (failed_resource, ("has failed",)),
-        (pending, ("did not settle",)),
+        (pending, ("still coming online or going offline",)),
         (offline, ("completely offline", "/on")),
         (no_disk, ("only partly online", "Physical Disk")),
         (some_offline, ("Some resources", "/on")),
@@ -105,7 +105,7 @@ def node(state: str) -> Callable[[World], None]:
     [
         (node("down"), ("is down, and no run", "net start clussvc")),
         (node("paused"), ("paused", "/resume")),
-        (node("joining"), ("not settled",)),
+        (node("joining"), ("in transition",)),
         (node("unknown"), ("unknown",)),
     ],
 )
@@ -289,7 +289,7 @@ def test_virtual_server_of_the_product_before(update: dict[str, Any]) -> None:
     """A14: a cluster upgraded by clean installation gets neither a service pack nor a hotfix before the upgrade."""
     world = two_nodes()
     world.directory["EVS1"].update(product="2000", service_pack=3)  # type: ignore[index]
-    has(refused(world, update), "mail/EVS1", "still an Exchange 2000", "842427", "no hotfix before that")
+    has(refused(world, update), "mail/EVS1", "still an Exchange 2000", "842427", "or hotfix before that")
     world.directory["EVS1"].update(product="2003", service_pack=1)  # type: ignore[index]
     assert make_plan(world.estate(), [update], {})["changes"] is True
 
@@ -325,7 +325,7 @@ def test_restart_pending_with_the_virtual_server_down() -> None:
     world.evs("mail", "EVS1", "n1", service_pack=1)
     world.park("mail", "EVS1")
     world.hosts["n1"]["installations"][SP2["id"]] = {"phase": "finished", "restart_pending": True}
-    has(refused(world), "n1", "waits for a restart")
+    has(refused(world), "n1", "needs a restart")
 
 
 @pytest.mark.parametrize(
@@ -402,7 +402,7 @@ def test_nodes_of_different_levels_that_cannot_stand_in_for_each_other() -> None
     world.hosts["n1"]["exchange"].update(service_pack=0, build=6944)
     world.evs("mail", "EVS1", "n1", service_pack=0)
     world.evs("mail", "EVS2", "n2", service_pack=1)
-    has(refused(world), "mail/EVS2", "No possible owner", "N1 (not of its version)", "one level")
+    has(refused(world), "mail/EVS2", "No possible owner", "N1 (different version)", "the same level")
 
 
 def test_a_node_that_has_the_service_pack_and_waits_for_the_hotfix_of_the_same_run() -> None:
@@ -413,7 +413,7 @@ def test_a_node_that_has_the_service_pack_and_waits_for_the_hotfix_of_the_same_r
     world.evs("mail", "EVS1", "n2")
     world.evs("mail", "EVS2", "n1", service_pack=2)
     world.unheld.add("EVS2")
-    has(refused(world, [SP2, FOR_SP2]), "mail/EVS1", "Start a run with exchange2003-sp2 alone first, then this one")
+    has(refused(world, [SP2, FOR_SP2]), "mail/EVS1", "Install exchange2003-sp2 in a separate run first")
     for update in (SP2, FOR_SP2):
         for step in make_plan(world.estate(), [update], {})["steps"]:
             world.do(step)

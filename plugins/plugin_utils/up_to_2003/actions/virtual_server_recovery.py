@@ -43,7 +43,7 @@ def restore_virtual_server(
             state = read_cluster(session, settle=_rest(session, started, timeout))
             name = state.find_group(group)
             if name is None:
-                raise Refused(f"the cluster has no group {group}, or its service does not run on this node")
+                raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
             found = state.groups[name]
             after = {"owner": found.owner, "state": state_of(session, state, name)}
             before = before or after
@@ -53,7 +53,7 @@ def restore_virtual_server(
             tried.append(target)
             try:
                 if target.casefold() != found.owner.casefold():
-                    session.progress(f"moving {name} to {target}, which can carry its version")
+                    session.progress(f"moving {name} to {target}, which supports its version")
                     events += operations.move_group(session, name, target, _rest(session, started, timeout))["events"]
                 left = left_offline(session, name)
                 done = operations.bring_online(session, name, _rest(session, started, timeout), leave_offline=left)
@@ -95,8 +95,8 @@ def _target(
     )
     if target is None:
         raise Refused(
-            f"{name} has another version than {found.owner}, and no suitable node is known",
-            remedy="Move it by hand to a node with the Exchange version that the directory shows for it, and bring it "
+            f"{name} and {found.owner} have different versions, and no suitable node was found",
+            remedy="Move it manually to a node with the Exchange version that the directory shows for it, and bring it "
             "online there; or upgrade it on an updated node",
             virtual_server=entry,
         )
@@ -130,8 +130,8 @@ def find_carrying_node(
 def _entry(directory: ServerDirectory | None, network_name: str | None) -> dict[str, Any] | None:
     if directory is None or not network_name:
         raise Refused(
-            "without the directory the version of the virtual server is unknown",
-            remedy="Configure the directory (address, user, password), or bring the virtual server online by hand",
+            "the virtual server's version is unknown without Active Directory",
+            remedy="Configure the directory (address, user, password), or bring the virtual server online manually",
         )
     return directory.servers().get(network_name.upper())
 

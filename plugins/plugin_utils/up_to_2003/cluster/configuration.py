@@ -88,7 +88,7 @@ def read_configuration(tree: Mapping[str, Key]) -> Configuration:
             private={each.lower(): data for each, data in private.items() if isinstance(data, str)},
         )
     if len(resources) != len(resource_names) or len(groups) != len(_children(keys, "groups")):
-        raise Unreadable("two groups or two resources of the cluster bear the same name")
+        raise Unreadable("two groups or two resources of the cluster have the same name")
     quorum = keys["quorum"].value("Resource", "") if "quorum" in keys else ""
     return Configuration(
         name=keys[""].value("ClusterName") if "" in keys else None,

@@ -58,5 +58,5 @@ def failure(what: str, output: Output) -> CommandFailed:
         f"{what}: {code.meaning} (exit code {code.number}, {code.name})",
         exit_code=output.exit_code,
         output=output.text,
-        remedy=code.remedy or "Look into the System log of the node (source ClusSvc).",
+        remedy=code.remedy or "Check the System log of the node (source ClusSvc).",
     )

@@ -30,8 +30,8 @@ UNDECIDED = PENDING_RESOURCE_STATES | {"unknown"}
 """States from which nothing is concluded. An unknown word may stand for a transient state."""
 _UNKNOWN_WAIT = 60.0
 _TOLD_EVERY = 600.0
-_UPGRADES = "a store that is new to its databases upgrades them first, which can take hours"
-_EVENT_LOGS = "Read the Application and System logs of the node (sources MSExchangeCluster, ClusSvc)."
+_UPGRADES = "an updated store upgrades its databases first, which can take hours"
+_EVENT_LOGS = "Check the Application and System logs of the node (sources MSExchangeCluster, ClusSvc)."
 
 __all__ = [
     "KEPT_TYPES",
@@ -60,11 +60,11 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> dict[
     if state.nodes[target].state != "up":
         raise Refused(
             f"{name} cannot move to {target}: the node is {state.nodes[target].state}",
-            remedy="See that the Cluster service runs on the node and that it is not paused.",
+            remedy="Make sure that the Cluster service is running on the node, and that the node is not paused.",
         )
     if target not in found.possible_owners:
         raise Refused(
-            f"{name} cannot move to {target}: the node is no possible owner of all of its resources",
+            f"{name} cannot move to {target}: the node is not a possible owner of all of its resources",
             remedy=f"Add {target} to the possible owners of each resource, or choose one of "
             f"{', '.join(found.possible_owners) or 'none'}.",
         )
@@ -128,7 +128,7 @@ def take_offline(
     if found.quorum:
         raise Refused(
             f"{name} holds the quorum resource; its resources are not taken offline",
-            remedy="Name the group of a virtual server.",
+            remedy="Specify the group of a virtual server.",
         )
     kept = {kind.lower() for kind in keep_types}
     targets = [r for r in _dependents_first(state, name) if state.resources[r].type.lower() not in kept]

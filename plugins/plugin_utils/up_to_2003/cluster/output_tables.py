@@ -76,7 +76,7 @@ def split_table(text: str) -> tuple[list[int], list[str]]:
             return [len(run) for run in line.split()], rows
     raise Unreadable(
         "cluster.exe printed no table (a line of dashes was expected)",
-        remedy="Run the same command on the node by hand and compare what it prints.",
+        remedy="Run the same command on the node manually and compare what it prints.",
         output=text[:2000],
     )
 
@@ -161,7 +161,7 @@ def _owners(rest: str, nodes: Iterable[str], width: int, exact: bool) -> Iterato
 
 def _only(found: set[_Row], line: str, what: str) -> _Row:
     if not found:
-        raise Unreadable(f"this row of the {what} table fits no known name: {line!r}")
+        raise Unreadable(f"this row of the {what} table matches no known name: {line!r}")
     if len(found) > 1:
-        raise Ambiguous(f"this row of the {what} table fits several names: {line!r}")
+        raise Ambiguous(f"this row of the {what} table matches several names: {line!r}")
     return found.pop()

@@ -135,8 +135,8 @@ def _answers(what: str, output: Output) -> str:
         return output.stdout
     if explain_code(output).kind == "retry":
         raise NotAnswering(
-            f"the Cluster service runs but does not answer: {explain_code(output).meaning}",
-            remedy="Wait until the node has joined its cluster, and start again.",
+            f"the Cluster service is running but not responding: {explain_code(output).meaning}",
+            remedy="Wait until the node has joined its cluster, then rerun.",
             exit_code=output.exit_code,
         )
     raise failure(what, output)
@@ -164,7 +164,7 @@ def _same(what: str, known: Iterable[str], seen: list[str]) -> None:
     if expected != set(counted) or any(count > 1 for count in counted.values()):
         different = sorted(expected ^ set(counted)) or [name for name, count in counted.items() if count > 1]
         raise InconsistentReading(
-            f"the table of {what} and the cluster's registry do not name the same ones: {', '.join(different)}",
+            f"the table of {what} and the cluster's registry list different names: {', '.join(different)}",
             remedy="Check whether somebody is changing the cluster's configuration now.",
         )
 
@@ -203,7 +203,7 @@ def _state(
         entry = configuration.resources[row.name]
         if entry.group not in (None, row.group):
             raise InconsistentReading(
-                f"resource {row.name} is in the group {row.group} by the table, {entry.group} by the registry"
+                f"resource {row.name} is in the group {row.group} in the table, but {entry.group} in the registry"
             )
         if owners[row.group].lower() != row.owner.lower():
             raise InconsistentReading(

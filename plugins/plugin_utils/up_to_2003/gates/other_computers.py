@@ -15,12 +15,12 @@ _OWN = "admin.exe"
 """The program of server monitors. Other monitoring programs on the server itself have their own gate."""
 _TERMINAL = {
     "install_mode": (
-        "Enter `change user /install` on the server before the setup, and `change user /execute` after it (Q251760).",
-        "the setup of Exchange {product} is to be run in install mode there",
+        "Run `change user /install` on the server before Setup, and `change user /execute` after it (Q251760).",
+        "Exchange {product} Setup must run in install mode",
     ),
     "restart": (
-        "Let the run's job install it; a setup in a session of Terminal Services needs a restart in any case.",
-        "a setup in a session there asks for a restart in any case",
+        "Let the playbook install it; Setup in a Terminal Services session always requires a restart.",
+        "Setup in a remote session always requires a restart",
     ),
 }
 
@@ -49,8 +49,8 @@ def server_monitors(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"a monitor could start its services during the update: {'; '.join(found)}",
-                "End every server monitor and Performance Monitor, on administrators' computers too; that it watches "
-                "something else, or was told of a maintenance (admin /t), is not enough (Q177221). Then start again.",
+                "Close all server monitors and Performance Monitor, including on admin workstations. Monitoring "
+                "another server, or a maintenance notification (admin /t), is not enough (Q177221). Then rerun.",
             )
     if not failing:
         words = "the computer that was read" if len(running) == 1 else f"the {len(running)} computers that were read"
@@ -58,7 +58,7 @@ def server_monitors(view: View) -> Iterator[Finding]:
             "",
             INFORMATION,
             f"none runs on {words}; other computers were not checked",
-            "See that no server monitor and no Performance Monitor runs on any other computer.",
+            "Make sure that no server monitor or Performance Monitor is running on any other computer.",
         )
 
 
@@ -68,7 +68,7 @@ def terminal_services(view: View) -> Iterator[Finding]:
         mode = _TERMINAL.get(view.procedure(host).terminal)
         if mode and view.chain(host) and view.facts(host).get("application_server"):
             asked = mode[1].format(product=view.product(host))
-            text = f"the server is an application server of Terminal Services: {asked}"
+            text = f"the server is a Terminal Services application server: {asked}"
             yield Finding(host, WARNING, text, mode[0])
 
 

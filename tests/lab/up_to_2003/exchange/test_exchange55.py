@@ -170,7 +170,7 @@ def test_a_directory_that_takes_its_time(tmp_path: Path, language: str) -> None:
             assert set(CORE) < set(read_services_note(session) or {})
             assert services55.stop(session, 600)["changed"] is False
         assert [line for line in said if "net stop" in line and "again" in line]
-        assert [line for line in said if "waiting for the services of Exchange" in line]
+        assert [line for line in said if "waiting for the Exchange services" in line]
         assert set(CORE) < set(down(lab))
         with opened(lab) as session:
             result = services55.restore(session, 600)
@@ -223,7 +223,7 @@ def test_a_service_that_is_gone_is_left_out(lab: Lab) -> None:
 def test_what_cannot_be_stopped_is_started_again(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(services55, "_LINES", 0)
     with opened(lab) as session:
-        with pytest.raises(CommandFailed, match="did not stop; everything that was stopped of Exchange runs again"):
+        with pytest.raises(CommandFailed, match="did not stop; everything that was stopped is running again"):
             services55.stop(session, 600)
         assert read_services_note(session) is None
     assert down(lab) == []
@@ -234,7 +234,7 @@ def test_a_node_of_a_cluster_is_left_to_its_cluster_service(tmp_path: Path) -> N
         "    cluster: mail\n  n2: {os: nt4, service_pack: 3, cluster: mail}\nclusters:\n  mail:\n"
         "    quorum: {owner: n2}\n    virtual_servers: {Exchange: {owner: mbx1}}\n"
     )
-    with lab_of(tmp_path, more) as lab, opened(lab) as session, pytest.raises(Refused, match="node of a cluster"):
+    with lab_of(tmp_path, more) as lab, opened(lab) as session, pytest.raises(Refused, match="is a cluster node"):
         services55.stop(session, 600)
 
 

@@ -245,7 +245,7 @@ def test_a_lost_answer_to_a_restart_is_not_known(lab: Lab) -> None:
         counting.install(patch)
         # The connection is lost before the request is sent, while its pipe is being opened.
         counting.at, counting.lost = 1, "question"
-        with pytest.raises(ConnectionLost, match="not known whether"):
+        with pytest.raises(ConnectionLost, match="unknown whether"):
             session.restart(30, "x")
         assert session.mutated
 

@@ -139,7 +139,7 @@ def test_one_that_comes_online_nowhere_is_a_failure_with_its_events(monkeypatch:
 
 def test_without_a_directory_nothing_is_touched(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(monkeypatch, "N2", "offline", False)
-    with pytest.raises(Refused, match="directory"):
+    with pytest.raises(Refused, match="without Active Directory"):
         restore_virtual_server(FakeSession(), "EVS1", {"upgrades_virtual_server": True}, None, "N1", 900)
     assert cluster.did == []
 

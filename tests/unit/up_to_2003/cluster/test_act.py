@@ -142,7 +142,7 @@ def test_possible_owners_are_kept() -> None:
     changed = estate()
     changed["clusters"]["mail"]["virtual_servers"]["EVS1"]["possible_owners"] = ["n1"]
     session = LabSession(world_of(changed), "n1")
-    with pytest.raises(Refused, match="no possible owner"):
+    with pytest.raises(Refused, match="not a possible owner"):
         move_group(session, "EVS1", "N2", 600)
     assert session.changes == []
 

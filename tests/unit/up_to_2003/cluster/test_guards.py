@@ -119,7 +119,7 @@ def test_a_node_that_is_still_starting_is_stopped_if_the_others_are_up() -> None
 
 def test_a_node_that_its_cluster_does_not_know_is_not_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(service, "computer_name", lambda session: "RENAMED")
-    refused(node("n1"), r"does not know this host \(RENAMED\)", service.stop_cluster_service, 300)
+    refused(node("n1"), r"does not include this host \(RENAMED\)", service.stop_cluster_service, 300)
 
 
 @pytest.mark.parametrize("call", [service.start_cluster_service, service.stop_cluster_service])
@@ -135,8 +135,8 @@ def test_a_host_without_a_cluster_service(call: Callable[..., object]) -> None:
     [
         (operations.move_group, ("EVS1", "N2", 60), "the Cluster service of this node is stopped"),
         (set_owners, ("Cluster Name", ["N1"], 60), "the Cluster service of this node is stopped"),
-        (restore_group, ("EVS1", HOTFIX, "N1", 60), "its service does not run on this node"),
-        (restore_virtual_server, ("EVS1", HOTFIX, None, "N1", 60), "its service does not run on this node"),
+        (restore_group, ("EVS1", HOTFIX, "N1", 60), "the Cluster service is stopped on this node"),
+        (restore_virtual_server, ("EVS1", HOTFIX, None, "N1", 60), "the Cluster service is stopped on this node"),
     ],
 )
 def test_a_stopped_node_changes_no_group(call: Callable[..., object], arguments: tuple[Any, ...], message: str) -> None:
@@ -148,15 +148,15 @@ def test_a_stopped_node_changes_no_group(call: Callable[..., object], arguments:
 def test_a_virtual_server_stays_offline_if_no_node_with_its_version_is_known() -> None:
     session = ready()
     directory = WorldDirectory(session)
-    refused(session, "no suitable node is known", restore_virtual_server, "EVS1", SP2, directory, None, 60)
+    refused(session, "no suitable node was found", restore_virtual_server, "EVS1", SP2, directory, None, 60)
 
 
 @pytest.mark.parametrize(
     ("group", "update", "message"),
     [
         ("EVS9", SP2, "the cluster has no group EVS9"),
-        ("File Share", SP2, "the directory does not know FILESHARE"),
-        ("EVS1", load()["exchange2000-sp3"], "a virtual server of Exchange 2000 upgrades itself"),
+        ("File Share", SP2, "FILESHARE was not found in Active Directory"),
+        ("EVS1", load()["exchange2000-sp3"], "an Exchange 2000 virtual server upgrades itself"),
     ],
 )
 def test_only_a_virtual_server_of_exchange_2003_is_upgraded(group: str, update: dict[str, Any], message: str) -> None:

@@ -42,7 +42,7 @@ def test_one_resource_holds_the_whole_group() -> None:
     # These are the nodes that every resource of the group allows.
     assert evs.possible_owners == ["N1", "N3"]
     assert state.resources["EVS1 Name"].possible_owners == ["N1", "N2", "N3"]
-    with pytest.raises(Refused, match="no possible owner"):
+    with pytest.raises(Refused, match="not a possible owner"):
         move_group(session, "EVS1", "N2", 600)
     changes = len(session.changes)
     assert set_owners(session, ATTENDANT, ["N1", "N3"], 300)["changed"] is False

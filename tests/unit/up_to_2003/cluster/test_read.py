@@ -175,9 +175,9 @@ def test_a_service_that_does_not_answer_yet(session: Altered) -> None:
         return "".join(part + ":1722:" if index % 2 else part for index, part in enumerate(parts))
 
     session.alter = no_answer
-    with pytest.raises(NotAnswering, match="does not answer"):
+    with pytest.raises(NotAnswering, match="not responding"):
         read_cluster(session)
-    with pytest.raises(WaitTimeout, match="does not answer"):
+    with pytest.raises(WaitTimeout, match="not responding"):
         read_cluster(session, settle=30)
 
 

@@ -120,12 +120,12 @@ def test_no_table(text: str) -> None:
 
 
 def test_an_unknown_name_is_refused() -> None:
-    with pytest.raises(Unreadable, match="fits no known name"):
+    with pytest.raises(Unreadable, match="matches no known name"):
         parse_groups(GROUPS, ["Cluster Group"], ["ATLPRODSQLC01N1", "ATLPRODSQLC01N2"])
 
 
 def test_an_unknown_owner_is_refused() -> None:
-    with pytest.raises(Unreadable, match="fits no known name"):
+    with pytest.raises(Unreadable, match="matches no known name"):
         parse_groups(GROUPS, ["Cluster Group", "ATLPRODSQLC01V1", "ATLPRODSQLC01V2"], ["ATLPRODSQLC01N1"])
 
 

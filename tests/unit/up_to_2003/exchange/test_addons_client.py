@@ -121,9 +121,9 @@ def test_what_cannot_begin(lab: Lab, options: dict[str, Any], message: str) -> N
 
 def test_mistakes_of_the_caller(lab: Lab) -> None:
     with opened(lab) as session:
-        with pytest.raises(Refused, match="no known add-on"):
+        with pytest.raises(Refused, match="not a known add-on"):
             addons.upgrade(session, "chat", [update_of()])
-        with pytest.raises(Refused, match="no service pack"):
+        with pytest.raises(Refused, match=r"no Exchange 5\.5 service pack"):
             addons.upgrade(session, "mailbox_manager", [update_of("exchange55-kb894689")])
 
 

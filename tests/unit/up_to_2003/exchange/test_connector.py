@@ -118,7 +118,7 @@ def test_without_known_hashes_nobody_knows() -> None:
 
 
 def test_a_hash_that_is_none_is_refused() -> None:
-    with pytest.raises(Refused, match="no hash"):
+    with pytest.raises(Refused, match="not a valid map file hash"):
         read_connector(session_to(make()), [SP2], ["abc"])
 
 

@@ -76,7 +76,7 @@ def test_it_is_due_until_its_log_changes(before: int | None, after: int) -> None
 def test_another_file_is_no_note() -> None:
     host = Host()
     host.files[host.own(rf"roll\{optimizer_by_hand.NOTE}")] = '{"update": "exchange55-sp4", "log": null}'
-    with pytest.raises(Unreadable, match="Performance Optimizer is due") as caught:
+    with pytest.raises(Unreadable, match="requires the Performance Optimizer") as caught:
         seen(host)
     assert caught.value.remedy
 

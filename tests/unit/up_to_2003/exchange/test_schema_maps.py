@@ -73,7 +73,7 @@ def test_the_ldif_puts_back_exactly_that(maps: dict[str, list[bytes]]) -> None:
     "text", ["", "[]", "{}", '{"policy": "x", "maps": {"a": ["%"]}}', '{"policy": "x", "maps": 5}']
 )
 def test_another_file_is_no_export(text: str) -> None:
-    with pytest.raises(Refused, match="no export"):
+    with pytest.raises(Refused, match="not a schema map export"):
         schema_maps.parse_export(text, "x")
 
 
@@ -82,7 +82,7 @@ def test_differences_by_line() -> None:
         {ONE: [b"a\r\nb\r\n"], TWO: [b"x", b"y"]}, {ONE: [b"a\r\nc\r\n"], TWO: [b"y", b"x"]}
     )
     assert found == [{"attribute": ONE, "removed": ["b"], "added": ["c"]}]
-    assert schema_maps.describe_differences(found) == f"{ONE} (1 lines less, 1 lines more)"
+    assert schema_maps.describe_differences(found) == f"{ONE} (1 lines removed, 1 added)"
     assert schema_maps.differences({ONE: []}, {}) == []
 
 

@@ -46,13 +46,13 @@ def optimizer_is_refused(lab: Lab, message: str) -> None:
 def test_the_optimizer_is_not_started_twice(updated: Lab) -> None:
     with updated.world.clock.lock:
         updated.world.hosts["mbx1"].spawn("perfwiz.exe", "SYSTEM")
-    optimizer_is_refused(updated, "it runs on mbx1 already")
+    optimizer_is_refused(updated, "it is already running on mbx1")
 
 
 def test_the_optimizer_is_not_started_while_the_store_is_stopped(updated: Lab) -> None:
     with updated.world.clock.lock:
         updated.world.hosts["mbx1"].service_manager.set_at_once("MSExchangeIS", "stopped", "command")
-    optimizer_is_refused(updated, "MSExchangeIS of mbx1 does not run")
+    optimizer_is_refused(updated, "MSExchangeIS on mbx1 is not running")
 
 
 def test_nothing_is_stopped_for_an_optimizer_that_is_missing(updated: Lab) -> None:
@@ -66,7 +66,7 @@ def test_nothing_is_stopped_for_an_optimizer_that_is_missing(updated: Lab) -> No
 def test_services_of_a_cluster_node_are_not_stopped_directly(tmp_path: Path, state: str) -> None:
     with cluster55(tmp_path, wire=False) as cluster, cluster.session("n1") as session:
         cluster.world.hosts["n1"].services["ClusSvc"].state = state
-        with unchanged(cluster.world), pytest.raises(Refused, match="n1 is a node of a cluster"):
+        with unchanged(cluster.world), pytest.raises(Refused, match="n1 is a cluster node"):
             services.stop(session, 60)
 
 
@@ -91,7 +91,7 @@ def test_an_addon_is_not_installed_beside_a_running_setup(tmp_path: Path) -> Non
         package = staged(lab)
         with lab.world.clock.lock:
             lab.world.hosts["mbx1"].spawn("setup.exe", "SYSTEM")
-        with pytest.raises(Refused, match=r"Mailbox Manager is not started: setup\.exe runs"):
+        with pytest.raises(Refused, match=r"Mailbox Manager Setup was not started: setup\.exe is running"):
             options = {"method": "command", "line": r'"{folder}\setup.exe" /unattend', "package": package}
             addons.upgrade(session, "mailbox_manager", [update_of()], **options, **account(lab))
         assert not session.mutated
@@ -110,6 +110,6 @@ def test_the_connector_is_not_upgraded_beside_a_running_setup() -> None:
     world = make()
     with world.clock.lock:
         world.hosts["mbx1"].spawn("setup.exe", "SYSTEM")
-    with unchanged(world), pytest.raises(Refused, match=r"Connector is not started: setup\.exe runs"):
+    with unchanged(world), pytest.raises(Refused, match=r"Connector Setup was not started: setup\.exe is running"):
         by_command(session_to(world))
     assert setups(world) == 0

@@ -133,7 +133,7 @@ def test_preconditions_are_told_together() -> None:
     assert "Install the update on N2 first." in caught.value.remedy
     assert "it is on N1" in missing
     assert "N2 is not updated" in missing
-    assert "has to be offline" in missing
+    assert "must be offline" in missing
     assert session.changes == []
 
 
@@ -161,10 +161,10 @@ def test_it_stands_on_the_other_node() -> None:
 @pytest.mark.parametrize(
     ("options", "message"),
     [
-        ({"method": "magic"}, "no method"),
-        ({"method": "command"}, "no command line"),
+        ({"method": "magic"}, "not a valid upgrade method"),
+        ({"method": "command"}, "no command is set"),
         ({"method": "command", "command": "x {host}"}, "unknown placeholders"),
-        ({"method": "command", "command": "x {"}, "cannot be read"),
+        ({"method": "command", "command": "x {"}, "cannot be parsed"),
         ({"method": "command", "command": "x", "account": None}, "an account"),
     ],
 )
@@ -196,12 +196,12 @@ def test_a_hotfix_that_says_so_upgrades_it() -> None:
 
 
 def test_no_directory_no_upgrade() -> None:
-    with pytest.raises(Refused, match="directory"):
+    with pytest.raises(Refused, match="without Active Directory"):
         upgrade(ready(), "EVS1", load()["exchange2003-sp2"], None)
 
 
 def test_a_hotfix_upgrades_nothing() -> None:
-    with pytest.raises(Refused, match="does not ask"):
+    with pytest.raises(Refused, match="does not require"):
         upgrade(ready(), "EVS1", load()["exchange2003-kb912442"], None)
 
 

@@ -107,7 +107,7 @@ def test_map_files_come_in_the_same_way(lab: Lab, data: bytes) -> None:
             "opened as CONTOSO.updshare: the logon was refused",
             "share_user",
         ),
-        (r"\\dc1\nothing\E3SP2ENG.EXE", None, "there is no such share", "a distributed file system"),
+        (r"\\dc1\nothing\E3SP2ENG.EXE", None, "there is no such share", "DFS paths"),
         (r"\\dc1\C$\E3SP2ENG.EXE", None, "access is denied", "its right to read the share"),
     ],
 )

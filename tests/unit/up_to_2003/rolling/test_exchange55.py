@@ -315,7 +315,7 @@ def test_an_optimizer_that_is_due_saves_first() -> None:
 def test_services_that_were_not_read() -> None:
     world = one_server()
     world.hosts["mbx1"]["exchange55"] = None
-    assert "mbx1: Which services of Exchange 5.5 run on the host was not read" in refused(world)
+    assert "mbx1: The state of the Exchange 5.5 services on the host is unknown" in refused(world)
 
 
 def test_a_note_that_is_not_understood() -> None:

@@ -200,7 +200,7 @@ def test_a_failed_group() -> None:
     what, remedy = refusal(world)
     assert "has failed on N1" in what
     assert "2146 and 2065: its upgrade failed" in remedy
-    assert "waits for its upgrade" not in remedy
+    assert "waiting for its upgrade" not in remedy and "not been upgraded yet" not in remedy
 
 
 def test_offline_altogether_and_nobody_has_noted_anything() -> None:
@@ -210,8 +210,8 @@ def test_offline_altogether_and_nobody_has_noted_anything() -> None:
     for row in world.clusters["mail"]["resources"].values():
         row["state"] = "offline" if row["group"] == "EVS1" else row["state"]
     what, remedy = refusal(world)
-    assert "no run of this update has done that" in what
-    assert "waits for its upgrade" not in remedy
+    assert "not because of this update" in what
+    assert "waiting for its upgrade" not in remedy and "not been upgraded yet" not in remedy
 
 
 def test_a_virtual_server_of_another_version() -> None:

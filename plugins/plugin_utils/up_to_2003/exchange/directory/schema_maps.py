@@ -47,8 +47,8 @@ def read(directory: Directory) -> tuple[str, Maps]:
     if found is None:
         raise DirectoryError(
             f"the directory at {directory.uri} has no {facts()['policy'].split(',')[0]}",
-            remedy="See whether the directory is that of the forest with the connector, and whether the account may"
-            " read it; set mailops_exchange_connector to leave where the connector is not to be upgraded.",
+            remedy="Check whether the directory belongs to the connector's forest, and whether the account can"
+            " read it; set mailops_exchange_connector to leave if you do not want to upgrade the connector.",
         )
     return found
 
@@ -75,9 +75,7 @@ def parse_export(text: str, path: str) -> tuple[str, Maps]:
         }
         return str(content["policy"]), maps
     except (ValueError, TypeError, KeyError, AttributeError, binascii.Error) as error:
-        raise Refused(
-            f"{path} holds no export of schema maps", remedy="Move the file away, and start the run again."
-        ) from error
+        raise Refused(f"{path} is not a schema map export", remedy="Move the file elsewhere, then rerun.") from error
 
 
 def ldif(policy: str, maps: Maps) -> str:
@@ -108,7 +106,7 @@ def describe_differences(found: Sequence[Mapping[str, Any]]) -> str:
     parts = []
     for each in found:
         removed, added = len(each["removed"]), len(each["added"])
-        what = f"{removed} lines less, {added} lines more" if removed or added else "in another form"
+        what = f"{removed} lines removed, {added} added" if removed or added else "formatted differently"
         parts.append(f"{each['attribute']} ({what})")
     return ", ".join(parts)
 

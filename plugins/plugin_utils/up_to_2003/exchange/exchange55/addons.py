@@ -71,12 +71,12 @@ def upgrade(
     not installed).
     """
     if name not in facts()["addons"]:
-        raise Refused(f"{name} is no known add-on", remedy=f"Known are {', '.join(facts()['addons'])}.")
+        raise Refused(f"{name} is not a known add-on", remedy=f"Use one of {', '.join(facts()['addons'])}.")
     update = newest(updates)
     if update is None:
         raise Refused(
-            "no service pack of Exchange 5.5 is among the updates",
-            remedy="Name the one whose add-ons are to be installed.",
+            "the updates include no Exchange 5.5 service pack",
+            remedy="Specify the service pack that contains the add-ons.",
         )
     build = int(update["result"]["build"])
     before = read_addons(session, build).get(name)
@@ -84,7 +84,7 @@ def upgrade(
         return _result(False, [], None, before, before)
     work = _Work(session, name, update, source, package, account, password, service_timeout, Limit(session, timeout))
     title = facts()["addons"][name]["title"]
-    session.progress(f"bringing {title} ({before['version'] or 'version not known'}) to {update['title']}")
+    session.progress(f"upgrading {title} ({before['version'] or 'version not known'}) to {update['title']}")
     problems: list[dict[str, str]] = []
     service = facts()["addons"][name]["service"]
     # A refusal has to come before the state file, because restoring its services waits for every running installer.
@@ -103,7 +103,7 @@ def upgrade(
     after = read_addons(session, build).get(name)
     if after is None or after["due"]:
         found = (after or {}).get("version") or "(not known)"
-        what = f"the program of {title} has the version {found}, and {update['title']} brings a later one ({build})"
+        what = f"{title} is version {found}, but {update['title']} contains a later one ({build})"
         problems.append({"what": what, "remedy": AGAIN})
     work.end(problems, exit_code)
     return _result(True, problems, exit_code, before, after)
@@ -155,8 +155,8 @@ class _Work:
         state = self.once.resume()
         if state.phase in IDLE and (busy := running_on(self.session, [*CONFLICTING, *self.update["processes"]])):
             raise Refused(
-                f"the setup of {self.table['title']} is not started: {', '.join(busy)} runs on {self.session.host}",
-                remedy="Let it end, and start again.",
+                f"{self.table['title']} Setup was not started: {', '.join(busy)} is running on {self.session.host}",
+                remedy="Wait for it to finish, then rerun.",
             )
         return state
 
@@ -189,7 +189,7 @@ class _Work:
             steps=(f"Log on to {session.host} as a local administrator.", f"Run {setup}."),
             given={"program": setup},
             after=f"leaves {title} as it is, and stops",
-            remedy=f"Run {setup} on the host by hand, then start again (or set mailops_exchange_addons: leave).",
+            remedy=f"Run {setup} on the host manually, then rerun (or set mailops_exchange_addons: leave).",
         )
         build = int(self.update["result"]["build"])
 
@@ -209,8 +209,8 @@ class _Work:
         program = addon_programs(session, [self.name])[self.name]
         if program is None:
             raise Refused(
-                f"where {self.table['title']} is installed cannot be read from the service {service}",
-                remedy="Copy its files by hand, or set mailops_exchange_addons to leave.",
+                f"the installation folder of {self.table['title']} cannot be read from the service {service}",
+                remedy="Copy its files manually, or set mailops_exchange_addons to leave.",
             )
         self._unpack(f"{self.folder}\\{files[-1]}")
         for file in files:
@@ -227,8 +227,8 @@ class _Work:
             session.change(line, f"copying {file} of {self.table['title']}")
             if session.file_size(place) != session.file_size(origin):
                 raise CommandFailed(
-                    f"{place} is not complete after it was copied on {session.host}",
-                    remedy="See whether the disk is full, then start again.",
+                    f"{place} was not copied completely on {session.host}",
+                    remedy="Check whether the disk is full, then rerun.",
                 )
 
     # ---- the job --------------------------------------------------------------------------------------
@@ -270,10 +270,10 @@ class _Work:
     def _require_file(self, file: str) -> None:
         if self.session.file_size(file) is None:
             raise Refused(
-                f"{self.table['title']} of {self.session.host} is not upgraded: there is no {file} in the unpacked"
+                f"{self.table['title']} on {self.session.host} was not upgraded: there is no {file} in the unpacked"
                 f" {self.update['title']}",
-                remedy="Unpack the whole service pack on the host and name its folder (mailops_exchange_addon_source),"
-                " or set mailops_exchange_addons to leave, and upgrade it by hand.",
+                remedy="Unpack the whole service pack on the host and set its folder (mailops_exchange_addon_source),"
+                " or set mailops_exchange_addons to leave, and upgrade it manually.",
             )
 
 

@@ -57,11 +57,11 @@ def answers(settings: Mapping[str, Any] | None) -> list[str]:
     unknown = sorted(set(given) - set(SETTINGS))
     if unknown:
         raise _invalid_setting(
-            f"{unknown[0]} is not one of its settings", f"Known are answer_file, {', '.join(SETTINGS)}"
+            f"{unknown[0]} is not one of its settings", f"Use one of answer_file, {', '.join(SETTINGS)}"
         )
     if whole is not None:
         if given:
-            raise _invalid_setting("the whole answer file and single settings are both given", "Give one or the other")
+            raise _invalid_setting("both an answer file and individual settings are specified", "Use only one")
         lines = str(whole).replace("\r\n", "\n").strip("\n").split("\n")
         if not any(line.strip().casefold() == "[perfwiz]" for line in lines):
             raise _invalid_setting("the answer file has no section [Perfwiz]", "Begin it with the line [Perfwiz]")
@@ -161,7 +161,7 @@ def restore(session: Session, timeout: float) -> dict[str, Any]:
         word == "running" for word in services55.current_states(session, facts()["services"]["core"]).values()
     ):
         # It hangs because it cannot start Key Management Server. By then it has started all others [V, Q263718].
-        session.progress("the Performance Optimizer does not end; starting the services that it has left stopped")
+        session.progress("the Performance Optimizer has not finished; starting the services that it left stopped")
     elif _is_running(session) or once.job.observe().phase in ("armed", "running"):
         session.progress("the Performance Optimizer is still running, and will start the services that it has stopped")
         return {"changed": False, "before": {}, "after": {}}
@@ -183,8 +183,8 @@ def _begin(
     check_account(account, password, f"to run {_NAME}", _RIGHTS)
     if _is_running(session):
         raise Refused(
-            f"the Performance Optimizer is not started: it runs on {session.host} already",
-            remedy="Let it end, and start again.",
+            f"the Performance Optimizer was not started: it is already running on {session.host}",
+            remedy="Wait for it to finish, then rerun.",
         )
     table = facts()
     running = services55.to_stop(session)
@@ -193,14 +193,14 @@ def _begin(
     idle = [name for name in table["services"]["core"] if name not in ran]
     if idle:
         raise Refused(
-            f"the Performance Optimizer is not started: {', '.join(idle)} of {session.host} does not run",
-            remedy="Start the services of Exchange: it starts those again that ran when it was started (Q263718).",
+            f"the Performance Optimizer was not started: {', '.join(idle)} on {session.host} is not running",
+            remedy="Start the Exchange services: the Optimizer restarts only those that were running (Q263718).",
         )
     program, log = _program(session)
     if session.file_size(program) is None:
         raise Refused(
             f"there is no {program} on {session.host}",
-            remedy="Find out where the Performance Optimizer is; run it by hand, then delete"
+            remedy="Locate the Performance Optimizer, run it manually, then delete"
             f" {path_of(session, OPTIMIZER_NOTE)} on the host.",
         )
     write_json(session, OPTIMIZER_NOTE, {**note, "optimizer": "begun", "stopped": ran})
@@ -209,7 +209,7 @@ def _begin(
         services55.start_again(session, {name: ran[name] for name in stopped}, service_timeout, OPTIMIZER_NOTE)
     management = table["services"]["key_management"]
     if management in ran:
-        session.progress(f"stopping {management}, with which the Performance Optimizer would never end (Q263718)")
+        session.progress(f"stopping {management}, which would make the Performance Optimizer hang (Q263718)")
         session.stop_service(management, service_timeout)
     session.make_dir(session.own(FOLDER))
     session.write_text(_path(session, ANSWERS_FILE), lines)
@@ -227,7 +227,7 @@ def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> dict[s
     session = once.session
     note = read_optimizer_note(session) or dict(_UNKNOWN)
     found = read_log(once.job.log_lines(["Set ", *facts()["optimizer"]["failure"]]), facts()["optimizer"]["failure"])
-    again = "Look at the host and its Perfopt.log, remove the cause and start again."
+    again = "Check the host and its Perfopt.log, fix the cause, then rerun."
     # Its exit codes are not documented. That only 0 means success is [U].
     problems = once.problems(state, remedy=again)
     problems += [{"what": f"its log says: {line}", "remedy": again} for line in found.failures]
@@ -250,8 +250,8 @@ def _program(session: Session) -> tuple[str, str | None]:
     root, system = setup.value("Services", "").rstrip("\\"), windows.value("SystemRoot", "").rstrip("\\")
     if not root:
         raise Refused(
-            f"where Exchange is installed on {session.host} cannot be read from {SETUP_KEY}",
-            remedy="Run the Performance Optimizer by hand.",
+            f"the Exchange installation folder on {session.host} cannot be read from {SETUP_KEY}",
+            remedy="Run the Performance Optimizer manually.",
         )
     table = facts()["optimizer"]
     return f"{root}\\{table['program']}", f"{system}\\{table['log']}" if system else None
@@ -266,7 +266,7 @@ def _wait_for_program(session: Session, timeout: float) -> None:
     def probe() -> bool | None:
         return None if _is_running(session) else True
 
-    session.wait(probe, what="the Performance Optimizer to end", timeout=timeout, tolerate=GONE)
+    session.wait(probe, what="the Performance Optimizer to finish", timeout=timeout, tolerate=GONE)
 
 
 def _hang_remedy(session: Session) -> str:
@@ -281,9 +281,9 @@ def _hang_remedy(session: Session) -> str:
         session.progress(f"its log cannot be read: {error.message}")
     image = facts()["optimizer"]["image"]
     return (
-        f"It was not ended: {image} may wait for an answer in a hidden window (with Key Management Server it"
-        f" never ends, Q263718).{said} See whether all services of Exchange run, end {image} on the host (kill.exe or"
-        " the Task Manager), then start the run again: the Performance Optimizer is then run anew."
+        f"It was left running: {image} may be waiting for input in a hidden window (with Key Management Server it"
+        f" hangs, Q263718).{said} Check that all Exchange services are running, end {image} on the host (kill.exe or"
+        " Task Manager), then rerun. This runs the Performance Optimizer again."
     )
 
 
@@ -303,7 +303,7 @@ def _result(
 def _whole_number(name: str, value: Any, most: int, least: int = 0) -> int:
     text = str(value).strip()
     if isinstance(value, bool) or not (text.isascii() and text.isdecimal()) or not least <= int(text) <= most:
-        raise _invalid_setting(f"{name} is {value!r}", f"Give a whole number from {least} to {most}")
+        raise _invalid_setting(f"{name} is {value!r}", f"Specify a whole number from {least} to {most}")
     return int(text)
 
 
@@ -311,7 +311,7 @@ def _server_type(value: Any) -> int:
     names = [value] if isinstance(value, str) else list(value) if isinstance(value, list) else [repr(value)]
     for name in names:
         if name not in _TYPES:
-            raise _invalid_setting(f"server_type names {name!r}", f"Known are {', '.join(_TYPES)}")
+            raise _invalid_setting(f"server_type contains {name!r}", f"Use one of {', '.join(_TYPES)}")
     return sum(_TYPES[name] for name in set(names))
 
 

@@ -47,9 +47,9 @@ def _read(session: Session) -> dict[str, Any] | None:
     note = read_json(session, NOTE)
     if note is not None and not (isinstance(note.get("update"), str) and isinstance(note.get("log"), int)):
         raise Unreadable(
-            f"{path_of(session, NOTE)} of {session.host} does not say after which service pack the Performance"
-            " Optimizer is due",
-            remedy="Look at the file on the host; run the Performance Optimizer by hand, then delete the file",
+            f"{path_of(session, NOTE)} on {session.host} does not say which service pack requires the Performance"
+            " Optimizer",
+            remedy="Check the file on the host; run the Performance Optimizer manually, then delete the file",
         )
     return note
 

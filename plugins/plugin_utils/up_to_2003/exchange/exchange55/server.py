@@ -162,7 +162,7 @@ def read_optimizer_note(session: Session) -> dict[str, Any] | None:
     if not good:
         raise Unreadable(
             f"{path_of(session, OPTIMIZER_NOTE)} of {session.host} does not contain the Performance Optimizer's state",
-            remedy="Look at the file on the host; run the Performance Optimizer by hand, then delete it",
+            remedy="Check the file on the host; run the Performance Optimizer manually, then delete it",
         )
     _check_services(session, OPTIMIZER_NOTE, found["stopped"])
     return found
@@ -190,6 +190,6 @@ def _check_services(session: Session, name: str, entries: Mapping[str, Any]) -> 
     )
     if not good:
         raise Unreadable(
-            f"{path_of(session, name)} of {session.host} does not hold services as they were noted before an update",
-            remedy="Look at the file on the host; put the services right by hand, then delete it",
+            f"{path_of(session, name)} on {session.host} does not contain the service states saved before an update",
+            remedy="Check the file on the host; restore the services manually, then delete it",
         )

@@ -112,8 +112,8 @@ def stop(session: Session, timeout: float) -> dict[str, Any]:
         raise after_putting_back(
             error,
             lambda: restore(session, timeout),
-            "was stopped of Exchange",
-            "See the host's event logs, then start the run again.",
+            "was stopped",
+            "Check the host's event logs, then rerun.",
         ) from error
     return {
         "changed": True,
@@ -162,11 +162,11 @@ def start_again(
             if wanted[name]["state"] != "stopped" and found[name].state != "running"
         ],
         start,
-        f"{path_of(session, note)} says what ran",
+        f"{path_of(session, note)} lists the services that were running",
         wanted,
     )
     for name in gone:
-        session.progress(f"the service {name} does not exist any more and is left out")
+        session.progress(f"the service {name} no longer exists and is skipped")
     return {name: _running_or_stopped(service) for name, service in found.items()}, gone
 
 
@@ -181,9 +181,9 @@ def check_alone(session: Session) -> None:
     found = session.services(["ClusSvc"]).get("ClusSvc")
     if found is not None and found.state != "stopped":
         raise Refused(
-            f"{session.host} is a node of a cluster: the services of Exchange are its resources, and a service that is"
+            f"{session.host} is a cluster node: the Exchange services are cluster resources, and a service that is"
             " stopped or started directly counts as failed",
-            remedy="Take the resources offline and online by the Cluster service instead.",
+            remedy="Take the resources offline and online through the Cluster service instead.",
         )
 
 
@@ -206,11 +206,11 @@ def _stop_core(session: Session) -> None:
     running = _running(session, core)
     if running:
         raise CommandFailed(
-            f"{', '.join(running)} of {session.host} did not stop",
+            f"{', '.join(running)} on {session.host} did not stop",
             exit_code=last.exit_code if last else None,
             output=last.text if last else "",
-            remedy="See the host's System event log, and whether a server monitor starts the System Attendant again"
-            " (Q177221); close every server monitor, then start the run again.",
+            remedy="Check the host's System event log, and whether a server monitor restarts the System Attendant"
+            " (Q177221); close every server monitor, then rerun.",
         )
 
 
@@ -222,7 +222,7 @@ def _settle(session: Session, timeout: float) -> None:
         return None if pending else True
 
     limit = max(timeout, float(facts()["services"]["directory_seconds"]))
-    session.wait(is_settled, what="the services of Exchange to stop or start", timeout=limit)
+    session.wait(is_settled, what="the Exchange services to stop or start", timeout=limit)
 
 
 def _wait_for_installers(session: Session, timeout: float) -> None:
@@ -233,11 +233,11 @@ def _wait_for_installers(session: Session, timeout: float) -> None:
         return None if any(fnmatchcase(image, pattern) for image in images for pattern in patterns) else True
 
     try:
-        session.wait(have_ended, what="the installer on the host to end", timeout=max(timeout, 1800.0))
+        session.wait(have_ended, what="the installer on the host to finish", timeout=max(timeout, 1800.0))
     except WaitTimeout as error:
         error.remedy = (
-            "The services of Exchange are not started while an installer runs. See whether it waits for an answer in a"
-            " hidden window; let it end, or end it, and start the run again."
+            "Exchange services are not started while an installer is running. Check whether it is waiting for input in"
+            " a hidden window; let it finish or end it, then rerun."
         )
         raise
 

@@ -50,8 +50,8 @@ def parse_export(text: str, place: str) -> Values:
         values = None
     if not is_values(values):
         raise Unreadable(
-            f"{place} does not hold values of the registry as they were saved before the Performance Optimizer",
-            remedy="Move the file away, and start the run again",
+            f"{place} does not contain the registry values saved before the Performance Optimizer",
+            remedy="Move the file elsewhere, then rerun",
         )
     return dict(values)
 

@@ -97,7 +97,7 @@ def check_may_install(session: Session, update: Mapping[str, Any], peers: Sequen
     if found.state not in ("running", "stopped"):
         raise Refused(
             f"{update['id']} is not installed: the Cluster service of {here} is {found.state}",
-            remedy="Wait until it has settled, and start again.",
+            remedy="Wait until its state is stable, then rerun.",
         )
     own = read_cluster(session).to_dict() if found.state == "running" else None
     reasons = obstacles(update, here, own, peers)
@@ -124,7 +124,7 @@ def obstacles(
         ]
     group = group_of(view)
     if group is None:
-        return [("the cluster has no group of Exchange 5.5", "See that the host is a node of the right cluster.")]
+        return [("the cluster has no Exchange 5.5 group", "Make sure that the host is a node of the correct cluster.")]
     told = {str(peer["node"]).casefold(): peer for peer in peers}
     reasons = []
     for node in view["nodes"]:
@@ -135,7 +135,7 @@ def obstacles(
             reasons.append((f"it is unknown whether an installer is running on {node}", f"Check that {node} responds."))
         elif peer["installing"]:
             busy = ", ".join(peer["installing"])
-            reasons.append((f"{busy} runs on {node}", f"Let it end on {node}: one node at a time is updated."))
+            reasons.append((f"{busy} is running on {node}", f"Let it finish on {node}: nodes are updated one by one."))
     mine = view["groups"][group]["owner"].casefold() == here.casefold()
     if mine and own is None:
         reasons.append((f"the node owns {group}, and its Cluster service is stopped", "Start the Cluster service."))
@@ -151,7 +151,7 @@ def _against_service_pack(
     reasons = []
     if found["state"] != "online" or (idle := _not_in(view, group, ("online",))):
         what = f"{group} is {_words(found['state'])}" if found["state"] != "online" else ", ".join(idle)
-        reasons.append((what, f"Bring {group} online on its current node, and start again."))
+        reasons.append((what, f"Bring {group} online on its current node, then rerun."))
     active = told.get(found["owner"].casefold())
     if not mine and active is not None and not has_update(update, active["exchange"]):
         reasons.append(
@@ -172,9 +172,7 @@ def _against_hotfix(
             (f"{owner} owns {group} and the disks of Exchange", f"Move {group}, which is offline, to this node first.")
         ]
     busy = _not_in(own, group, ("offline",), exchange=True)
-    reasons = [
-        (what, f"Take the resources of {group} offline but for its addresses, names and disks.") for what in busy
-    ]
+    reasons = [(what, f"Take the resources of {group} offline, except addresses, names and disks.") for what in busy]
     reasons += [
         (what, f"Bring the addresses, names and disks of {group} online on this node.")
         for what in _not_in(own, group, ("online",), exchange=False)
@@ -206,7 +204,7 @@ def restore_group(
     state = read_cluster(session, settle=timeout)
     name = state.find_group(group)
     if name is None:
-        raise Refused(f"the cluster has no group {group}, or its service does not run on this node")
+        raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
     found = state.groups[name]
     before = {"owner": found.owner, "state": found.state}
     events: list[dict[str, Any]] = []
@@ -236,7 +234,7 @@ def _go_home(session: Session, name: str, home: str, timeout: float) -> list[dic
     events: list[dict[str, Any]] = []
     try:
         events += operations.take_offline(session, name, timeout=timeout)["events"]
-        session.progress(f"moving {name} back to {home}, where it was found")
+        session.progress(f"moving {name} back to its original owner {home}")
         events += operations.move_group(session, name, home, timeout)["events"]
     except (CommandFailed, Refused) as error:
         events += error.details.get("events", [])

@@ -30,14 +30,14 @@ from ..servers.connector import NOTE, facts, has_version, matching_service_pack,
 
 FOLDER = "connector"
 TASK = "mailops-connector"
-_NAME = "the setup of Active Directory Connector"
+_NAME = "Active Directory Connector Setup"
 _RIGHTS = "a local administrator and Exchange Full Administrator"
 _SETTLING = 600.0
 """Seconds for the connector's service to run again after its setup."""
 _UNMANNED = (
-    "Apply the customisations to copies of the service pack's own local.map and remote.map (ADC\\I386), put them"
-    " on the host, and name them in mailops_exchange_connector_maps; or give the hashes of the files that Microsoft"
-    " shipped in mailops_exchange_connector_shipped_maps, where the installed ones are not customised."
+    "Apply the customizations to copies of the service pack's own local.map and remote.map (ADC\\I386), put them"
+    " on the host, and specify them in mailops_exchange_connector_maps; or list the hashes of the files that Microsoft"
+    " shipped in mailops_exchange_connector_shipped_maps, if the installed files are not customized."
 )
 
 
@@ -79,8 +79,8 @@ def upgrade(
     update = matching_service_pack(updates, before["version"])
     if update is None:
         raise Refused(
-            "no service pack of this run brings an Active Directory Connector like the one of the host",
-            remedy="Name the service pack whose connector is to be installed.",
+            "no service pack in this run contains this host's version of Active Directory Connector",
+            remedy="Specify the service pack that contains the connector.",
         )
     once = _once(session)
     state = once.resume()
@@ -126,15 +126,15 @@ def _check(session: Session, update: Mapping[str, Any], found: Mapping[str, Any]
         files = facts()["files"]
         own = [f"{files[kind]} ({word})" for kind, word in found["maps"].items() if word != "shipped"]
         raise Refused(
-            f"Active Directory Connector of {session.host} is not upgraded: its map files are, or may be, customised"
-            f" ({', '.join(own)}), and no new customised ones are set",
+            f"Active Directory Connector on {session.host} was not upgraded: its map files are, or may be, customized"
+            f" ({', '.join(own)}), and no customized replacements are specified",
             remedy=_UNMANNED,
         )
     busy = running_on(session, (*CONFLICTING, *update["processes"]))
     if busy:
         raise Refused(
-            f"the setup of Active Directory Connector is not started: {', '.join(busy)} runs on {session.host}",
-            remedy="Let it end, and start again.",
+            f"Active Directory Connector Setup was not started: {', '.join(busy)} is running on {session.host}",
+            remedy="Wait for it to finish, then rerun.",
         )
 
 
@@ -171,7 +171,7 @@ def stage_maps(
                 session.delete(_path(session, name))
                 session.put_files({_path(session, name): file})
             continue
-        origin, target = check_name(origin, f"path of the customised {name}"), _path(session, name)
+        origin, target = check_name(origin, f"path of the customized {name}"), _path(session, name)
         with OpenedShare(session, origin, user, password) as share:
             share.read(partial(_copy, session, origin, target))
     return staged
@@ -180,7 +180,7 @@ def stage_maps(
 def _no_file(session: Session, origin: str) -> Refused:
     return Refused(
         f"there is no file {origin} on {session.host}, or it cannot be read from there",
-        remedy="See the paths in mailops_exchange_connector_maps: of the host, or on a share that the share user may"
+        remedy="Check mailops_exchange_connector_maps: use paths on the host, or on a share that the share user can"
         " read.",
     )
 
@@ -195,7 +195,7 @@ def _copy(session: Session, origin: str, target: str) -> None:
     )
     if session.file_size(target) != size:
         raise CommandFailed(
-            f"{target} is not complete after it was copied on {session.host}", remedy="See whether the disk is full."
+            f"{target} was not copied completely on {session.host}", remedy="Check whether the disk is full."
         )
 
 
@@ -214,8 +214,8 @@ def _lines(
         if not update["extract"] or package is None:
             raise Refused(
                 f"there is no {setup} on {session.host}, and the service pack cannot be unpacked there",
-                remedy="Unpack it on the host and name its folder ADC\\I386 in mailops_exchange_connector_source, or"
-                " use the method operator.",
+                remedy="Unpack it on the host and specify its folder ADC\\I386 in mailops_exchange_connector_source, or"
+                " use the operator method.",
             )
         lines.append(fill(update["extract"], update, package, session.own(update["id"])))
     lines += [
@@ -242,18 +242,18 @@ def _by_operator(
     place = f"{folder}\\{facts()['setup']}" if unpacked else f"ADC\\I386\\{facts()['setup']} of {update['title']}"
     steps = [
         f"Log on to {session.host} as an Exchange Full Administrator.",
-        *([f"Copy {' and '.join(staged.values())} into the setup's folder."] if staged and not unpacked else []),
+        *([f"Copy {' and '.join(staged.values())} into the Setup folder."] if staged and not unpacked else []),
         f"Run {place}.",
-        "Leave a restart for later, should the setup ask for one: it is listed as due then.",
+        "If Setup asks for a restart, postpone it. It will be listed as a follow-up task.",
     ]
     call = Call(
         about=("connector", str(update["id"])),
         computer=session.host,
-        task="run the setup of Active Directory Connector",
+        task="run Active Directory Connector Setup",
         steps=steps,
         given={"folder": folder} if unpacked else {},
         after="leaves the connector as it is, and stops",
-        remedy=f"Run the setup of the connector from {update['title']} on the host by hand, then start again.",
+        remedy=f"Run the connector's Setup from {update['title']} on the host manually, then rerun.",
     )
 
     def is_upgraded() -> bool | None:
@@ -284,7 +284,7 @@ def _conclude(
     after = read_connector(session, updates, shipped, maps)
     version = after["version"] if after else None
     if not has_version(version, update):
-        what = f"adc.exe has the version {version or '(not known)'}, and {update['title']} brings a later one"
+        what = f"adc.exe is version {version or '(not known)'}, but {update['title']} contains a later one"
         problems.append({"what": what, "remedy": AGAIN})
     if problems and state.phase in ENDED:
         once.report(f"exit code {state.exit_code}")
@@ -302,8 +302,8 @@ def _service_runs(session: Session, timeout: float) -> list[dict[str, str]]:
     try:
         session.wait(runs, what=f"the service {name} to run", timeout=timeout, tolerate=GONE)
     except WaitTimeout:
-        what = f"the service {name} ran before the setup of the connector, and does not run now"
-        return [{"what": what, "remedy": "See the host's event logs, start the service, and start the run again."}]
+        what = f"the service {name} was running before the connector's Setup, but is not running now"
+        return [{"what": what, "remedy": "Check the host's event logs, start the service, then rerun."}]
     return []
 
 

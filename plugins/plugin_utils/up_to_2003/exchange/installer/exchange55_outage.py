@@ -45,7 +45,7 @@ class Outage:
         except (Unreachable, ConnectionLost):
             raise
         except HostError as error:
-            self._session.progress(f"the services of {self.group} are not seen: {error.message}")
+            self._session.progress(f"the services of {self.group} cannot be read: {error.message}")
             return
         now = self._session.clock.now()
         if any(name not in found or found[name].state != "running" for name in self._services):
@@ -109,7 +109,7 @@ def install_on_node(
     except HostError as error:
         error.details["events"] = outage.events
         if isinstance(error, WaitTimeout) and outage.is_ongoing:
-            error.remedy = f"{outage.group} is offline until the setup has ended: do this at once. {error.remedy}"
+            error.remedy = f"{outage.group} is offline until Setup finishes, so act now. {error.remedy}"
         raise
     return {**result, "events": outage.events}
 

@@ -46,8 +46,8 @@ _REPLICATION = 900.0
 _ABSENCE = 300.0
 """Seconds without a response after which a node counts as lost while an operator works on it."""
 _OUTPUT = "output.txt"
-_REINSTALL = "run Exchange setup with Reinstall there. Its service pack is due again then: the next run installs it."
-NO_DIRECTORY = "without the directory it is unknown whether a virtual server has been upgraded"
+_REINSTALL = "run Exchange Setup with Reinstall there. The next run then reinstalls the service pack."
+NO_DIRECTORY = "the upgrade of a virtual server cannot be verified without Active Directory"
 _CONFIGURE = "Configure the directory (address, user, password)."
 
 
@@ -87,12 +87,12 @@ def upgrade(
     entry), ``exit_code`` and ``instructions``.
     """
     if method not in ("command", "operator"):
-        raise Refused(f"{method} is no method to upgrade a virtual server", remedy="Use command or operator.")
+        raise Refused(f"{method} is not a valid upgrade method", remedy="Use command or operator.")
     if not update["upgrades_virtual_server"]:
-        raise Refused(f"{update['id']} does not ask for an upgrade of virtual servers", remedy="Leave the step out.")
+        raise Refused(f"{update['id']} does not require a virtual server upgrade", remedy="Omit this step.")
     if procedure_for(update).upgrade != "menu":
         raise Refused(
-            f"a virtual server of Exchange {update['product']} upgrades itself",
+            f"an Exchange {update['product']} virtual server upgrades itself",
             remedy="Bring it online on an updated node.",
         )
     if directory is None:
@@ -111,14 +111,14 @@ def upgrade(
         )
     network_name = state.groups[name].network_name
     if not network_name:
-        raise Refused(f"{name} has no network name; it is no virtual server", remedy="Name the group of one.")
+        raise Refused(f"{name} has no network name, so it is not a virtual server", remedy="Specify one that is.")
     before = directory.servers().get(network_name.upper())
     if has_service_pack(update, before):
         return {"changed": False, "before": before, "after": before, "exit_code": None, "instructions": []}
     if before is None:
         raise Refused(
-            f"the directory does not know {network_name}",
-            remedy="See that the directory is the one of this organisation, and which servers it shows.",
+            f"{network_name} was not found in Active Directory",
+            remedy="Check that the directory belongs to this organization, and which servers it lists.",
         )
     node = computer_name(session)
     missing = unmet(state, name, node, has_update(update, read_marks(session)))
@@ -178,13 +178,13 @@ def verify(
     state = read_cluster(session, settle=timeout)
     name = state.find_group(group)
     if name is None:
-        raise Refused(f"the cluster has no group {group}, or its service does not run on this node")
+        raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
     found = state.groups[name]
     seen: dict[str, Any] = {"owner": found.owner, "state": state_of(session, state, name)}
     if seen["state"] != "online" or (owner is not None and found.owner.casefold() != owner.casefold()):
         raise CommandFailed(
-            f"{name} is {found.state} on {found.owner}, and has to be online on {owner or 'one of its nodes'}",
-            remedy="See what happened to the group in the events of its node, then start the run again.",
+            f"{name} is {found.state} on {found.owner}, but must be online on {owner or 'one of its nodes'}",
+            remedy="Check the event logs of the group's node, then rerun.",
         )
     if not update["upgrades_virtual_server"]:
         return seen
@@ -200,8 +200,8 @@ def verify(
         )
     except WaitTimeout as error:
         raise CommandFailed(
-            f"{name} is online on {found.owner}, and the directory does not show it at the level of {update['title']}",
-            remedy="Read the events of MSExchangeCluster on the node (2146 and 2065: the account of the Cluster service"
+            f"{name} is online on {found.owner}, but Active Directory does not show it upgraded to {update['title']}",
+            remedy="Check the MSExchangeCluster events on the node (2146 and 2065: the Cluster service account"
             " lacks rights), and compare the serial number of the server on other domain controllers.",
         ) from error
     return {**seen, "version": {"service_pack": entry["service_pack"], "build": entry["build"]}}
@@ -226,16 +226,16 @@ def unmet(state: ClusterState, group: str, node: str, node_is_updated: bool) -> 
         attendants += resource.type == SYSTEM_ATTENDANT
         wanted = "online" if resource.type.lower() in kept else "offline"
         if resource.state != wanted:
-            what = f"{name} is {resource.state} and has to be {wanted}"
+            what = f"{name} is {resource.state} but must be {wanted}"
             missing.append(Unmet(what, f"{'Bring' if wanted == 'online' else 'Take'} {name} {wanted}."))
     if not attendants:
-        missing.append(Unmet("it has no System Attendant", "Name the group of a virtual server."))
+        missing.append(Unmet("it has no System Attendant", "Specify the group of a virtual server."))
     if not any(entry.type == _DTC and entry.state == "online" for entry in state.resources.values()):
         coordinators = [name for name, entry in state.resources.items() if entry.type == _DTC]
         missing.append(
             Unmet(
                 "no Distributed Transaction Coordinator resource of the cluster is online",
-                f"Bring {coordinators[0]} online." if coordinators else "Make such a resource in the cluster.",
+                f"Bring {coordinators[0]} online." if coordinators else "Create one in the cluster.",
             )
         )
     return missing
@@ -255,8 +255,8 @@ def _by_command(
     """Run the custom command as a job, or wait for that of an interrupted run."""
     if not template:
         raise Refused(
-            "no command line that upgrades a virtual server is known",
-            remedy="Set one, or use the method operator.",
+            "no command is set for upgrading a virtual server",
+            remedy="Set one, or use the operator method.",
         )
     rights = "a local administrator of the node and Exchange Full Administrator"
     check_account(account, password, "to upgrade a virtual server", rights)
@@ -280,14 +280,14 @@ def _by_command(
         raise CommandFailed(
             f"the upgrade of {network_name} was interrupted",
             output=output[-2000:],
-            remedy="Look at the node; start again.",
+            remedy="Check the node, then rerun.",
         )
     if state.exit_code != 0 or recognise(Signs(text=output)):
         raise CommandFailed(
             f"the upgrade of {network_name} failed with {_code(state.exit_code)}",
             exit_code=state.exit_code,
             output=output[-2000:],
-            remedy="Read what the command said, and start again. Where Cluster Administrator does not show the entry"
+            remedy="Check the command's output, then rerun. If Cluster Administrator does not show the entry"
             ' "Upgrade Exchange Virtual Server" on this node either, the node was evicted from the cluster and added'
             f" again: {_REINSTALL}",
         )
@@ -305,11 +305,11 @@ def _explain(
 ) -> None:
     """Add a known cause to the error of a failed upgrade, from the events, Setup's log and the messages."""
     if isinstance(error, WaitTimeout) and not by_hand:
-        error.remedy = "See what the command did, and whether the virtual server is upgraded on another controller."
+        error.remedy = "Check what the command did, and whether another domain controller shows the upgrade."
     if isinstance(error, CommandFailed) and by_hand:
         error.remedy = (
-            f"Where the menu entry was missing, {_REINSTALL} Else start the run again: it brings the virtual server to"
-            " an updated node once more, and asks for the upgrade there."
+            f"If the menu entry was missing, {_REINSTALL} Otherwise rerun: the playbook moves the virtual server to"
+            " an updated node again and prompts for the upgrade there."
         )
     lines = [getattr(error, "output", "")]
     # A host that is lost cannot explain anything, and its loss has already been reported.
@@ -339,11 +339,11 @@ def fill_command(template: str, group: str, network_name: str, node: str) -> str
     try:
         fields = {name for unused, name, spec, conversion in string.Formatter().parse(template) if name is not None}
     except ValueError as error:
-        raise Refused(f"the command line cannot be read: {error}", remedy="Write a brace itself twice.") from error
+        raise Refused(f"the command line cannot be parsed: {error}", remedy="Double any literal brace.") from error
     if fields - PLACEHOLDERS:
         raise Refused(
             f"the command line contains unknown placeholders: {', '.join(sorted(fields - PLACEHOLDERS))}",
-            remedy="{group}, {network_name} and {node} are known; write a brace itself twice.",
+            remedy="Use {group}, {network_name} or {node}, and double any literal brace.",
         )
     return template.format(**values).replace("%", "%%")
 
@@ -367,19 +367,19 @@ def _call(group: str, network_name: str, node: str, update: Mapping[str, Any]) -
         about=("virtual_server", network_name),
         computer=node,
         task=f"upgrade the virtual server {network_name}",
-        away=f"There is no mail on {network_name} until this is done.",
+        away=f"Mail on {network_name} is unavailable until this is done.",
         steps=(
-            f"Log on to {node} as an Exchange Full Administrator and open Cluster Administrator there, only one.",
+            f"Log on to {node} as an Exchange Full Administrator and open a single Cluster Administrator there.",
             f"Open the group {group} and right-click its System Attendant resource, which is offline.",
-            'Choose "Upgrade Exchange Virtual Server" and wait until it says that it is done.',
-            f"Bring nothing online by hand: the run does that when the directory shows {update['title']}.",
+            'Choose "Upgrade Exchange Virtual Server" and wait for it to finish.',
+            f"Do not bring anything online: the run does that when the directory shows {update['title']}.",
         ),
         trouble=(
-            f'Where the entry "Upgrade Exchange Virtual Server" is missing, {node} was evicted from the cluster and'
-            f" added again. Say that it failed (see below), then {_REINSTALL}",
-            "Where it says c1037b44, it met a node without the service pack: Cluster Administrator was opened on"
-            f" another computer, or {group} was moved. Try once more on {node} itself; if that fails too, say so.",
+            f'If the entry "Upgrade Exchange Virtual Server" is missing, {node} was evicted from the cluster and'
+            f" added again. Report the failure (see below), then {_REINSTALL}",
+            "Error c1037b44 means that it reached a node without the service pack: Cluster Administrator was opened on"
+            f" another computer, or {group} was moved. Retry on {node} itself; if that fails too, report it.",
         ),
-        after=f"brings {network_name} back to service, on a node that can carry it, and stops",
-        remedy="Start the run again when an operator is available: it resumes here.",
+        after=f"brings {network_name} back online on a node that supports its version, and stops",
+        remedy="Rerun when an operator is available. The run resumes here.",
     )

@@ -149,7 +149,7 @@ def check_hashes(given: Sequence[str]) -> list[str]:
             found.append(read_hash(written, tuple(_ALGORITHMS)))
         except ValueError as error:
             raise Refused(
-                f"{written!r} is no hash of a map file: {error}",
-                remedy="Give SHA-256, SHA-1 or MD5 as hexadecimal digits (mailops_exchange_connector_shipped_maps).",
+                f"{written!r} is not a valid map file hash: {error}",
+                remedy="Specify SHA-256, SHA-1 or MD5 as hexadecimal digits (mailops_exchange_connector_shipped_maps).",
             ) from None
     return found

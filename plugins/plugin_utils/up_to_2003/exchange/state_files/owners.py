@@ -46,8 +46,8 @@ def write_note(session: Session, note: Note) -> bool:
     if existing is not None:
         if existing != note:
             raise Refused(
-                f"{session.host} already has a note with other owners: {describe_note(existing)}",
-                remedy=f"It has the owners before the update: move the groups back to them, or delete"
+                f"{session.host} already has a state file with different owners: {describe_note(existing)}",
+                remedy=f"It lists the owners from before the update. Move the groups back to them, or delete"
                 f" {path_of(session, NOTE)} if that update is finished.",
                 note=existing,
             )
@@ -80,8 +80,8 @@ def check_note(note: Mapping[str, Any]) -> Note:
     good = good and all(isinstance(names, list) and all(isinstance(name, str) for name in names) for names in lists)
     if not good:
         raise Unreadable(
-            f"{NOTE} does not hold the owners of groups",
-            remedy="Look at the file on the host; delete it if the groups' owners are as they were before the update.",
+            f"{NOTE} does not contain the group owners",
+            remedy="Check the file on the host. Delete it if the groups have the same owners as before the update.",
         )
     return make_note(note["owners"], note["possible_owners"], note.get("offline"))
 

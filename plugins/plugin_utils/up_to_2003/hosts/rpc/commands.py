@@ -184,7 +184,7 @@ class Run:
             try:
                 rpc_services.start(link.pipes, PREFIX + self.token, session.clock.sleep)
             except Broken as error:
-                session.trace(f"looking whether it has started after: {error}")
+                session.trace(f"checking whether it has started after: {error}")
                 session.drop()
             except RpcFailed as error:
                 # 1053 is normal for a program that is no service. 1056 means that it is just starting.
@@ -256,8 +256,8 @@ class Run:
             elapsed = clock.now() - begin
             if elapsed > self._timeout and session.real_time() - real >= min(self._timeout, _REAL_GRACE):
                 raise WaitTimeout(
-                    f"a command on {session.host} did not end within {duration(self._timeout)}: {self._shown[:200]}",
-                    remedy="look on the host for what it waits for",
+                    f"a command on {session.host} did not finish within {duration(self._timeout)}: {self._shown[:200]}",
+                    remedy="check on the host what it is waiting for",
                 )
             clock.sleep(pause)
             pause = min(pause * 1.5, max(session.poll_interval, 1.0), 5.0)
@@ -298,7 +298,7 @@ def _cannot_run(host: str, message: str, code: int | None) -> Unreachable:
     # Nothing was executed, as Unreachable always means for a command.
     error = Unreachable(
         f"commands cannot be run on {host}: {message}",
-        remedy="see the host's System event log; the account has to be an administrator who may create services",
+        remedy="check the host's System event log; the account must be an administrator who may create services",
     )
     if code is not None:
         error.details["exit_code"] = code

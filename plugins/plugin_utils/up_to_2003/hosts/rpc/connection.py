@@ -159,7 +159,7 @@ class Connected(Session):
                 self.drop()
                 if last:
                     raise _connection_lost(self.host, what, str(error)) from None
-                self.trace(f"{what}: once more after: {error}")
+                self.trace(f"{what}: retrying after: {error}")
         raise AssertionError("unreachable")
 
     def _link_again(self, before: bool, what: str) -> Link:
@@ -190,7 +190,7 @@ class Connected(Session):
             self.encoding = codecs.lookup(name).name
         except LookupError:
             raise Refused(
-                f"{self.host} uses code page {page}, which is not known here",
+                f"{self.host} uses code page {page}, which is not supported",
                 remedy="set the option codepage (variable mailops_exchange_codepage), for example to 437",
             ) from None
         self._page_known = True
@@ -227,6 +227,6 @@ class Connected(Session):
 
 def _connection_lost(host: str, what: str, why: str) -> ConnectionLost:
     return ConnectionLost(
-        f"the connection to {host} was lost, and it is not known whether this was done: {what} ({why})",
+        f"the connection to {host} was lost, and it is unknown whether this completed: {what} ({why})",
         remedy="check the state of the host",
     )

@@ -43,7 +43,7 @@ def rights_of(host: str, data: bytes) -> Rights:
     except (struct.error, IndexError):
         raise Unreadable(
             f"{host} returns the owner of a file in an unknown format",
-            remedy="look at the file's properties on the host",
+            remedy="check the file's properties on the host",
         ) from None
 
 

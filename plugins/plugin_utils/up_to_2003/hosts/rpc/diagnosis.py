@@ -102,7 +102,7 @@ def _interfaces(link: Link) -> Finding:
             "Interfaces",
             "failed",
             f"these do not answer: {', '.join(missing)}",
-            "Start their services on the host, and see that the account is an administrator there.",
+            "Start their services on the host, and make sure that the account is an administrator there.",
         )
     return Finding(
         "interfaces", "Interfaces", "ok", f"{', '.join(interface.pipe for interface, unused in _NEEDED)} answer"
@@ -112,10 +112,10 @@ def _interfaces(link: Link) -> Finding:
 def _share(link: Link) -> Finding:
     link.wire.tree("C$")
     free = link.files.free_space("C:")
-    room = "" if free is None else f", {free >> 20} MB are free"
+    room = "" if free is None else f", {free >> 20} MB free"
     return Finding("administrative_share", "Administrative share", "ok", f"C$ can be used{room}")
 
 
 def _skipped_checks(*ids: str) -> Iterator[Finding]:
     for each in ids:
-        yield Finding(each, each.capitalize(), "skipped", "what it needs has failed")
+        yield Finding(each, each.capitalize(), "skipped", "an earlier check failed")

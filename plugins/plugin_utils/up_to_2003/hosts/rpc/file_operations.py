@@ -145,13 +145,13 @@ def make_dir(session: Connected, path: str) -> None:
         for count in range(len(place.split("\\")) + 1 if own else 2, len(parts) + 1):
             link.files.make_dir("\\".join(parts[:count]))
 
-    with _as_command_failure(f"making the folder {path}"):
+    with _as_command_failure(f"creating the folder {path}"):
         session.alter(f"make folder {path}", make)
 
 
 def size(session: Connected, path: str) -> int | None:
     """See ``Session.file_size``."""
-    with _as_command_failure(f"looking at {path}"):
+    with _as_command_failure(f"checking {path}"):
         found = entry(session, path)
     return None if found is None or found.is_dir else found.size
 
@@ -225,7 +225,7 @@ def put(session: Connected, local: str, remote: str) -> None:
         source = Path(local).open("rb")  # noqa: SIM115  # closed by the block below
     except OSError as error:
         raise Refused(
-            f"the file {local} of the control node cannot be read: {error.strerror or error}",
+            f"the file {local} on the control node cannot be read: {error.strerror or error}",
             remedy="check the path on the machine that runs ansible-playbook",
         ) from None
     with source:
@@ -270,7 +270,7 @@ def get(session: Connected, remote: str, local: str) -> None:
     try:
         target = Path(local).open("wb")  # noqa: SIM115  # closed by the block below
     except OSError as error:
-        raise Refused(f"the file {local} of the control node cannot be written: {error.strerror or error}") from None
+        raise Refused(f"the file {local} on the control node cannot be written: {error.strerror or error}") from None
     with target, _as_command_failure(f"reading {remote}"):
 
         def receive(link: Link, tell: Callable[[int, int], None]) -> None:
@@ -329,6 +329,6 @@ def _transfer(
             last = max(done(), last)
             if failures >= _SET_BACK:
                 raise
-            session.trace(f"{what}: going on at byte {done()} after: {error}")
+            session.trace(f"{what}: resuming at byte {done()} after: {error}")
             session.reconnect()
             session.clock.sleep(min(session.poll_interval, 5.0) if failures else 0)

@@ -82,7 +82,7 @@ def place(path: str) -> tuple[str, str]:
     text = path.replace("/", "\\")
     found = re.match(r"([A-Za-z]):(\\.*)?\Z", text, re.DOTALL)
     if not found or re.search(r'[\x00-\x1f"*?<>|]', text[2:]) or "\\..\\" in text + "\\":
-        raise Refused(f"{path!r} is no full path on a drive of the host")
+        raise Refused(f"{path!r} is not a full path on a drive of the host")
     return f"{found[1].upper()}$", (found[2] or "\\").rstrip("\\") or "\\"
 
 
@@ -174,7 +174,7 @@ class Files:
             )
             reply = self._ask(_WRITE, words, b"\0" + part, handle.tree, "writing a file")
             if struct.unpack_from("<H", reply.words, 4)[0] != len(part):
-                raise SmbFailed(f"{self.wire.host} took only a part of what was to be written", 0xC000007F)
+                raise SmbFailed(f"{self.wire.host} accepted only part of the data", 0xC000007F)
 
     def transact(self, pipe: Handle, data: bytes) -> bytes | None:
         """Write a message to a pipe and return the first part of the response, or None if the message is too long."""
@@ -204,7 +204,7 @@ class Files:
                 while part := self.read(handle, len(found), self.wire.read_size):
                     found += part
                     if len(found) > _LARGEST:
-                        raise Unreadable(f"{path} on {self.wire.host} has more than {_LARGEST >> 20} MB")
+                        raise Unreadable(f"{path} on {self.wire.host} is larger than {_LARGEST >> 20} MB")
                 return bytes(found)
         except SmbFailed as error:
             if error.status in NOT_FOUND:
@@ -237,9 +237,9 @@ class Files:
         tree = self.wire.tree(share)
         parameters = struct.pack("<HI", 0x101, 0) + _name(rest)
         try:
-            basic = self._trans2(_QUERY_PATH, parameters, tree, f"looking at {path}")[1]
+            basic = self._trans2(_QUERY_PATH, parameters, tree, f"checking {path}")[1]
             standard = self._trans2(
-                _QUERY_PATH, struct.pack("<HI", 0x102, 0) + parameters[6:], tree, f"looking at {path}"
+                _QUERY_PATH, struct.pack("<HI", 0x102, 0) + parameters[6:], tree, f"checking {path}"
             )[1]
         except SmbFailed as error:
             if error.status in NOT_FOUND:
@@ -282,7 +282,7 @@ class Files:
     def make_dir(self, path: str) -> bool:
         """Make one folder, and return False if it already exists."""
         try:
-            self._path_change(_MAKE_DIR, b"", path, f"making the folder {path}", missing=False)
+            self._path_change(_MAKE_DIR, b"", path, f"creating the folder {path}", missing=False)
         except SmbFailed as error:
             if error.status == EXISTS:
                 return False
@@ -319,7 +319,7 @@ class Files:
             tree = self.wire.tree(place(drive[:2] + "\\")[0])
         except SmbFailed:
             return None
-        data = self._trans2(_QUERY_FS, struct.pack("<H", 0x103), tree, f"asking for the room on {drive}")[1]
+        data = self._trans2(_QUERY_FS, struct.pack("<H", 0x103), tree, f"querying free space on {drive}")[1]
         unused, free, sectors, size = struct.unpack_from("<QQII", data)
         del unused
         return int(free * sectors * size)
@@ -352,7 +352,7 @@ class Files:
         parameters = struct.pack(
             "<IIIQIIIIIIIIB", 0, 0, access, 0, 0x10, SHARE_ALL, CREATE, _FOLDER, len(descriptor), 0, len(name), 2, 3
         )
-        what = f"making the folder {path}"
+        what = f"creating the folder {path}"
         try:
             made = self._nt_transact(_CREATE_WITH_RIGHTS, parameters + b"\0" + name + b"\0\0", descriptor, tree, what)[
                 0
@@ -386,12 +386,12 @@ class Files:
 
     def _descriptor(self, handle: Handle, path: str) -> bytes:
         parameters = struct.pack("<HHI", handle.number, 0, _OWNER_AND_LIST)
-        return self._nt_transact(_QUERY_SECURITY, parameters, b"", handle.tree, f"asking who owns {path}")[1]
+        return self._nt_transact(_QUERY_SECURITY, parameters, b"", handle.tree, f"querying the owner of {path}")[1]
 
     def has_lists(self, path: str) -> bool:
         """Return whether the drive supports owners and access lists."""
         tree = self.wire.tree(place(path)[0])
-        data = self._trans2(_QUERY_FS, struct.pack("<H", 0x105), tree, f"asking for the format of {path[:2]}")[1]
+        data = self._trans2(_QUERY_FS, struct.pack("<H", 0x105), tree, f"querying the file system of {path[:2]}")[1]
         return bool(struct.unpack_from("<I", data)[0] & _HAS_LISTS)
 
     # ---- requests --------------------------------------------------------------------------------------

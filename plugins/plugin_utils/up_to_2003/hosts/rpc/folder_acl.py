@@ -83,7 +83,7 @@ def close_away(session: Connected, link: Link, folder: str) -> None:
         left = _close_below(link, folder)
         link.files.protect(folder, descriptor())
     except SmbFailed as error:
-        session.trace(f"{folder} is not closed: {error.message}")
+        session.trace(f"{folder} is not secured: {error.message}")
         left = [folder]
     if left:
         session.progress(
@@ -129,14 +129,13 @@ def _make(session: Connected, link: Link, place: str) -> bool:
         open_till_now = made or bool(found.rights.doubt(folder=True, adding=True))
         if open_till_now and not made and not _is_unfinished(link, place, found):
             raise Refused(
-                f"{place} of {session.host} is not the administrators' alone", remedy=secure_folder_advice(place)
+                f"{place} on {session.host} is not restricted to administrators", remedy=secure_folder_advice(place)
             )
         before = link.files.descriptor(place)
         if not _rights(link, link.files.protect(place, descriptor())).is_closed:
             raise Refused(
-                f"{place} of {session.host} cannot be restricted to administrators, so nothing is written there",
-                remedy="See in the properties of the folder of Windows on the server what sets its rights, and start"
-                " again",
+                f"{place} on {session.host} cannot be restricted to administrators, so nothing is written there",
+                remedy="Check the properties of the server's Windows folder for what sets its permissions, then rerun",
             )
         if open_till_now and link.files.list(place):
             # It was empty just now: an earlier run made it, or this one on a host that ignores the rights in that call.
@@ -144,7 +143,7 @@ def _make(session: Connected, link: Link, place: str) -> bool:
                 # The next run has to refuse the folder as well. In a restricted folder it would trust all files.
                 link.files.protect(place, before[0])
             raise Refused(
-                f"somebody has put files into {place} of {session.host} before it was restricted to administrators",
+                f"files were placed in {place} on {session.host} before it was restricted to administrators",
                 remedy=secure_folder_advice(place),
             )
     session.run_facts.note(what)

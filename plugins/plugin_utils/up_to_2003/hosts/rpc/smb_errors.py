@@ -30,50 +30,50 @@ _LOGON = {
     0xC0000064: ("the logon was refused: there is no such account", "check ansible_user"),
     0xC000006A: ("the logon was refused: wrong password", "check ansible_password"),
     0xC000006E: (
-        "the logon was refused: a restriction of the account",
-        "see the account's own settings; a member of Protected Users never logs on by NTLM, which this host needs",
+        "the logon was refused: account restriction",
+        "check the account's settings; members of Protected Users cannot use NTLM, which this host requires",
     ),
-    0xC000006F: ("the logon was refused at this hour", "see the account's logon hours"),
+    0xC000006F: ("the logon was refused at this hour", "check the account's logon hours"),
     0xC0000070: (
         "the logon was refused for this control node",
-        "see which computers the account may log on from (Log On To, userWorkstations)",
+        "check which computers the account may log on from (Log On To, userWorkstations)",
     ),
     0xC0000071: ("the password has expired", "set a new password for the account"),
     0xC0000072: ("the account is disabled", "enable the account, or use another one"),
-    0xC0000193: ("the account has expired", "see the account's date of expiry"),
+    0xC0000193: ("the account has expired", "check the account's expiration date"),
     0xC0000224: ("the password must be changed first", "set a password that need not be changed at the next logon"),
     0xC0000234: ("the account is locked out", "unlock it, and check ansible_password before the next run"),
     0xC000015B: (
         "the account may not log on over the network",
-        "give it the right `access this computer from the network` on the host",
+        "grant it the right `access this computer from the network` on the host",
     ),
-    0xC000018B: ("the host has no account in its domain", "see whether the host is a member of its domain"),
-    0xC000018D: ("the host does not trust its domain at this moment", "see whether the host reaches a controller"),
-    0xC000005E: ("the host finds no domain controller that could check the logon", "see whether a controller runs"),
+    0xC000018B: ("the host has no account in its domain", "check whether the host is a member of its domain"),
+    0xC000018D: ("the host's trust relationship with its domain failed", "check whether it can reach a DC"),
+    0xC000005E: ("no domain controller is available to validate the logon", "check whether one is running"),
     0xC0000413: (
-        "the trust with the account's domain, or an authentication policy, allows it only chosen computers",
-        "give it the right Allowed to authenticate on the host's computer object, or see its policy and silo",
+        "the trust with the account's domain, or an authentication policy, restricts it to selected computers",
+        "grant it Allowed to authenticate on the host's computer object, or check its policy and silo",
     ),
     0xC0000418: (
-        "the logon was refused: NTLM is switched off",
+        "the logon was refused: NTLM is disabled",
         "allow it for this host: Network security: Restrict NTLM, with its exceptions for servers",
     ),
-    0xC0000022: ("the logon was refused", "the account has to be an administrator of the host"),
+    0xC0000022: ("the logon was refused", "the account must be an administrator of the host"),
 }
 
 SMB_TEXTS = {
-    ACCESS_DENIED: ("access is denied", "the account has to be an administrator of the host"),
+    ACCESS_DENIED: ("access is denied", "the account must be an administrator of the host"),
     BAD_SHARE: (
         "there is no such share",
-        "administrative shares may be switched off on the host (AutoShareServer); the rpc channel needs them",
+        "administrative shares may be disabled on the host (AutoShareServer); the rpc channel needs them",
     ),
-    0xC000007F: ("the disk is full", "free space on the host's drive"),
-    0xC00000A2: ("the disk is write-protected", "see the host's drive"),
+    0xC000007F: ("the disk is full", "free up space on the host's drive"),
+    0xC00000A2: ("the disk is write-protected", "check the host's drive"),
     0xC000000D: ("the host rejects the request", ""),
-    SHARING_VIOLATION: ("the file is open in another program", "see which program on the host holds it"),
-    DELETE_PENDING: ("the file is about to be deleted", "see which program on the host still holds it"),
-    0xC000009A: ("the host is short of memory for network requests", "see the host's event log (IRPStackSize)"),
-    0xC0000205: ("the host is short of memory for network requests", "see the host's event log (2011, IRPStackSize)"),
+    SHARING_VIOLATION: ("the file is open in another program", "check which program on the host holds it"),
+    DELETE_PENDING: ("the file is about to be deleted", "check which program on the host still holds it"),
+    0xC000009A: ("the host is short of memory for network requests", "check the host's event log (IRPStackSize)"),
+    0xC0000205: ("the host is short of memory for network requests", "check the host's event log (2011, IRPStackSize)"),
     0xC0000034: ("it does not exist", ""),
     0xC000003A: ("the folder does not exist", ""),
 }
@@ -87,19 +87,19 @@ WIN32_TEXTS = {
     1051: "other services that depend on it are running",
     1052: "the service does not accept this request",
     1053: "the service did not answer in time",
-    1055: "the list of services is locked",
-    1056: "the service runs already",
+    1055: "the service database is locked",
+    1056: "the service is already running",
     1057: "the account does not exist, or its password is wrong",
     1058: "the service is disabled",
-    1059: "services depend on each other in a circle",
+    1059: "the services have a circular dependency",
     1060: "there is no such service",
-    1061: "the service cannot take a request at this moment",
-    1062: "the service does not run",
+    1061: "the service cannot accept requests at this time",
+    1062: "the service is not running",
     1068: "a service that it depends on does not start",
     1069: "its account was refused: the password is wrong, or the account may not log on as a service",
-    1072: "the service is about to be deleted",
-    1073: "the service exists already",
-    1115: "a shutdown is under way already",
+    1072: "the service is marked for deletion",
+    1073: "the service already exists",
+    1115: "a shutdown is already in progress",
     1300: "the account lacks a privilege",
     1314: "the account lacks a privilege",
 }
@@ -130,7 +130,7 @@ def rpc_failed(host: str, what: str, code: int) -> RpcFailed:
     """Return the exception for a failed RPC call."""
     text = WIN32_TEXTS.get(code, "")
     shown = f"error {code}" if code < 0x10000 else f"status 0x{code:08x}"
-    remedy = "the account has to be an administrator of the host" if code in (5, ACCESS_DENIED) else ""
+    remedy = "the account must be an administrator of the host" if code in (5, ACCESS_DENIED) else ""
     return RpcFailed(f"{what} on {host} failed: {shown}{', ' + text if text else ''}", exit_code=code, remedy=remedy)
 
 
@@ -144,5 +144,5 @@ def logon_refused(host: str, user: str, status: int) -> Unreachable:
 def pipe_missing(host: str, pipe: str, service: str) -> Unreachable:
     """Return the exception for an RPC interface that does not respond."""
     return Unreachable(
-        f"{host} offers no pipe {pipe}", remedy=f"see whether the service {service} runs on the host", pipe=pipe
+        f"{host} offers no pipe {pipe}", remedy=f"check whether the {service} service is running on the host", pipe=pipe
     )

@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 
 _LOGON_FAILED, _ENDED = 1069, 1067
 _SERVICE_RIGHT = (
-    "check the account's password, and give it the right `log on as a service` on the host: it is needed there, "
-    "because the installer is started by a service of that account"
+    "check the account's password, and grant it the right `log on as a service` on the host, "
+    "because the installer is started by a service that runs as that account"
 )
 
 
@@ -93,7 +93,7 @@ class ServiceStarter(Starter):
             rpc_services.create(link.pipes, self._service, line, account, password)
 
         try:
-            self.session.alter(f"making the service {self._service}", create)
+            self.session.alter(f"creating the service {self._service}", create)
         except RpcFailed as error:
             raise CommandFailed(error.message, exit_code=error.exit_code, remedy=_SERVICE_RIGHT) from None
 
@@ -130,7 +130,7 @@ class ServiceStarter(Starter):
             session.alter(f"starting the service {self._service}", start, again=False)
         except ConnectionLost as error:
             # The renamed file shows whether the job has started, even without the response.
-            session.trace(f"going on to look after: {error}")
+            session.trace(f"still checking after: {error}")
         except RpcFailed as error:
             self._error = error.exit_code or 0
             if self._error in (rpc_services.NOT_IN_TIME, rpc_services.ALREADY_RUNNING):
@@ -164,7 +164,7 @@ class ServiceStarter(Starter):
             rpc_services.create(link.pipes, self._service, "%COMSPEC% /c exit", account, password)
 
         try:
-            session.alter(f"making the service {self._service}", make)
+            session.alter(f"creating the service {self._service}", make)
             session.alter(f"starting the service {self._service}", lambda link: start(link.pipes))
         except RpcFailed as error:
             if error.exit_code not in (rpc_services.NOT_IN_TIME, rpc_services.ALREADY_RUNNING, _ENDED):
@@ -189,7 +189,7 @@ class ServiceStarter(Starter):
         except SmbFailed as error:
             raise Refused(
                 f"a file of the job in {self.folder} on {self.session.host} cannot be deleted: {error.message}",
-                remedy="something that the job has started may still run; wait for its end",
+                remedy="a process that the job started may still be running; wait for it to finish",
             ) from None
 
     def cannot_start(self, account: str) -> CommandFailed:

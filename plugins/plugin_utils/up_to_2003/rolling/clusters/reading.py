@@ -49,7 +49,7 @@ def read_cluster(
         problems.add(
             f"{name}/{node}",
             f"The node {node} of the cluster {name} is not part of this run.",
-            "Take every node of the cluster into the inventory group, and do not leave one out with --limit.",
+            "Add every node of the cluster to the inventory group, and do not exclude any with --limit.",
             "seen",
         )
     _check_same(name, views, problems)
@@ -81,12 +81,12 @@ def read_cluster(
         _check_state(name, read, noted is not None, nodes, hosts, problems)
         groups[group] = read
     if not any(group.virtual_server for group in groups.values()):
-        problems.add(name, f"The cluster {name} has no Exchange virtual server.", "Take its nodes out of this run.")
+        problems.add(name, f"The cluster {name} has no Exchange virtual server.", "Remove its nodes from this run.")
     if any(not group.upgraded for group in groups.values()):
         _check_coordinator(name, view, problems)
     for group in groups.values():
         if group.owner not in view["nodes"]:
-            problems.add(f"{name}/{group.name}", f"{group.owner}, its owner, is no node.", "Look at the cluster.")
+            problems.add(f"{name}/{group.name}", f"Its owner {group.owner} is not a node.", "Check the cluster.")
     if len(nodes) < len(view["nodes"]) or any(group.owner not in nodes for group in groups.values()):
         return None
     found = {group.name: group.owner for group in groups.values()}
@@ -119,7 +119,7 @@ def _check_same(name: str, views: Mapping[str, Mapping[str, Any]], problems: Pro
         problems.add(
             name,
             f"The nodes of the cluster {name} disagree on who owns which group.",
-            "Wait until nothing moves in the cluster any more, and start the run again.",
+            "Wait until no group is moving, then rerun.",
             "group-state",
         )
 
@@ -140,21 +140,21 @@ def _read_nodes(
         state, running = view["nodes"][node]["state"], host in views
         if state not in NODE_STATES or state == "unknown":
             problems.add(
-                host, f"The state of the node {node} is unknown ({state}).", "Look at the cluster by hand.", "one-away"
+                host, f"The state of the node {node} is unknown ({state}).", "Check the cluster manually.", "one-away"
             )
         elif state == "paused":
             problems.add(
                 host,
-                f"The node {node} is paused: it takes over no group.",
+                f"The node {node} is paused: no group can move to it.",
                 f'Resume it: cluster node "{node}" /resume',
                 "one-away",
             )
         elif state == "joining" or running != (state == "up"):
             problems.add(
                 host,
-                f"The node {node} has not settled: it is {state}, its Cluster service "
-                f"{'runs' if running else 'does not run'}.",
-                "Wait until the node is up, look at its System log if it stays so, and start the run again.",
+                f"The node {node} is in transition: it is {state}, and its Cluster service "
+                f"{'is running' if running else 'is not running'}.",
+                "Wait until the node is up, or check its System log if it does not come up. Then rerun.",
                 "one-away",
             )
         elif state == "down":
@@ -164,7 +164,7 @@ def _read_nodes(
                 problems.add(
                     host,
                     f"The node {node} is down, and no run of this update has stopped its Cluster service.",
-                    "Find out why the Cluster service does not run, start it (net start clussvc), and start again.",
+                    "Find out why the Cluster service is not running, start it (net start clussvc), then rerun.",
                     "one-away",
                 )
     if len(down) > 1:
@@ -173,7 +173,7 @@ def _read_nodes(
             problems.add(
                 nodes[node],
                 f"More than one node of the cluster {name} is down: {', '.join(down)}.",
-                f"Start the Cluster service on {node} (net start clussvc) and start the run again.",
+                f"Start the Cluster service on {node} (net start clussvc), then rerun.",
                 "one-away",
             )
     return frozenset(nodes) - frozenset(down)
@@ -187,8 +187,8 @@ def _read_note(
     if any(note != other for note in notes.values() for other in notes.values()):
         problems.add(
             name,
-            f"The notes of the owners on {', '.join(notes)} differ.",
-            "Delete the notes that are wrong (mailops\\roll\\owners.json in the folder of Windows) and start again.",
+            f"The state files on {', '.join(notes)} list different group owners.",
+            "Delete the incorrect files (mailops\\roll\\owners.json in the Windows folder), then rerun.",
         )
     return next(iter(notes.values()), None)
 
@@ -287,7 +287,7 @@ def _with_version(
             f"{cluster}/{group.name}",
             f"{where} is still an Exchange {entry.get('product')} virtual server.",
             f"First upgrade it to the version of its nodes{'' if _itself(product) else BY_MENU}, bring it online, and "
-            "start the run again: no service pack and no hotfix before that.",
+            "rerun. Do not install a service pack or hotfix before that.",
             "newer-node",
         )
         return found
@@ -296,7 +296,7 @@ def _with_version(
             f"{cluster}/{group.name}",
             f"{where} ({group.network_name or 'without a network name'}) was not found in the directory"
             f"{'' if directory else ', which was not read'}: its version is not known.",
-            "Give the run a domain controller and an account that reads the configuration of Active Directory "
+            "Specify a domain controller and an account that can read the Active Directory configuration "
             "(mailops_exchange_directory), and check the network name.",
             "upgrade",
         )
@@ -308,10 +308,9 @@ def _check_hold(cluster: str, group: Group, target: Target | None, problems: Pro
     if target and group.resource is None:
         problems.add(
             f"{cluster}/{group.name}",
-            f"The System Attendant resource of {group.name} was not found, so that nothing could keep the upgraded "
+            f"The System Attendant resource of {group.name} was not found, so the run cannot keep the upgraded "
             "virtual server off nodes that are not updated.",
-            "Look at the resources of the group; a virtual server has one of the type Microsoft Exchange System "
-            "Attendant.",
+            "Check the group's resources; a virtual server has one of the type Microsoft Exchange System Attendant.",
             "upgrade",
         )
 
@@ -322,14 +321,14 @@ def _check_state(
     """Refuse states of a group that an operator has to resolve first."""
     where = f"{cluster}/{group.name}"
     itself = any(_itself(hosts[host].product) for host in nodes.values())
-    waits = "" if itself else f", or take the failed resources offline when {group.name} still waits for its upgrade"
+    waits = "" if itself else f", or take the failed resources offline if {group.name} has not been upgraded yet"
     if group.state == "failed":
         upgrade = "; 2146 and 2065: its upgrade failed" if itself else ""
         problems.add(
             where,
             f"The group {group.name} has failed on {group.owner}.",
-            f"Look at the Application and System logs of {group.owner} (event 1025 of MSExchangeCluster: the version "
-            f"of the virtual server is not that of the node{upgrade}). Bring the group online{waits}: "
+            f"Check the Application and System logs of {group.owner} (event 1025 of MSExchangeCluster: the version "
+            f"of the virtual server does not match the node's{upgrade}). Bring the group online{waits}: "
             f'cluster group "{group.name}" /on',
             "group-state",
         )
@@ -337,17 +336,16 @@ def _check_state(
         slow = " The store may still be upgrading its databases, which can take hours." if itself else ""
         problems.add(
             where,
-            f"The group {group.name} did not settle: it is still coming online or going offline.{slow}",
-            "Wait until it is online, look at the cluster if it does not come, and start the run again.",
+            f"The group {group.name} is still coming online or going offline.{slow}",
+            "Wait until it is online, or check the cluster if it stays pending. Then rerun.",
             "group-state",
         )
     elif group.state not in GROUP_STATES | {PARKED, MIXED} or group.state == "unknown":
         problems.add(
             where,
-            f"The state of the group {group.name} is unknown ({group.state}): cluster.exe shows a word for it that is "
-            "not known here.",
-            f'Look at it by hand (cluster group "{group.name}"): it may be changing its state, or have failed. Start '
-            "the run again when it is online.",
+            f"The state of the group {group.name} is unknown ({group.state}): cluster.exe reports a state that is "
+            "not recognized.",
+            f'Check it manually (cluster group "{group.name}"): it may be pending or failed. Rerun when it is online.',
             "group-state",
         )
     elif group.virtual_server and group.state == "partially_online":
@@ -356,7 +354,7 @@ def _check_state(
             f"The virtual server {group.name} is only partly online: not all of its IP Address, Network Name and "
             "Physical Disk resources are.",
             f'Bring it online (cluster group "{group.name}" /on)'
-            f"{'' if itself else ', or just these resources when it waits for its upgrade'}, and start the run again.",
+            f"{'' if itself else ', or just these resources if it is waiting for its upgrade'}, then rerun.",
             "group-state",
         )
     elif group.virtual_server and group.state == OFFLINE:
@@ -364,9 +362,9 @@ def _check_state(
         if not (noted and (group.upgraded or itself) and host and host.is_updated):
             problems.add(
                 where,
-                f"The virtual server {group.name} is completely offline, and no run of this update has done that.",
+                f"The virtual server {group.name} is completely offline, but not because of this update.",
                 f'Find out who took it offline and why; bring it online (cluster group "{group.name}" /on'
-                + ("" if itself else "; its IP Address, Network Name and Physical Disk only, when it waits for its "
+                + ("" if itself else "; its IP Address, Network Name and Physical Disk only, if it is waiting for its "
                    "upgrade on an updated node") + ").",
                 "group-state",
             )  # fmt: skip

@@ -42,10 +42,12 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
     upgrades = draft.target(cluster.name) is not None
     for group in cluster.virtual_servers:
         host, where = draft.model.host_of(cluster.name, group.owner), f"{cluster.name}/{group.name}"
-        online = f'Bring it online (cluster group "{group.name}" /on) and start the run again.'
+        online = f'Bring it online (cluster group "{group.name}" /on), then rerun.'
         if group.left_offline:
             names = ", ".join(group.left_offline)
-            draft.notices.append(f"{group.name} counts as online without {names}: it was offline before, and stays so.")
+            draft.notices.append(
+                f"{group.name} counts as online without {names}: it was already offline and stays offline."
+            )
         if group.state == MIXED and not cluster.noted:
             problems.add(
                 where, f"Some resources of the virtual server {group.name} are offline.", online, "group-state"
@@ -58,14 +60,14 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             problems.add(
                 where,
                 f"The virtual server {group.name} is newer than its node {group.owner}.",
-                "Check both versions. If this is true, move it to an updated node by hand.",
+                "Check both versions. If they are correct, move it to an updated node manually.",
                 "newer-node",
             )
         elif host.restart_pending and group.owner in cluster.up and (group.state != ONLINE or not group.upgraded):
             problems.add(
                 host.name,
-                f"{group.owner} waits for a restart, its Cluster service runs, and {group.name} is not online there.",
-                f"Stop the Cluster service on {group.owner}, restart the host, and start the run again.",
+                f"{group.owner} needs a restart, its Cluster service is running, and {group.name} is not online there.",
+                f"Stop the Cluster service on {group.owner}, restart the host, then rerun.",
                 "group-state",
             )
     for group in cluster.groups.values():
@@ -77,7 +79,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
                 f"{cluster.name}/{group.name}",
                 f"The group {group.name} cannot leave {group.owner}: its possible owners are "
                 f"{', '.join(group.possible) or 'none'}.",
-                f"Add another node to the possible owners of every resource of {group.name}, and start the run again.",
+                f"Add another node to the possible owners of every resource of {group.name}, then rerun.",
                 "possible-owner",
             )
 
@@ -155,7 +157,7 @@ def _route(draft: Draft, name: str, waiting: Sequence[str], done: Sequence[str])
         lists = "; ".join(f"{group.name}: {', '.join(group.possible)}" for group in bound[:5])
         remedy += f", or let more nodes own the virtual servers ({lists}{'; ...' if len(bound) > 5 else ''})"
     what = (
-        f"No order of the nodes was found in which no node takes more than {most} virtual servers, the limit "
+        f"No update order was found that keeps every node within {most} virtual servers, the limit set by "
         "max_virtual_servers."
     )
     raise NoPlan(f"No plan can be made. {name}: {what}", f"{remedy}.", [problem(name, what, f"{remedy}.", "limit")])
@@ -171,11 +173,11 @@ def _no_way(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
         host = draft.model.host_of(name, other)
         why = "out of the cluster" if other not in cluster.up else ""
         if not why and group.virtual_server and not fits(group, draft.model.host_of(name, group.owner), host):
-            why = "not of its version"
+            why = "different version"
         goals.append(f"{other} ({why})" if why else other)
     others = [other for other in cluster.nodes if other not in group.possible]
     remedy = f"Add {' or '.join(others)} to the possible owners of every resource of {group.name}" if others else (
-        f"Bring the possible owners of {group.name} to one level, or move it by hand to one where it comes online"
+        f"Bring the possible owners of {group.name} to the same level, or manually move it to one where it starts"
     )  # fmt: skip
     target = draft.target(name)
     up = [other for other in group.possible if other in cluster.up and other != node]
@@ -184,12 +186,12 @@ def _no_way(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
         # It may be upgraded on a newer node, but not while that node still has to be freed for the next update. An
         # older node can take over the virtual server after it has got the service pack.
         there = "does not have it yet" if group.upgraded else f"has {target.update}"
-        remedy = f"Start a run with {target.update} alone first, then this one: {way[0]} {there}"
+        remedy = f"Install {target.update} in a separate run first: {way[0]} {there}"
     what = (
         f"No possible owner of the group {group.name} can take it over from {node} at that point; besides {node} its "
         f"possible owners are {', '.join(goals) or 'none'}."
     )
-    where, remedy = f"{name}/{group.name}", f"{remedy}, and start the run again."
+    where, remedy = f"{name}/{group.name}", f"{remedy}, then rerun."
     return NoPlan(f"No plan can be made. {where}: {what}", remedy, [problem(where, what, remedy, "possible-owner")])
 
 

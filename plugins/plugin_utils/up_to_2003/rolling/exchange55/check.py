@@ -52,7 +52,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
         problems.add(
             cluster.name,
             f"The nodes of the cluster run different versions of Exchange: {', '.join(other)} not {PRODUCT}.",
-            "Bring all nodes of the cluster to one version of Exchange first.",
+            "Upgrade all nodes of the cluster to the same Exchange version first.",
         )
         return
     if len(cluster.virtual_servers) > 1:
@@ -77,9 +77,9 @@ def _check_chains(draft: Draft, cluster: Cluster, problems: Problems) -> None:
         fixes = updates.hotfixes(PRODUCT)
         problems.add(
             cluster.name,
-            f"A cluster of Exchange 5.5 cannot get a service pack ({', '.join(packs)}) and a hotfix "
-            f"({', '.join(fixes)}) in one run: for the service pack its group is never moved, for the hotfix it is.",
-            f"Make two runs for this cluster: {', '.join(packs)} first, then {', '.join(fixes)}.",
+            f"An Exchange 5.5 cluster cannot get a service pack ({', '.join(packs)}) and a hotfix "
+            f"({', '.join(fixes)}) in one run: the hotfix moves the group, and the service pack must not.",
+            f"Use two runs for this cluster: {', '.join(packs)} first, then {', '.join(fixes)}.",
             "stays-on-node",
         )
     for host in (draft.model.hosts[name] for name in cluster.hosts.values()):
@@ -88,20 +88,20 @@ def _check_chains(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             if not kind_of(entry).cluster55 or entry.get("restart") == "always":
                 problems.add(
                     host.name,
-                    f"{key} cannot be installed on a node of an Exchange 5.5 cluster by a run: "
+                    f"{key} cannot be installed automatically on an Exchange 5.5 cluster node: "
                     f"{'it restarts the node' if kind_of(entry).cluster55 else 'it is for Windows'}, and the "
                     "group must not leave its node for it.",
-                    f"Install {key} by hand at a time at which the users can do without {cluster.name}, or take it "
-                    "out of this run.",
+                    f"Install {key} manually when downtime of {cluster.name} is acceptable, or remove it "
+                    "from this run.",
                     "stays-on-node",
                 )
         if host.restart_pending:
             problems.add(
                 host.name,
-                f"The node {host.node} waits for a restart that an installer has asked for; no update of Exchange "
-                "5.5 asks for one, and a restart of the active node would move the group.",
-                "See that the node does not own the group with Exchange, or take that offline; restart the node, "
-                "bring the group online, and start the run again.",
+                f"The node {host.node} has a pending restart from an installer. No update of Exchange "
+                "5.5 requires one, and restarting the active node would move the group.",
+                "Make sure that the node does not own the Exchange group, or take the group offline; restart the node, "
+                "bring the group online, then rerun.",
                 "stays-on-node",
             )
 
@@ -115,19 +115,19 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
             problems.add(
                 where,
                 f"The group {group.name} is on {group.owner}, which has {words_of(owner.level.service_pack)}, while "
-                f"{node} has {words_of(host.level.service_pack)}: the service pack has come to {node} first, or the "
-                "group was moved since. Databases that a newer Exchange has opened do not start on an older one.",
-                f"Look for the events 1197 and 1005 of MSExchangeIS Private on {group.owner}. Then move the group to "
-                f'{node} by hand (cluster group "{group.name}" /moveto:{node}), bring it online there, and start '
-                f"the run again: it goes on with {group.owner}.",
+                f"{node} has {words_of(host.level.service_pack)}: {node} was updated first, or the "
+                "group was moved since. Databases opened by a newer Exchange build do not start on an older one.",
+                f"Look for MSExchangeIS Private events 1197 and 1005 on {group.owner}. Then move the group to "
+                f'{node} manually (cluster group "{group.name}" /moveto:{node}), bring it online there, and rerun. '
+                f"The run continues with {group.owner}.",
                 "newer-node",
             )
         elif host.is_installer_running and host is not owner and (owner.chain or _hotfix_runs(host, draft.updates)):
             problems.add(
                 host.name,
-                f"An installer runs on {node}, which does not own the group {group.name}; it belongs on "
+                f"An installer is running on {node}, which does not own the group {group.name}; it must run on "
                 f"{group.owner} first.",
-                "Wait until it has ended, look into its log, and start the run again.",
+                "Wait for it to finish, check its log, then rerun.",
                 "newer-node",
             )
 
@@ -141,21 +141,21 @@ def _hotfix_runs(host: Host, updates: Updates) -> bool:
 def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problems) -> None:
     """Refuse a group in an unsuitable state, unless a run of this update has brought it into that state."""
     where, owner = f"{cluster.name}/{group.name}", draft.model.host_of(cluster.name, group.owner)
-    again = f'Bring it online (cluster group "{group.name}" /on) and start the run again.'
+    again = f'Bring it online (cluster group "{group.name}" /on), then rerun.'
     if group.owner not in group.possible:
         problems.add(
             where,
-            f"{group.owner} owns the group {group.name}, and is no possible owner of all its resources "
+            f"{group.owner} owns the group {group.name}, but is not a possible owner of all its resources "
             f"({', '.join(group.possible) or 'none'}).",
-            f"Add {group.owner} to the possible owners of every resource of {group.name}, and start the run again.",
+            f"Add {group.owner} to the possible owners of every resource of {group.name}, then rerun.",
             "possible-owner",
         )
     if group.owner not in cluster.up:
         problems.add(
             where,
-            f"{group.owner} owns the group {group.name}, and its Cluster service does not run.",
-            f"Start the Cluster service on {group.owner} (net start clussvc), see that the group is online, and start "
-            "the run again.",
+            f"{group.owner} owns the group {group.name}, and its Cluster service is not running.",
+            f"Start the Cluster service on {group.owner} (net start clussvc), check that the group is online, and "
+            "rerun.",
             "one-away",
         )
     packs, fixes = (each(draft.model, cluster, draft.updates) for each in (pack_missing, hotfix_missing))
@@ -164,15 +164,15 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
         problems.add(
             where,
             f"The hotfix is installed where the disks of {group.name} are, and {', '.join(strange)} cannot own it.",
-            f"Add {', '.join(strange)} to the possible owners of every resource of {group.name}, and start again.",
+            f"Add {', '.join(strange)} to the possible owners of every resource of {group.name}, then rerun.",
             "possible-owner",
         )
     if fixes and cluster.up != frozenset(cluster.hosts):
         problems.add(
             where,
-            f"The group {group.name} moves over all nodes for the hotfix, and "
-            f"{', '.join(sorted(frozenset(cluster.hosts) - cluster.up))} is down; no run stops it for a hotfix.",
-            "Find out why the Cluster service does not run, start it (net start clussvc), and start again.",
+            f"The group {group.name} must move to every node for the hotfix, but "
+            f"{', '.join(sorted(frozenset(cluster.hosts) - cluster.up))} is down; a hotfix run never stops it.",
+            "Find out why the Cluster service is not running, start it (net start clussvc), then rerun.",
             "one-away",
         )
     if group.state == ONLINE or _setup_at_work(owner, group, draft.updates):
@@ -180,21 +180,20 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
     if group.state == "pending":
         problems.add(
             where,
-            f"The group {group.name} did not settle: it is still coming online or going offline.",
-            "Wait until it is online, look at the cluster if it does not come, and start the run again.",
+            f"The group {group.name} is still coming online or going offline.",
+            "Wait until it is online, or check the cluster if it stays pending. Then rerun.",
             "group-state",
         )
     elif packs or not cluster.noted:
         what = "completely offline" if group.state == OFFLINE else "only partly online"
         ended = [key for key in owner.chain if owner.phases.get(key) in ("finished", "interrupted")]
-        why = f"the setup of {ended[0]} has ended and left it so" if ended else "no run of this update has done that"
+        why = f"the setup of {ended[0]} left it that way" if ended else "this update did not cause that"
         problems.add(where, f"The group {group.name} is {what}, and {why}.", again, "group-state")
     elif fixes and group.state == OFFLINE:
         problems.add(
             where,
             f"The group {group.name} is completely offline; its disks are needed for the hotfix.",
-            "Bring its IP Address, Network Name and Physical Disk resources online (cluster res NAME /on), and start "
-            "the run again.",
+            "Bring its IP Address, Network Name and Physical Disk resources online (cluster res NAME /on), and rerun.",
             "group-state",
         )
 
@@ -211,23 +210,23 @@ def _check_state(where: str, group: Group, owner: Host | None, updates: Updates,
         problems.add(
             where,
             f"The group {group.name} has failed on {group.owner}.",
-            f"Look at the Application and System logs of {group.owner}: events 1197 and 1005 of MSExchangeIS Private "
-            "say that a newer Exchange has opened its databases; then it belongs on the node that was updated. Bring "
-            f'the group online there (cluster group "{group.name}" /on), and start the run again.',
+            f"Check the Application and System logs of {group.owner}: events 1197 and 1005 of MSExchangeIS Private "
+            "mean that a newer Exchange build has opened its databases, so it must run on the updated node. Bring "
+            f'the group online there (cluster group "{group.name}" /on), then rerun.',
             "group-state",
         )
     elif group.state == "pending" and (owner is None or not _setup_at_work(owner, group, updates)):
         problems.add(
             where,
-            f"The group {group.name} did not settle: it is still coming online or going offline.",
-            "Wait until it is online, look at the cluster if it does not come, and start the run again.",
+            f"The group {group.name} is still coming online or going offline.",
+            "Wait until it is online, or check the cluster if it stays pending. Then rerun.",
             "group-state",
         )
     elif group.state not in (ONLINE, OFFLINE, PARKED, MIXED, "pending", "partially_online"):
         problems.add(
             where,
             f"The state of the group {group.name} is unknown ({group.state}).",
-            "Look at the cluster.",
+            "Check the cluster.",
             "group-state",
         )
     elif group.state == "partially_online":
@@ -235,6 +234,6 @@ def _check_state(where: str, group: Group, owner: Host | None, updates: Updates,
             where,
             f"The group {group.name} is only partly online: not all of its IP Address, Network Name and Physical "
             "Disk resources are.",
-            f'Bring it online (cluster group "{group.name}" /on), and start the run again.',
+            f'Bring it online (cluster group "{group.name}" /on), then rerun.',
             "group-state",
         )

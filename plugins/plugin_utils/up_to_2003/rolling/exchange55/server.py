@@ -135,8 +135,8 @@ def optimizer_on_node(host: str, title: str) -> str:
     """Return the operator's task on a cluster node after a service pack."""
     return (
         f"{host}: the Performance Optimizer after {title}. It is not run on a cluster node: the cluster's registry "
-        "checkpoints overwrite what it changes. Microsoft's way (Q278464: Cluster service started with -fixquorum) is "
-        "for a person, with the group offline."
+        "checkpoints overwrite its changes. Microsoft's procedure (Q278464: Cluster service started with -fixquorum) "
+        "is manual, with the group offline."
     )
 
 

@@ -55,8 +55,8 @@ def read_state(name: str, found: Mapping[str, Any], updates: Updates, problems: 
         if not clustered:
             problems.add(
                 name,
-                "Which services of Exchange 5.5 run on the host was not read.",
-                "Find out why (the services of the host cannot be listed), and start the run again.",
+                "The state of the Exchange 5.5 services on the host is unknown.",
+                "Find out why the host's services cannot be listed, then rerun.",
                 "seen",
             )
         return State55()
@@ -69,9 +69,9 @@ def read_state(name: str, found: Mapping[str, Any], updates: Updates, problems: 
     if optimizer not in (None, DUE, BEGUN):
         problems.add(
             name,
-            f"The note of the Performance Optimizer on the host says {optimizer!r}, which is not known here.",
-            "Look at mailops\\roll in the folder of Windows on the host, delete the note when the optimizer has run,"
-            " and start again.",
+            f"The Performance Optimizer's state file on the host has the unknown value {optimizer!r}.",
+            "Check mailops\\roll in the host's Windows folder, delete the state file once the optimizer has run,"
+            " then rerun.",
         )
     note = seen.get("note")
     return State55(
