@@ -12,13 +12,13 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options: {}
 notes:
-  - Each result also has C(started) and C(ended), when the task began and ended, in ISO 8601 and UTC.
+  - Every result also has the start and end time of the task in C(started) and C(ended), in ISO 8601 and UTC.
   - A failed result has the remedy in C(remedy), and further data in C(details).
 attributes:
   action:
     support: full
-    description: The whole of the module runs on the control node, as an action plugin.
-    details: The host sees nothing but its own programs; it needs neither Python nor PowerShell.
+    description: The module runs entirely on the control node, as an action plugin.
+    details: Only the host's own programs run on the host. It needs neither Python nor PowerShell.
   action_group:
     support: full
     description: Use C(group/mailops.exchange.exchange) in C(module_defaults) to set defaults for all of the modules.
@@ -27,18 +27,19 @@ attributes:
   async:
     support: none
     description: Supports being used with the C(async) keyword.
-    details: Long work goes on as a job on the host by itself and is found again by the next run.
+    details: Long operations run as a background job on the host, and a rerun picks up that job.
   become:
     support: none
     description: Is usable alongside C(become) keywords.
-    details: The module ignores it, and acts as the user of the connection.
+    details: The module ignores C(become) and runs as the connection user.
   bypass_host_loop:
     support: none
     description: Forces a global task that does not execute per host.
   connection:
     support: full
     description: Uses the target's configured connection information.
-    details: Beside Ansible's winrm, psrp or ssh the module opens P(mailops.exchange.winrm#connection) by itself.
+    details: If the host uses Ansible's winrm, psrp or ssh, the module opens its own
+      P(mailops.exchange.winrm#connection) connection.
   delegation:
     support: full
     description: Can be used in conjunction with C(delegate_to) and related keywords.
@@ -55,8 +56,8 @@ attributes:
     support: full
     description: Can run in C(check_mode) and return changed status prediction without modifying the target.
     details:
-      - The session is opened read-only, so that a call that would change the host fails instead of being sent.
-      - When a step of a plan is given, the module answers from the state that the plan predicts and sends nothing.
+      - The session is read-only, so a call that would change the host fails instead of being sent.
+      - If a plan step is specified, the module returns the state that the plan predicts and sends nothing.
   diff_mode:
     support: full
     description: Will return details on what has changed, or needs changing in C(check_mode), when in diff mode.
@@ -77,12 +78,12 @@ attributes:
     CONTROL = r"""
 options: {}
 notes:
-  - Each result also has C(started) and C(ended), when the task began and ended, in ISO 8601 and UTC.
+  - Every result also has the start and end time of the task in C(started) and C(ended), in ISO 8601 and UTC.
   - A failed result has the remedy in C(remedy), and further data in C(details).
 attributes:
   action:
     support: full
-    description: The whole of the module runs on the control node, as an action plugin.
+    description: The module runs entirely on the control node, as an action plugin.
   action_group:
     support: full
     description: Use C(group/mailops.exchange.exchange) in C(module_defaults) to set defaults for all of the modules.
@@ -108,7 +109,7 @@ attributes:
   delegation:
     support: none
     description: Can be used in conjunction with C(delegate_to) and related keywords.
-    details: It makes no difference for which host the task runs; use C(run_once).
+    details: It does not matter which host the task runs for. Use C(run_once).
   diff_mode:
     support: none
     description: Will return details on what has changed, or needs changing in C(check_mode), when in diff mode.

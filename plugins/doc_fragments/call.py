@@ -15,11 +15,11 @@ options:
     description:
       - How to reach an operator if the work cannot be automated.
       - V(wait) calls an operator, on the terminal and in a file on the host, and waits until the work is done.
-      - V(only) calls, returns RV(ignore:call) and does not wait, so that the next task can page somebody. If no
-        operator is needed, it does nothing.
+      - V(only) calls an operator and returns RV(ignore:call) without waiting, so that the next task can page someone.
+        It does nothing if no operator is needed.
       - V(made) waits for the operator that an earlier task has called.
-      - An operator whose attempt fails creates one of the two files that the call names, C(FAILED.txt) on the host or
-        another one next to the change record. The task then fails at once.
+      - To report a failed attempt, the operator creates one of the two files named in the call, either C(FAILED.txt) on
+        the host or a file next to the change record. The task then fails immediately.
     type: str
     choices:
       - wait

@@ -13,35 +13,36 @@ class ModuleDocFragment:
 options:
   directory:
     description:
-      - The domain controller to read from, see M(mailops.exchange.directory_info).
+      - The domain controller to query. See M(mailops.exchange.directory_info).
       - By default C(mailops_exchange_directory).
     type: dict
     suboptions:
       uri:
         description:
-          - Address, V(ldap://dc1.contoso.example), or V(ldaps://dc1.contoso.example) for TLS.
+          - Address of the domain controller, such as V(ldap://dc1.contoso.example), or V(ldaps://dc1.contoso.example)
+            for TLS.
         type: str
       user:
         description:
-          - Account that reads the directory, C(name@domain) or C(DOMAIN\name). By default the account of the connection
-            to the task's host.
+          - Account that reads Active Directory, as C(name@domain) or C(DOMAIN\name). Defaults to the connection account
+            of the task's host.
         type: str
       password:
         description:
-          - Password of the user.
+          - Password of the account that reads Active Directory.
         type: str
       ca_file:
         description:
-          - Certificates to trust instead of those of the control node, in PEM, DER or PKCS7.
+          - CA certificates to trust instead of the control node's, in PEM, DER or PKCS7 format.
         type: path
       validate_certs:
         description:
-          - Whether the certificate of the domain controller is checked.
+          - Whether to validate the certificate of the domain controller.
         type: bool
         default: true
       tls_minimum:
         description:
-          - Lowest version of TLS.
+          - Minimum TLS version.
         type: str
         choices:
           - "1.0"
@@ -51,7 +52,7 @@ options:
         default: "1.2"
       timeout:
         description:
-          - Seconds for each operation.
+          - Timeout for each operation, in seconds.
         type: int
         default: 30
 """

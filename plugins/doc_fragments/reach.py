@@ -13,8 +13,8 @@ class ModuleDocFragment:
 options:
   reach_timeout:
     description:
-      - Seconds to retry while the host does not respond, for example because it is starting.
-      - After that the host is unreachable.
+      - Seconds to keep retrying while the host does not respond, for example during a restart.
+      - After this time, the host is reported as unreachable.
     type: int
     default: 300
 """

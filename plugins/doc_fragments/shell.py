@@ -13,8 +13,8 @@ class ModuleDocFragment:
 options:
   cmdlets:
     description:
-      - Where Exchange's cmdlets run. V(remote) is remote PowerShell, the endpoint in the IIS of O(servers).
-      - V(local) is the Exchange Management Shell of the task's host. A scheduled task starts it as O(user), and
+      - Where the Exchange cmdlets run. V(remote) uses remote PowerShell, through the IIS endpoint on O(servers).
+      - V(local) uses the Exchange Management Shell on the task's host. A scheduled task starts it as O(user), and
         O(servers) has no effect.
       - By default C(mailops_exchange_cmdlets).
     type: str
@@ -23,18 +23,19 @@ options:
       - local
   servers:
     description:
-      - Full names of Exchange servers with the Mailbox role. The first one that responds is used for the whole
-        organisation. The others are used while that one is being updated.
+      - FQDNs of Mailbox servers. The first one that responds is used for the whole organization. The others are used
+        while it is being updated.
     type: list
     elements: str
     required: true
   user:
     description:
-      - Account that runs the cmdlets, C(name@REALM) for Kerberos, with the realm in capitals. To read, the role group
-        View-Only Organization Management is enough. Modules that change a server need Organization Management or Server
-        Management.
-      - By default the account of the connection to the task's host, whose password may be typed (C(-k)). A task on the
-        control node has none. There, and without a password, the ticket of C(kinit) is used.
+      - Account that runs the cmdlets. For Kerberos, use C(name@REALM) with the realm in uppercase. The View-Only
+        Organization Management role group is enough for reading. Modules that change a server need Organization
+        Management or Server Management.
+      - Defaults to the connection account of the task's host, whose password can be entered at the prompt (C(-k)). A
+        task that runs on the control node has no such account. In that case, or without a password, the C(kinit) ticket
+        is used.
     type: str
   password:
     description:
@@ -42,8 +43,8 @@ options:
     type: str
   transport:
     description:
-      - How to log on. Exchange only accepts Kerberos, unless an administrator has enabled another logon for the virtual
-        directory C(PowerShell).
+      - Authentication method. Exchange accepts only Kerberos, unless an administrator has enabled another method on the
+        C(PowerShell) virtual directory.
       - V(basic) is sent over TLS only.
     type: str
     choices:
@@ -53,40 +54,41 @@ options:
     default: kerberos
   scheme:
     description:
-      - By default V(http), on which the logon's keys encrypt every message, and V(https) for O(transport=basic).
+      - URL scheme. Defaults to V(http), where the authentication protocol encrypts every message, or to V(https) with
+        O(transport=basic).
     type: str
     choices:
       - http
       - https
   port:
     description:
-      - By default 80, or 443 for V(https).
+      - TCP port. Defaults to 80, or to 443 with V(https).
     type: int
   ca_file:
     description:
-      - Certificates to trust instead of those of the control node.
+      - CA certificates to trust instead of the control node's.
     type: path
   validate_certs:
     description:
-      - Whether the certificate of the server is checked.
+      - Whether to validate the certificate of the server.
     type: bool
     default: true
   timeout:
     description:
-      - Seconds for each cmdlet.
+      - Timeout for each cmdlet, in seconds.
     type: int
     default: 600
 notes:
-  - Use C(group/mailops.exchange.shell) in C(module_defaults) to give the options of the shell to all modules that take
-    them.
+  - Use C(group/mailops.exchange.shell) in C(module_defaults) to set the remote PowerShell options for all modules that
+    accept them.
 """
 
     OPTION = r"""
 options:
   cmdlets:
     description:
-      - Where Exchange's cmdlets run. V(remote) is remote PowerShell, the endpoint in the IIS of O(shell.servers).
-      - V(local) is the Exchange Management Shell of the task's host. A scheduled task starts it as O(shell.user), and
+      - Where the Exchange cmdlets run. V(remote) uses remote PowerShell, through the IIS endpoint on O(shell.servers).
+      - V(local) uses the Exchange Management Shell on the task's host. A scheduled task starts it as O(shell.user), and
         O(shell.servers) has no effect.
       - By default C(mailops_exchange_cmdlets).
     type: str
@@ -95,24 +97,24 @@ options:
       - local
   shell:
     description:
-      - The remote shell of Exchange 2013 and later, with the options as in M(mailops.exchange.organization_info).
-        Without it, data that only cmdlets provide is unknown, such as whether a server is in service and its databases
-        are mounted, or where a message is.
+      - Remote PowerShell options for Exchange 2013 and later, as in M(mailops.exchange.organization_info). Without
+        them, anything that only cmdlets report is unknown, such as whether a server is in service, whether its
+        databases are mounted, or where a message is.
     type: dict
     suboptions:
       servers:
-        description: Exchange servers that may be asked, by their full names.
+        description: FQDNs of the Exchange servers that may be queried.
         type: list
         elements: str
         required: true
       user:
-        description: Account that runs the cmdlets; by default the account of the connection.
+        description: Account that runs the cmdlets. Defaults to the connection account.
         type: str
       password:
         description: Password of O(shell.user).
         type: str
       transport:
-        description: How to log on.
+        description: Authentication method.
         type: str
         choices:
           - kerberos
@@ -120,23 +122,23 @@ options:
           - basic
         default: kerberos
       scheme:
-        description: By default V(http), and V(https) for V(basic).
+        description: URL scheme. Defaults to V(http), or to V(https) with V(basic).
         type: str
         choices:
           - http
           - https
       port:
-        description: By default 80, or 443 for V(https).
+        description: TCP port. Defaults to 80, or to 443 with V(https).
         type: int
       ca_file:
-        description: Certificates to trust instead of those of the control node.
+        description: CA certificates to trust instead of the control node's.
         type: path
       validate_certs:
-        description: Whether the certificate of the server is checked.
+        description: Whether to validate the certificate of the server.
         type: bool
         default: true
       timeout:
-        description: Seconds for each cmdlet.
+        description: Timeout for each cmdlet, in seconds.
         type: int
         default: 600
 """

@@ -13,9 +13,9 @@ class ModuleDocFragment:
 options:
   step:
     description:
-      - The planned step that the task carries out, as M(mailops.exchange.rolling_plan) returned it.
-      - The change record lists the task under it.
-      - In check mode the state before and after comes from the step, because nothing before it has really been changed;
-        nothing is sent to the host.
+      - The plan step that the task performs, as returned by M(mailops.exchange.rolling_plan).
+      - The change record lists the task under this step.
+      - In check mode, the states before and after are taken from the step, because earlier steps have not changed
+        anything. Nothing is sent to the host.
     type: dict
 """

@@ -14,20 +14,20 @@ options:
   update:
     description:
       - Key of the update in the catalogue, for example V(exchange2003-sp2).
-      - A release of security updates, for example V(exchange-2026-10-su), means the package for the cumulative update
-        of the host, V(exchange-newest-su) the newest one for it.
+      - A security update release, such as V(exchange-2026-10-su), selects the package for the host's cumulative update.
+        V(exchange-newest-su) selects the latest one for it.
     type: str
     required: true
   catalogue:
     description:
-      - YAML files with custom catalogue entries on the control node. Later files override earlier ones, and all of them
-        override the collection's catalogue.
-      - A file only needs what it adds or changes, usually the package's path, size and SHA-256, and a command line for
-        an unattended setup.
-      - Instead of a file, a folder with packages as Microsoft offers them. The collection identifies each update, and
-        checks Microsoft's signature.
-      - A relative path is looked up next to the inventory, then in the folder in which C(ansible-playbook) was started,
-        and last in C(files) of the role or the playbook.
+      - YAML files on the control node with custom catalogue entries. Later files override earlier ones, and all of them
+        override the built-in catalogue.
+      - A file needs only the values that it adds or changes, usually the path, size and SHA-256 of the package, and a
+        command line for unattended Setup.
+      - An entry can also be a folder of packages downloaded from Microsoft. The collection identifies each update and
+        verifies Microsoft's signature.
+      - A relative path is looked up next to the inventory, then in the folder where C(ansible-playbook) was started,
+        and finally in the C(files) folder of the role or playbook.
       - By default C(mailops_exchange_catalogue) of the task's host.
     type: list
     elements: path
@@ -38,14 +38,14 @@ options:
 options:
   catalogue:
     description:
-      - YAML files with custom catalogue entries on the control node. Later files override earlier ones, and all of them
-        override the collection's catalogue.
-      - A file only needs what it adds or changes, usually the package's path, size and SHA-256, and a command line for
-        an unattended setup.
-      - Instead of a file, a folder with packages as Microsoft offers them. The collection identifies each update, and
-        checks Microsoft's signature.
-      - A relative path is looked up next to the inventory, then in the folder in which C(ansible-playbook) was started,
-        and last in C(files) of the role or the playbook.
+      - YAML files on the control node with custom catalogue entries. Later files override earlier ones, and all of them
+        override the built-in catalogue.
+      - A file needs only the values that it adds or changes, usually the path, size and SHA-256 of the package, and a
+        command line for unattended Setup.
+      - An entry can also be a folder of packages downloaded from Microsoft. The collection identifies each update and
+        verifies Microsoft's signature.
+      - A relative path is looked up next to the inventory, then in the folder where C(ansible-playbook) was started,
+        and finally in the C(files) folder of the role or playbook.
       - By default C(mailops_exchange_catalogue) of the task's host.
     type: list
     elements: path

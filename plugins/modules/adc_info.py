@@ -9,30 +9,31 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: adc_info
-short_description: Read whether a host has Active Directory Connector, and whether its map files are customised
+short_description: Check whether Active Directory Connector is installed and its map files are customized
 version_added: 1.0.0
 description:
-  - Finds Active Directory Connector by its service, reads the version of its program, and compares its map files with
-    those that were shipped.
-  - A service pack of Exchange does not upgrade the connector, not even on the same server.
+  - Detects Active Directory Connector (ADC) by its service, reads its version, and compares its map files with the
+    original ones.
+  - An Exchange service pack does not upgrade the connector, even on the same server.
 options:
   updates:
     description:
-      - Keys of the updates of the run. The last service pack among them with a connector defines the expected version.
+      - Keys of the updates in this run. The last service pack that includes a connector sets the expected version.
     type: list
     elements: str
     default: []
   shipped_maps:
     description:
-      - Hashes (SHA-256, SHA-1 or MD5) of C(local.map) and C(remote.map) from the product and its service packs. The
-        collection does not have them, so take them from your own media.
-      - A map file with any other hash counts as customised.
+      - Hashes (SHA-256, SHA-1 or MD5) of the original C(local.map) and C(remote.map) from the product and its service
+        packs. The collection does not include them, so compute them from your installation media.
+      - A map file with any other hash counts as customized.
     type: list
     elements: str
     default: []
   maps:
     description:
-      - Customised new map files, as paths on the host or on a share. This module only checks whether they are given.
+      - Customized map files for the new version, as paths on the host or on a share. This module only checks whether
+        they are specified.
     type: dict
     suboptions:
       local:
@@ -45,7 +46,7 @@ options:
         type: str
   leave:
     description:
-      - Whether the connector stays as it is. It is then listed as due in the change record.
+      - Whether to leave the connector unchanged. The change record then lists its upgrade as a follow-up task.
     type: bool
     default: false
 extends_documentation_fragment:
@@ -74,23 +75,23 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Active Directory Connector is not installed.
 connector:
   description:
-    - The connector; null if there is none. C(update) is the key of the service pack of the run that upgrades it, or
-      null.
+    - The connector, or null if it is not installed. C(update) is the key of the service pack in this run that upgrades
+      it, or null.
   returned: success
   type: dict
   contains:
     installed:
-      description: Always true.
+      description: Whether the connector is installed. This is always true.
       type: bool
       returned: always
     version:
-      description: Version of C(adc.exe); null where it cannot be read.
+      description: Version of C(adc.exe), or null if it cannot be read.
       type: str
       returned: always
     program:
@@ -98,31 +99,31 @@ connector:
       type: str
       returned: always
     folder:
-      description: Its folder, which has the map files.
+      description: Folder that contains the connector and its map files.
       type: str
       returned: always
     state:
-      description: State of its service.
+      description: State of the connector's service.
       type: str
       returned: always
     maps:
-      description: For C(local) and C(remote) V(shipped), V(custom) or V(unknown).
+      description: Status of the C(local) and C(remote) map files, each V(shipped), V(custom) or V(unknown).
       type: dict
       returned: always
     custom_maps:
-      description: Whether a map file is customised; null if unknown.
+      description: Whether a map file is customized, or null if unknown.
       type: bool
       returned: always
     maps_given:
-      description: Whether a new file is given for each that is not as shipped.
+      description: Whether a new file is specified for each map file that is not the original.
       type: bool
       returned: always
     due:
-      description: Whether its setup must still run, or was started and not completed.
+      description: Whether the connector's Setup still has to run, or was started but did not finish.
       type: bool
       returned: always
     begun:
-      description: Whether a run has started the upgrade, and has not compared the schema maps yet.
+      description: Whether a run has started the upgrade but has not yet compared the schema maps.
       type: bool
       returned: always
   sample:
@@ -140,20 +141,20 @@ connector:
     due: true
     begun: false
 due:
-  description: Work that is still due, for the change record.
-  returned: if the connector should be upgraded, but is left as it is
+  description: Follow-up tasks for the change record.
+  returned: when the connector needs an upgrade but is left unchanged
   type: list
   elements: str
   sample:
     - "mbx1: Active Directory Connector 6.5.7226.0 was left as it is."
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 1051
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: "[SC] ControlService FAILED 1051:"
 """

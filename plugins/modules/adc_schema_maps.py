@@ -9,21 +9,21 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: adc_schema_maps
-short_description: Export the schema maps of Active Directory Connector, and compare them afterwards
+short_description: Export the Active Directory Connector schema maps, or compare them with the export
 version_added: 1.0.0
 description:
-  - Reads the attributes C(msExchServer1SchemaMap) and C(msExchServer2SchemaMap) of the default policy of Active
-    Directory Connector by LDAP from the control node, and writes them to C(connector-maps-HOST.json). C(ldapmodify) can
-    restore them from the C(.ldif) file next to it.
-  - Or compares them with that export, and lists differences and the command that restores them as due in the change
-    record. Sources disagree on whether the connector's setup replaces the maps.
-  - The export of an earlier upgrade is renamed after the time at which it was written.
+  - Reads the C(msExchServer1SchemaMap) and C(msExchServer2SchemaMap) attributes of the default Active Directory
+    Connector policy over LDAP from the control node, and writes them to C(connector-maps-HOST.json). You can restore
+    them with C(ldapmodify) from the C(.ldif) file next to it.
+  - The module can also compare the attributes with that export. The change record then lists the differences and the
+    restore command as a follow-up task. Sources disagree on whether the connector's Setup replaces the maps.
+  - An export from an earlier upgrade is renamed with its timestamp.
 requirements:
   - sansldap and pyspnego on the control node
 options:
   state:
     description:
-      - V(exported) writes the maps to files, V(compared) compares them with these files.
+      - V(exported) writes the maps to files. V(compared) compares the maps with these files.
     type: str
     required: true
     choices:
@@ -31,50 +31,50 @@ options:
       - compared
   host:
     description:
-      - The host with the connector, for the names of the files.
+      - The host that runs the connector. Its name is used in the file names.
     type: str
     required: true
   folder:
     description:
-      - Folder of the files on the control node. By default next to the change record.
+      - Folder for the files on the control node. Defaults to the folder of the change record.
     type: path
   begun:
     description:
-      - Whether the setup of the connector was already started. An existing export is then kept, because the maps may
-        have changed since.
+      - Whether the connector's Setup has already started. If so, an existing export is kept, because the maps may have
+        changed since.
     type: bool
     default: false
   directory:
     description:
-      - The directory.
+      - How to connect to Active Directory.
       - By default C(mailops_exchange_directory).
     type: dict
     required: true
     suboptions:
       uri:
         description:
-          - Address of a domain controller, see M(mailops.exchange.directory_info).
+          - Address of a domain controller. See M(mailops.exchange.directory_info).
         type: str
       user:
         description:
-          - Account that reads the directory.
+          - Account that reads Active Directory.
         type: str
       password:
         description:
-          - Password of the user.
+          - Password of the account that reads Active Directory.
         type: str
       ca_file:
         description:
-          - Certificates to trust instead of those of the control node.
+          - CA certificates to trust instead of the control node's.
         type: path
       validate_certs:
         description:
-          - Whether the certificate of the domain controller is checked.
+          - Whether to validate the certificate of the domain controller.
         type: bool
         default: true
       tls_minimum:
         description:
-          - Lowest version of TLS.
+          - Minimum TLS version.
         type: str
         choices:
           - "1.0"
@@ -84,7 +84,7 @@ options:
         default: "1.2"
       timeout:
         description:
-          - Seconds for each operation.
+          - Timeout for each operation, in seconds.
         type: int
         default: 30
 extends_documentation_fragment:
@@ -113,12 +113,12 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The schema maps are as they were before the upgrade.
 files:
-  description: The export, and the file that restores it.
+  description: The export file and the restore file.
   returned: success
   type: list
   elements: str
@@ -139,7 +139,7 @@ differences:
   elements: dict
   contains:
     attribute:
-      description: Its name.
+      description: Name of the attribute.
       type: str
       returned: always
     removed:
@@ -154,27 +154,27 @@ differences:
       returned: always
   sample: []
 due:
-  description: Work that is still due, for the change record.
-  returned: where something differs, or was exported too late
+  description: Follow-up tasks for the change record.
+  returned: when the maps differ, or were exported too late
   type: list
   elements: str
   sample:
     - "mbx1: the schema maps of Active Directory Connector differ from those before its upgrade."
 before:
-  description: Whether the maps were exported, or compared.
+  description: Whether the maps had been exported or compared before the task.
   returned: success
   type: dict
   sample:
     exported: false
 after:
-  description: The same after the task; in check mode, the expected one.
+  description: The state after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
     exported: true
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

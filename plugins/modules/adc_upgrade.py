@@ -12,25 +12,25 @@ module: adc_upgrade
 short_description: Upgrade Active Directory Connector from a service pack, exactly once
 version_added: 1.0.0
 description:
-  - Runs the setup in the folder C(ADC\I386) of a service pack of Exchange on the host, by a job with a custom command
-    line, or by calling an operator and waiting for the new version of C(adc.exe).
-  - No unattended form of that setup is known, so an operator runs it unless there is a custom command line.
-  - If the connector has customised map files, new customised ones must be given. They are copied to the setup's folder
-    first. Without them the module refuses.
-  - After an interruption, the next run finds the setup that was started, and continues it.
+  - Runs Setup from the C(ADC\I386) folder of an Exchange service pack on the host. The module either runs a custom
+    command line as a job, or calls an operator and waits for the new version of C(adc.exe).
+  - This Setup has no known unattended mode, so an operator runs it unless you specify a command line.
+  - If the connector has customized map files, you must specify customized files for the new version, or the task fails.
+    They are copied to the Setup folder first.
+  - After an interruption, a rerun picks up the Setup that was already started.
 options:
   updates:
     description:
-      - Keys of the updates of the run. The last service pack with this kind of connector is used.
-      - Needed with O(state=upgraded).
+      - Keys of the updates in this run. The last service pack that includes this type of connector is used.
+      - Required with O(state=upgraded).
     type: list
     elements: str
     default: []
   state:
     description:
-      - V(staged) copies the customised map files to the host, or fails, before anything is stopped.
+      - V(staged) copies the customized map files to the host, so that a failure occurs before anything is stopped.
       - V(upgraded) upgrades the connector.
-      - V(cleared) removes the files of the upgrade from the host. Use it after comparing the schema maps.
+      - V(cleared) removes the upgrade files from the host. Use it after comparing the schema maps.
     type: str
     choices:
       - staged
@@ -39,7 +39,7 @@ options:
     default: upgraded
   method:
     description:
-      - V(command) runs O(command) as O(account), V(operator) calls an operator, V(auto) uses the command if there is
+      - V(command) runs O(command) as O(account). V(operator) calls an operator. V(auto) uses the command if there is
         one.
       - By default C(mailops_exchange_connector_method).
     type: str
@@ -50,27 +50,28 @@ options:
     default: auto
   command:
     description:
-      - Custom command line that runs the setup without questions. C({folder}) is replaced by its folder.
+      - Custom command line that runs Setup unattended. C({folder}) is replaced with the Setup folder.
       - By default C(mailops_exchange_connector_command).
     type: str
   shipped_maps:
     description:
-      - Hashes (SHA-256, SHA-1 or MD5) of C(local.map) and C(remote.map) from the product and its service packs. The
-        collection does not have them, so take them from your own media.
-      - A map file with any other hash counts as customised.
+      - Hashes (SHA-256, SHA-1 or MD5) of the original C(local.map) and C(remote.map) from the product and its service
+        packs. The collection does not include them, so compute them from your installation media.
+      - A map file with any other hash counts as customized.
       - By default C(mailops_exchange_connector_shipped_maps).
     type: list
     elements: str
     default: []
   maps_stated:
     description:
-      - Whether a signed statement allows the default maps of the new setup, although the current map files are, or may
-        be, customised.
+      - Whether a signed confirmation accepts the default maps of the new version, even though the current map files are
+        or may be customized.
     type: bool
     default: false
   maps:
     description:
-      - Customised new map files, as paths on the host, on a share that O(share_user) may read, or on the control node.
+      - Customized map files for the new version, as paths on the host, on a share that O(share_user) can read, or on
+        the control node.
       - By default C(mailops_exchange_connector_maps).
     type: dict
     suboptions:
@@ -84,21 +85,21 @@ options:
         type: str
   source:
     description:
-      - Folder of the setup on the host. By default C(mailops_exchange_connector_source), without it C(ADC\I386) below
-        the unpacked service pack.
+      - Setup folder on the host. By default C(mailops_exchange_connector_source), or else C(ADC\I386) in the extracted
+        service pack.
     type: str
   verify:
     description:
-      - How the package is verified before it is unpacked, see M(mailops.exchange.update_package).
+      - How the package is verified before it is extracted. See M(mailops.exchange.update_package).
     type: str
     choices:
       - hash
       - size
   share_user:
     description:
-      - Account that may read the share with O(maps).
-      - By default C(mailops_exchange_share_user), without it that of the connection if the host cannot read the share
-        by itself.
+      - Account that can read the share that holds O(maps).
+      - By default C(mailops_exchange_share_user). If that is not set and the host cannot read the share itself, the
+        connection account is used.
     type: str
   share_password:
     description:
@@ -107,9 +108,9 @@ options:
     type: str
   account:
     description:
-      - Account that runs the setup, an Exchange Full Administrator and local administrator.
-      - By default C(mailops_exchange_setup_user), without it that of the connection, whose password may be typed
-        (C(-k)).
+      - Account that runs Setup. It must be an Exchange Full Administrator and a local administrator.
+      - By default C(mailops_exchange_setup_user), or else the connection account, whose password can be entered at the
+        prompt (C(-k)).
     type: str
   password:
     description:
@@ -118,7 +119,7 @@ options:
     type: str
   timeout:
     description:
-      - Seconds to wait for the setup, or for the operator.
+      - Seconds to wait for Setup or for the operator.
       - By default C(mailops_exchange_install_timeout).
     type: int
     default: 7200
@@ -139,13 +140,13 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Upgrade the connector by an operator
+- name: Have an operator upgrade the connector
   mailops.exchange.adc_upgrade:
     updates:
       - exchange2003-sp2
     method: operator
 
-- name: Upgrade it by a custom command, with customised maps
+- name: Upgrade the connector with a custom command and customized maps
   mailops.exchange.adc_upgrade:
     updates:
       - exchange2003-sp2
@@ -160,24 +161,24 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Active Directory Connector is 6.5.7638.0.
 before:
-  description: Whether the upgrade was due.
+  description: Whether the upgrade was needed before the task.
   returned: success
   type: dict
   sample:
     due: true
 after:
-  description: Whether it still is; in check mode as it would be.
+  description: Whether the upgrade is still needed. In check mode, this is a prediction.
   returned: success
   type: dict
   sample:
     due: false
 connector:
-  description: The connector after the task, see M(mailops.exchange.adc_info).
+  description: The connector after the task. See M(mailops.exchange.adc_info).
   returned: with O(state=upgraded)
   type: dict
   sample:
@@ -200,7 +201,8 @@ method:
   type: str
   sample: operator
 restart_required:
-  description: Whether the setup requires a restart. It is not done, but listed as due.
+  description: Whether Setup requires a restart. The module does not restart the host, but lists the restart as a
+    follow-up task.
   returned: with O(state=upgraded)
   type: bool
   sample: false
@@ -211,31 +213,31 @@ problems:
   elements: dict
   sample: []
 due:
-  description: Work that is still due, for the change record.
-  returned: when the setup asked for a restart
+  description: Follow-up tasks for the change record.
+  returned: when Setup requires a restart
   type: list
   elements: str
   sample:
     - "mbx1: a restart, which the setup of Active Directory Connector asked for; make it when it suits."
 call:
-  description: The call for an operator; null if none is needed.
+  description: The call for an operator, or null if none is needed.
   returned: with O(call=only)
   type: dict
   contains:
     computer:
-      description: Computer name of the server at which the operator is needed.
+      description: Computer name of the server where the operator is needed.
       type: str
       returned: always
     task:
-      description: Task of the operator, as an infinitive.
+      description: What the operator has to do, as an infinitive phrase.
       type: str
       returned: always
     away:
-      description: What users cannot use until then; empty for nothing.
+      description: What is unavailable to users in the meantime. Empty if users are not affected.
       type: str
       returned: always
     steps:
-      description: Steps of the task.
+      description: The steps that the operator has to perform.
       type: list
       elements: str
       returned: always
@@ -249,16 +251,16 @@ call:
       type: dict
       returned: always
     until:
-      description: End of the wait.
+      description: When the wait ends.
       type: str
       returned: always
     text:
-      description: The whole call, line by line, as the terminal shows it.
+      description: The full text of the call, line by line, as shown on the terminal.
       type: list
       elements: str
       returned: always
     file:
-      description: The file on the host with the call.
+      description: The file on the host that contains the call.
       type: str
       returned: always
   sample:
@@ -266,25 +268,25 @@ call:
     task: upgrade the virtual server EVS1
     away: There is no mail on EVS1 until this is done.
 exit_code:
-  description: Exit code of the setup, or of a command that failed.
-  returned: with O(state=upgraded), and on failure of a command
+  description: Exit code of Setup, or of a command that failed.
+  returned: with O(state=upgraded), and when a command fails
   type: int
   sample: 0
 output:
   description: Output of the failed command.
-  returned: on failure of a command
+  returned: when a command fails
   type: str
   sample: Access is denied.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

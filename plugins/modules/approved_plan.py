@@ -9,17 +9,17 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: approved_plan
-short_description: "Internal: Save the approved plan on a server, for a run that continues it"
+short_description: "Internal: Save the approved plan on a server for a rerun"
 version_added: 1.0.0
 description:
-  - Writes the plan that a run carries out into a file on the host (C(C:\Windows\mailops\roll\approved.json)), reads it,
-    or removes it.
-  - The files of a cancelled AWX job are lost. The next job only has the approved digest, and uses this file to check
-    whether the remaining work was part of that plan.
+  - Writes, reads or removes a file on the host that contains the plan of a run
+    (C(C:\Windows\mailops\roll\approved.json)).
+  - When an AWX job is canceled, its files are lost. The next job has only the approved digest, and uses this file to
+    check that the remaining work was part of that plan.
 options:
   state:
     description:
-      - Whether the plan must be there, or is only read.
+      - Whether to write, remove or only read the saved plan.
     type: str
     choices:
       - read
@@ -28,7 +28,7 @@ options:
     default: read
   plan:
     description:
-      - RV(mailops.exchange.rolling_plan#module:plan). Needed with O(state=present).
+      - The plan to save (RV(mailops.exchange.rolling_plan#module:plan)). Required with O(state=present).
     type: dict
 extends_documentation_fragment:
   - mailops.exchange.attributes
@@ -47,7 +47,7 @@ EXAMPLES = r"""
   mailops.exchange.approved_plan:
   register: left
 
-- name: Make the plan, and compare it with the approved one
+- name: Create the plan and compare it with the approved one
   mailops.exchange.rolling_plan:
     updates: exchange2003-sp2
     estate: "{{ exchange_roll_estate }}"
@@ -58,13 +58,12 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: What is there, in a sentence.
+  description: A sentence that says whether a plan is saved.
   returned: always
   type: str
   sample: There is an approved plan.
 packed:
-  description: >-
-    The plan as a text for O(mailops.exchange.rolling_plan#module:approved_packed); empty if there is none.
+  description: The plan as a string for O(mailops.exchange.rolling_plan#module:approved_packed). Empty if there is none.
   returned: with O(state=read)
   type: str
   sample: ""

@@ -9,21 +9,21 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: backup_due
-short_description: "Internal: Note that a full backup is due after a service pack, and check whether it was made"
+short_description: "Internal: Record that a full backup is due after a service pack, and check whether it was taken"
 version_added: 1.0.0
 description:
-  - After a service pack, earlier backups can no longer be restored to the server, so a new full backup of all databases
-    is due. The module notes this on the host, in C(mailops\roll\backup-due.json), and reads from the host's event log
-    whether the backup has been made since.
-  - Times are those of the host's clock.
+  - After a service pack, earlier backups can no longer be restored to the server, so all databases need a new full
+    backup. The module records this on the host, in C(mailops\roll\backup-due.json), and checks the host's event log for
+    that backup.
+  - All times are by the host's clock.
 options:
   state:
     description:
-      - V(begun) notes that the installation of O(update) begins, so that the backup is not forgotten if the run is
-        interrupted.
-      - V(noted) notes that O(update) has just been installed, if it is on the host.
-      - V(due) checks whether the backup was made, and lists it as due if not.
-      - V(seen) does the same, and removes the note if the backup was made.
+      - V(begun) records that the installation of O(update) is starting, so that the backup is not forgotten if the run
+        is interrupted.
+      - V(noted) records that O(update) has just been installed, if the host has it.
+      - V(due) checks whether the backup was taken, and lists it as a follow-up task if not.
+      - V(seen) works like V(due), and also removes the state file if the backup was taken.
     type: str
     required: true
     choices:
@@ -33,37 +33,38 @@ options:
       - seen
   update:
     description:
-      - Key of the service pack. Needed with O(state=begun) and O(state=noted).
+      - Key of the service pack. Required with O(state=begun) and O(state=noted).
     type: str
   databases:
     description:
-      - Files of the server's databases, if they are known. By default those with a full backup in the event log of the
-        last 31 days.
+      - The server's database files, if known. Defaults to those with a full backup in the event log within the last 31
+        days.
     type: list
     elements: str
     default: []
   elsewhere:
     description:
-      - Backups in the event logs of other nodes of the same cluster, each as RV(backup.newest). A virtual server is
-        backed up on its current node.
+      - Backups from the event logs of the other cluster nodes, each in the format of RV(backup.newest). A virtual
+        server is backed up on its current node.
     type: list
     elements: dict
     default: []
   statements:
     description:
-      - Signed statements, as O(mailops.exchange.preflight#module:statements). One on C(backup_databases) that is
-        certainly later than the service pack replaces the backup if the event log cannot show it.
-      - A date without a time means its first second. A time without a zone counts as 14 hours earlier.
+      - Signed confirmations, as in O(mailops.exchange.preflight#module:statements). If the event log cannot show the
+        backup, a confirmation for C(backup_databases) is accepted instead, provided that it is clearly later than the
+        service pack.
+      - A date without a time means the start of that day. A time without a time zone is treated as 14 hours earlier.
     type: raw
     default: []
   cluster:
     description:
-      - Name of the host's cluster. A statement may name it instead of the host.
+      - Name of the host's cluster. A confirmation can name the cluster instead of the host.
     type: str
   optimizer_ran:
     description:
-      - Whether the Performance Optimizer of Exchange 5.5 was run on another node of the same cluster since the service
-        pack. Until then it is listed as due on each node, because it has to be run by hand there.
+      - Whether the Exchange 5.5 Performance Optimizer has run on another node of the cluster since the service pack.
+        Until it has, it is a follow-up task on each node, because it must be run manually in a cluster.
     type: bool
     default: false
 extends_documentation_fragment:
@@ -82,12 +83,12 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Note that the service pack was installed
+- name: Record that the service pack was installed
   mailops.exchange.backup_due:
     state: noted
     update: exchange2003-sp2
 
-- name: Check whether the backup has been made
+- name: Check whether the backup was taken
   mailops.exchange.backup_due:
     state: due
 """
@@ -95,15 +96,15 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 optimizer:
-  description: On a cluster node with Exchange 5.5 the service pack (C(update)) after which the Performance Optimizer is
-    due, and whether it C(ran) on this node since; else null.
+  description: On an Exchange 5.5 cluster node, the service pack (C(update)) that requires the Performance Optimizer,
+    and whether it C(ran) on this node since. Null on other hosts.
   returned: with O(state=due) and O(state=seen)
   type: dict
   sample:
     update: exchange55-sp4
     ran: false
 statement:
-  description: Statement that replaces the backup, with who, when and what; or null.
+  description: The confirmation that was accepted instead of the backup, with who, when and what, or null.
   returned: with O(state=due) and O(state=seen)
   type: dict
   sample:
@@ -111,34 +112,35 @@ statement:
     when: "2026-11-23 06:30+01:00"
     what: Snapshot of all LUNs by the storage, job 4712, mounted and checked.
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: No backup is due.
 backup:
-  description: The note and the backups found; null without a note. C(update) is the key of the service pack.
+  description: The saved state and the backups found, or null without a state file. C(update) is the key of the service
+    pack.
   returned: with O(state=due) and O(state=seen)
   type: dict
   contains:
     noted:
-      description: Whether its installation was noted; false if an interrupted run has only begun it.
+      description: Whether the installation was recorded. This is false if an interrupted run only started it.
       type: bool
       returned: always
     installed_at:
-      description: Time since which the backup is due, ISO 8601; null if the installation did not succeed.
+      description: When the backup became due, in ISO 8601, or null if the installation did not succeed.
       type: str
       returned: always
     databases:
-      description: Files of the databases that need a backup.
+      description: The database files that need a backup.
       type: list
       elements: str
       returned: always
     newest:
-      description: File of each database that was backed up since, with the time, in seconds since 1970.
+      description: Each database file that was backed up since the service pack, with the time in seconds since 1970.
       type: dict
       returned: always
     missing:
-      description: Files of the databases that have not been backed up since.
+      description: The database files that have not been backed up since the service pack.
       type: list
       elements: str
       returned: always
@@ -147,7 +149,7 @@ backup:
       type: bool
       returned: always
     problem:
-      description: Reason why the event log cannot be read, or null.
+      description: Why the event log cannot be read, or null.
       type: str
       returned: always
   sample:
@@ -162,44 +164,44 @@ backup:
     due: true
     problem: null
 due:
-  description: Work that is still due, for the change record.
-  returned: with O(state=due) and O(state=seen), where the backup was not made
+  description: Follow-up tasks for the change record.
+  returned: with O(state=due) and O(state=seen), if the backup was not taken
   type: list
   elements: str
   sample:
     - "mbx1: full backup due of all Exchange databases."
 before:
-  description: The service pack whose backup was noted as due.
+  description: The service pack for which a backup was recorded as due.
   returned: when something is changed
   type: dict
   sample:
     backup_due: null
 after:
-  description: The same after the task; in check mode, the expected one.
+  description: The state after the task. In check mode, this is the predicted state.
   returned: when something is changed
   type: dict
   sample:
     backup_due: exchange2003-sp2
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 1051
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: "[SC] ControlService FAILED 1051:"
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,19 +9,19 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: capture
-short_description: "Internal: Write the responses of servers to a file, without names and secrets"
+short_description: "Internal: Write server responses to a file, without names and secrets"
 version_added: 1.0.0
 description:
-  - Writes every read request of this run, and its response, to a text file that only its owner may read. C(python -m
+  - Writes every read request in this run, with its response, to a text file that only its owner can read. C(python -m
     lab replay) plays it back.
-  - Names, domains, addresses, SIDs, GUIDs and thumbprints are replaced, always in the same way. Numbers and the words
-    of Windows and Exchange stay, other texts are removed.
-  - The playbook C(mailops.exchange.doctor) does all of it with C(-e capture=FILE).
+  - Names, domains, addresses, SIDs, GUIDs and thumbprints are replaced consistently. Numbers and standard Windows and
+    Exchange terms are kept. All other text is removed.
+  - The C(mailops.exchange.doctor) playbook creates a capture when you specify C(-e capture=FILE).
   - Nothing is sent to any host.
 options:
   path:
     description:
-      - The file. An existing capture is replaced, any other file is not.
+      - The file to write. An existing capture is overwritten, but no other file is.
     type: str
     required: true
 extends_documentation_fragment:
@@ -36,7 +36,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Write the responses of the servers, without names and secrets
+- name: Write the server responses, without names and secrets
   mailops.exchange.capture:
     path: exchange.capture
   run_once: true
@@ -50,7 +50,7 @@ path:
   type: str
   sample: /home/exadmin/exchange/exchange.capture
 servers:
-  description: Number of servers with responses in it.
+  description: Number of servers with responses in the file.
   returned: success
   type: int
   sample: 4
@@ -65,7 +65,7 @@ replaced:
   type: int
   sample: 53
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: What the servers answered is in /home/exadmin/exchange/exchange.capture.

@@ -9,18 +9,18 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: carry_out
-short_description: "Internal: Carry out several modules on a server with one logon"
+short_description: "Internal: Run several modules on a server with a single logon"
 version_added: 1.0.0
 description:
-  - Each task of Ansible has a new logon, and with Exchange 2013 and later also a new remote shell, which takes seconds.
-    The items of a loop over this module share both.
-  - On hosts with Ansible's winrm, psrp or ssh each item has its own.
-  - End the loop with the first item that fails (C(break_when)), as consecutive tasks do.
-  - The module and its options may differ between items. Each result is that of the item's module.
+  - Every Ansible task logs on again and, on Exchange 2013 and later, opens a new remote PowerShell session, which takes
+    several seconds. The items of a loop over this module share one logon and one session.
+  - On hosts that use Ansible's winrm, psrp or ssh, each item has its own logon and session.
+  - Use C(break_when) to end the loop at the first failed item, as consecutive tasks would.
+  - Each item can use a different module and options, and returns the result of that module.
 options:
   module:
     description:
-      - The module, without the name of the collection.
+      - Name of the module, without the collection name.
     type: str
     choices:
       - database_move
@@ -31,7 +31,7 @@ options:
     required: true
   options:
     description:
-      - Its options.
+      - Options for the module.
     type: dict
     default: {}
 extends_documentation_fragment:
@@ -48,7 +48,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Check the health of the server, and take it out of service
+- name: Check the health of the server and put it into maintenance mode
   mailops.exchange.carry_out:
     module: "{{ item.module }}"
     options: "{{ item.options | default({}) | combine({'servers': ['ex1.contoso.example', 'ex2.contoso.example']}) }}"
@@ -66,7 +66,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence. All other values are those of the module.
+  description: A one-sentence summary of the result. All other return values come from the module that was run.
   returned: always
   type: str
   sample: ex1 is out of service.

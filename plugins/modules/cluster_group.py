@@ -12,29 +12,29 @@ module: cluster_group
 short_description: Move a cluster group, or bring it online or offline
 version_added: 1.0.0
 description:
-  - Moves a group of a Microsoft cluster to a node, or brings all of its resources online or offline, and waits until
-    the cluster reports it.
-  - Works through C(cluster.exe) on the host, which must be a node whose Cluster service runs.
-  - Nothing is done if the group already has this node or state. The task fails if the group does not reach it in time,
-    fails on the target or returns from there.
+  - Moves a Microsoft cluster group to a node, or brings all of its resources online or offline, and waits until the
+    cluster reports the new state.
+  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
+  - Nothing changes if the group is already on this node or in this state. The task fails if it times out, or if the
+    group fails on the target node or moves back from it.
   - The module does not check Exchange. Once a virtual server has come online on an updated node, it must not move to a
-    node without the update, see M(mailops.exchange.rolling_plan).
+    node without the update. See M(mailops.exchange.rolling_plan).
 options:
   name:
     description:
-      - Name of the group, as Cluster Administrator shows it.
+      - Name of the group, as shown in Cluster Administrator.
     type: str
     required: true
   node:
     description:
       - Node that must own the group.
-      - Exactly one of O(node) and O(state) is needed.
+      - Specify either O(node) or O(state), but not both.
     type: str
   state:
     description:
       - V(online) brings all resources of the group online on its current node.
-      - V(offline) takes all of them offline, including the IP address. M(mailops.exchange.cluster_resource) leaves
-        those online that Exchange needs for the upgrade of a virtual server.
+      - V(offline) takes all resources offline, including the IP address. To keep the resources online that Exchange
+        needs to upgrade a virtual server, use M(mailops.exchange.cluster_resource).
     type: str
     choices:
       - online
@@ -67,7 +67,7 @@ EXAMPLES = r"""
     name: EVS1
     node: N2
 
-- name: Carry out a planned move
+- name: Perform a planned move
   mailops.exchange.cluster_group:
     name: "{{ item.object }}"
     node: "{{ item.node }}"
@@ -84,7 +84,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: EVS1 is on N2.
@@ -96,28 +96,28 @@ before:
     owner: N1
     state: online
 after:
-  description: The group after the task; in check mode, the expected state.
+  description: The group after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
     owner: N2
     state: online
 events:
-  description: Events of virtual servers, for the outages in the change record.
-  returned: when something happened
+  description: Virtual server events, from which the change record calculates downtime.
+  returned: when there were events
   type: list
   elements: dict
   contains:
     virtual_server:
-      description: Its group.
+      description: Cluster group of the virtual server.
       type: str
       returned: always
     event:
-      description: V(offline), V(online) or V(moved).
+      description: Type of event, which is V(offline), V(online) or V(moved).
       type: str
       returned: always
     at:
-      description: Time in seconds since 1970, by the clock of the session.
+      description: Time of the event in seconds since 1970, by the session's clock.
       type: float
       returned: always
   sample:
@@ -126,9 +126,8 @@ events:
       at: 1795381462.5
 trouble:
   description:
-    - Known problem that caused the failure, recognised by the event log of the node, exit codes and the output of
-      programs.
-  returned: on failure, where one was recognised
+    - The known error that caused the failure, identified from the node's event log, exit codes and program output.
+  returned: on failure, if a known error was identified
   type: dict
   contains:
     id:
@@ -144,11 +143,11 @@ trouble:
       type: str
       returned: always
     source:
-      description: Source of explanation and remedy, and how certain they are.
+      description: Source of the explanation and the remedy, and how reliable they are.
       type: str
       returned: always
     evidence:
-      description: Evidence for it.
+      description: Evidence for the diagnosis.
       type: list
       elements: str
       returned: always
@@ -161,24 +160,24 @@ trouble:
       - "event 1025 of MSExchangeCluster: Failed to bring the resource online."
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

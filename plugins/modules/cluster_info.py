@@ -12,16 +12,16 @@ module: cluster_info
 short_description: Read the nodes, groups and resources of a Microsoft cluster
 version_added: 1.0.0
 description:
-  - Reads nodes, groups and resources of the cluster that the host is a node of, through C(cluster.exe) and the
-    registry of the host, in one round trip.
-  - States in other languages are recognised by the structure of the output. An unknown word results in V(unknown),
-    never in a guess.
-  - With O(expect) it fails if a group is not as expected.
+  - Reads the nodes, groups and resources of the host's cluster in one round trip, using C(cluster.exe) and the
+    registry.
+  - States in other languages are recognized from the structure of the output. An unrecognized word is reported as
+    V(unknown), never guessed.
+  - With O(expect), the task fails if a group is not in the expected state.
 options:
   settle:
     description:
-      - Seconds to wait until no group and no resource is changing and no node is joining. V(0) returns the current
-        state.
+      - Seconds to wait until no group or resource is pending and no node is joining. V(0) returns the current state
+        immediately.
     type: int
     default: 0
   expect:
@@ -36,11 +36,11 @@ options:
         required: true
       owner:
         description:
-          - Node that must own it.
+          - Node that must own the group.
         type: str
       state:
         description:
-          - State that it must have.
+          - State that the group must be in.
         type: str
         choices:
           - online
@@ -49,18 +49,18 @@ options:
           - failed
       version:
         description:
-          - Expected level of the node that owns the group. The task must run on that node. This is the version of the
-            Exchange 5.5 group, which no directory shows.
+          - Expected Exchange version of the node that owns the group. The task must run on that node. This stands for
+            the version of an Exchange 5.5 group, which no directory shows.
         type: dict
         suboptions:
           service_pack:
             description:
-              - Its service pack.
+              - Expected service pack.
             type: int
             required: true
           build:
             description:
-              - Its build, or an earlier one.
+              - Expected minimum build.
             type: int
 extends_documentation_fragment:
   - mailops.exchange.attributes
@@ -95,18 +95,18 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The Cluster service is running.
 cluster:
   description:
-    - The cluster as the host sees it. Everything but C(service) is empty if its Cluster service is not running.
+    - The cluster as seen from the host. If its Cluster service is not running, all values except C(service) are empty.
   returned: when the cluster was read
   type: dict
   contains:
     service:
-      description: State of the Cluster service of the host, V(absent) if there is none.
+      description: State of the host's Cluster service, or V(absent) if it is not installed.
       type: str
       returned: always
     name:
@@ -119,8 +119,8 @@ cluster:
       returned: always
     language_known:
       description:
-        - Whether the language of C(cluster.exe) is known. For an unknown language only V(online) and V(up) are
-          recognised, because the cluster itself reports them.
+        - Whether the language of C(cluster.exe) is known. In an unknown language, only V(online) and V(up) are
+          recognized, because the cluster itself reports them.
       type: bool
       returned: always
     nodes:
@@ -131,9 +131,9 @@ cluster:
       description:
         - Name of each group with C(owner), C(state), C(preferred_owners), C(possible_owners) (of all of its
           resources), C(virtual_server), C(quorum) and C(network_name).
-        - C(hold) of a virtual server is its System Attendant (C(resource)) with its C(possible_owners), which can
-          restrict the virtual server to some nodes; null for other groups.
-        - C(failback) shows whether the group returns to a preferred owner when that node joins the cluster again.
+        - For a virtual server, C(hold) is its System Attendant (C(resource)) and that resource's C(possible_owners),
+          which can restrict the virtual server to certain nodes. It is null for other groups.
+        - C(failback) shows whether the group fails back to a preferred owner when that node rejoins the cluster.
       type: dict
       returned: always
     resources:
@@ -180,14 +180,14 @@ cluster:
         depends_on:
           - EVS1 IP Address
 before:
-  description: In check mode with O(step), the group before the step as the plan predicts it.
+  description: The predicted state of the group before O(step), in check mode.
   returned: in check mode with O(step)
   type: dict
   sample:
     owner: N2
     state: online
 after:
-  description: In check mode with O(step), the group after the step as the plan predicts it.
+  description: The predicted state of the group after O(step), in check mode.
   returned: in check mode with O(step)
   type: dict
   sample:
@@ -195,7 +195,7 @@ after:
     state: online
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

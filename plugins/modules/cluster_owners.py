@@ -12,21 +12,21 @@ module: cluster_owners
 short_description: Set the possible owners of a cluster resource
 version_added: 1.0.0
 description:
-  - Adds nodes to the possible owners of a resource and then removes the others, and reads the result back.
-  - A group can only move to nodes that are possible owners of all of its resources. During an update this keeps a
-    virtual server on updated nodes, even if the Cluster service moves it after a failure.
-  - It refuses an empty list, and one without the current owner of the resource.
-  - Works through C(cluster.exe) on the host, which must be a node whose Cluster service runs.
+  - Adds the specified nodes to the possible owners of a resource, removes all other nodes, and verifies the result.
+  - A group can move only to nodes that are possible owners of all of its resources. During an update, this keeps a
+    virtual server on updated nodes, even after a failover.
+  - The task fails if the list is empty or does not include the current owner of the resource.
+  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
 options:
   resource:
     description:
-      - Name of the resource, for a virtual server its System Attendant (C(hold.resource) of its group in
+      - Name of the resource. For a virtual server, specify its System Attendant (C(hold.resource) of its group in
         M(mailops.exchange.cluster_info)).
     type: str
     required: true
   nodes:
     description:
-      - The nodes that may own the resource afterwards.
+      - The nodes that may own the resource.
     type: list
     elements: str
     required: true
@@ -52,7 +52,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Hold a virtual server to the nodes that are updated
+- name: Restrict a virtual server to the updated nodes
   mailops.exchange.cluster_owners:
     resource: Exchange System Attendant (EVS1)
     nodes:
@@ -63,7 +63,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Exchange System Attendant (EVS1) can be owned by N2, N3.
@@ -77,7 +77,7 @@ before:
       - N2
       - N3
 after:
-  description: The possible owners after the task; in check mode, the expected ones.
+  description: The possible owners after the task. In check mode, this is a prediction.
   returned: success
   type: dict
   sample:
@@ -85,31 +85,31 @@ after:
       - N2
       - N3
 events:
-  description: Always empty, because this moves nothing.
+  description: This list is always empty, because the module moves nothing.
   returned: success
   type: list
   elements: dict
   sample: []
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for removing N1 as a possible owner of Exchange System Attendant (EVS1): 30 s of at most 5 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -12,10 +12,10 @@ module: cluster_resource
 short_description: Take the resources of a virtual server offline, or bring them online
 version_added: 1.0.0
 description:
-  - Takes every resource of a cluster group offline except some types, in the order of their dependencies, or
-    brings every resource of the group online.
-  - Microsoft's article 328839 requires this before and after the upgrade of an Exchange virtual server.
-  - Works through C(cluster.exe) on the host, which must be a node whose Cluster service runs.
+  - Takes all resources of a cluster group offline in dependency order, except for certain types, or brings all of them
+    online.
+  - KB 328839 requires this before and after you upgrade an Exchange virtual server.
+  - The module runs C(cluster.exe) on the host, which must be a node with a running Cluster service.
   - The task fails if a resource fails or does not reach the state in time.
 options:
   group:
@@ -25,8 +25,7 @@ options:
     required: true
   state:
     description:
-      - V(offline) takes every resource offline except those of the types in O(keep_types), which come online if
-        they are not.
+      - V(offline) takes all resources offline except the types in O(keep_types), which are brought online if necessary.
       - V(online) brings every resource online.
     type: str
     required: true
@@ -35,7 +34,7 @@ options:
       - offline
   keep_types:
     description:
-      - Types of resources that stay online with O(state=offline). Their names are English on every server.
+      - Resource types that stay online with O(state=offline). Type names are in English on every server.
     type: list
     elements: str
     default:
@@ -45,7 +44,7 @@ options:
   leave_offline:
     description:
       - Resources that stay offline with O(state=online), because they were offline before.
-      - By default those that M(mailops.exchange.host_note) has noted on the host.
+      - Defaults to the resources that M(mailops.exchange.host_note) saved on the host.
     type: list
     elements: str
     default: []
@@ -71,7 +70,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Take a virtual server offline, but leave its address, name and disks
+- name: Take a virtual server offline, except for its address, name and disks
   mailops.exchange.cluster_resource:
     group: EVS1
     state: offline
@@ -86,7 +85,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Every resource of EVS1 is online.
@@ -101,7 +100,7 @@ before:
       EVS1 IP Address: online
       Exchange System Attendant (EVS1): offline
 after:
-  description: The group and its resources after the task; in check mode, the expected state.
+  description: The group and its resources after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
@@ -125,21 +124,21 @@ left:
   elements: str
   sample: []
 events:
-  description: Events of virtual servers, for the outages in the change record.
-  returned: when something happened
+  description: Virtual server events, from which the change record calculates downtime.
+  returned: when there were events
   type: list
   elements: dict
   contains:
     virtual_server:
-      description: Its group.
+      description: Cluster group of the virtual server.
       type: str
       returned: always
     event:
-      description: V(offline), V(online) or V(moved).
+      description: Type of event, which is V(offline), V(online) or V(moved).
       type: str
       returned: always
     at:
-      description: Time in seconds since 1970, by the clock of the session.
+      description: Time of the event in seconds since 1970, by the session's clock.
       type: float
       returned: always
   sample:
@@ -148,9 +147,8 @@ events:
       at: 1795381462.5
 trouble:
   description:
-    - Known problem that caused the failure, recognised by the event log of the node, exit codes and the output of
-      programs.
-  returned: on failure, where one was recognised
+    - The known error that caused the failure, identified from the node's event log, exit codes and program output.
+  returned: on failure, if a known error was identified
   type: dict
   contains:
     id:
@@ -166,11 +164,11 @@ trouble:
       type: str
       returned: always
     source:
-      description: Source of explanation and remedy, and how certain they are.
+      description: Source of the explanation and the remedy, and how reliable they are.
       type: str
       returned: always
     evidence:
-      description: Evidence for it.
+      description: Evidence for the diagnosis.
       type: list
       elements: str
       returned: always
@@ -183,24 +181,24 @@ trouble:
       - "event 1025 of MSExchangeCluster: Failed to bring the resource online."
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -12,15 +12,15 @@ module: cluster_service
 short_description: Start or stop the Cluster service of a node
 version_added: 1.0.0
 description:
-  - Starts or stops the Cluster service of the host, and waits until it has stopped, or until the cluster reports the
+  - Starts or stops the Cluster service on the host, and waits until the service has stopped or the cluster reports the
     node as up.
-  - Refuses to stop it while the node owns a virtual server or the group of the quorum resource, while another
-    node is out of service, or while an installer runs.
-  - Refuses to start it while an installer of an update runs on the node.
+  - The module does not stop the service while the node owns a virtual server or the quorum group, while another node is
+    unavailable, or while an installer is running.
+  - The module does not start the service while an update is being installed on the node.
 options:
   state:
     description:
-      - Whether the service must run.
+      - The desired state of the service.
     type: str
     required: true
     choices:
@@ -28,8 +28,8 @@ options:
       - stopped
   updates:
     description:
-      - Keys of updates that may be in progress. The service is not started while a job of one of them runs, whatever
-        the name of its program.
+      - Keys of updates that may be in progress. The service is not started while a job for one of them is running,
+        regardless of its program name.
     type: list
     elements: str
     default: []
@@ -56,11 +56,11 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Stop the Cluster service on a node that owns nothing
+- name: Stop the Cluster service on a node that owns no groups
   mailops.exchange.cluster_service:
     state: stopped
 
-- name: Start it again
+- name: Start the Cluster service
   mailops.exchange.cluster_service:
     state: started
     timeout: 900
@@ -69,7 +69,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The Cluster service is stopped.
@@ -80,27 +80,27 @@ before:
   sample:
     state: running
 after:
-  description: The service after the task; in check mode, the expected state.
+  description: The service after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
     state: stopped
 events:
-  description: Events of virtual servers, for the outages in the change record.
-  returned: when something happened
+  description: Virtual server events, from which the change record calculates downtime.
+  returned: when there were events
   type: list
   elements: dict
   contains:
     virtual_server:
-      description: Its group.
+      description: Cluster group of the virtual server.
       type: str
       returned: always
     event:
-      description: V(offline), V(online) or V(moved).
+      description: Type of event, which is V(offline), V(online) or V(moved).
       type: str
       returned: always
     at:
-      description: Time in seconds since 1970, by the clock of the session.
+      description: Time of the event in seconds since 1970, by the session's clock.
       type: float
       returned: always
   sample:
@@ -109,24 +109,24 @@ events:
       at: 1795381462.5
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

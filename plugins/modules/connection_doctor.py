@@ -9,43 +9,43 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: connection_doctor
-short_description: Check step by step whether the collection can work with a host
+short_description: Diagnose whether the collection can manage a host
 version_added: 1.0.0
 description:
-  - Checks everything that this collection needs on the control node, in the connection and on the host, and shows the
-    result and remedy of each step. A failed step does not prevent others that can still run.
-  - The steps are the host's name and port, the service that responds there, the logon, rights, clock, code page,
-    Windows, the programs on the host, Exchange with its remote shell, disk space, the setup account, the packages and
-    their share, the directory, and the libraries on the control node.
-  - Shows warnings and failures on the terminal, and all steps with C(-v) or in AWX. Fails if a step has failed. A host
-    that does not respond is a failed step, not an unreachable host.
-  - Nothing stays on the host. A scheduled task that does nothing tests the logon of the setup account, and the share is
-    connected. Both are removed again, and check mode does neither.
+  - Checks everything that the collection needs on the control node, in the connection and on the host, and reports a
+    result and remedy for each check. After a failed check, the remaining checks still run where possible.
+  - The checks cover the host name and port, the service on that port, the logon, permissions, clock, code page,
+    Windows, required programs, Exchange and remote PowerShell, disk space, the Setup account, the packages and their
+    share, Active Directory, and the libraries on the control node.
+  - The terminal shows warnings and failures. With C(-v) or in AWX, it shows all checks. The task fails if any check
+    fails. A host that does not respond is reported as a failed check, not as unreachable.
+  - Nothing is left on the host. The module creates an empty scheduled task to test the logon of the Setup account, and
+    connects to the share. It removes both afterward, and skips both in check mode.
 options:
   updates:
     description:
-      - Keys of the updates to install. The catalogue then has the paths of their packages.
+      - Keys of the updates to install. The paths of their packages are taken from the catalogue.
     type: list
     elements: str
     default: []
   setup_account:
     description:
-      - Account that runs setup. By default C(mailops_exchange_setup_user), without it that of the connection.
+      - Account that runs Setup. By default C(mailops_exchange_setup_user), or else the connection account.
     type: str
   setup_password:
     description:
-      - Password of O(setup_account). With it, the logon is tested at the domain controller of O(directory) and by a job
-        on the host. Without it, no logon is tested.
+      - Password of O(setup_account). If it is set, the logon is tested against the domain controller in O(directory)
+        and with a job on the host. Otherwise the logon is not tested.
       - By default C(mailops_exchange_setup_password).
     type: str
   share:
     description:
-      - Path of a package, or of their folder, on the share. By default C(mailops_exchange_share), without it the first
-        package of O(updates) on a share.
+      - Path of a package or package folder on the share. By default C(mailops_exchange_share), or else the first
+        package in O(updates) that is on a share.
     type: str
   share_user:
     description:
-      - Account that may read the share. By default C(mailops_exchange_share_user), or else the accounts that
+      - Account that can read the share. By default C(mailops_exchange_share_user), or else the accounts that
         M(mailops.exchange.update_package) tries.
     type: str
   share_password:
@@ -55,8 +55,8 @@ options:
     type: str
   cmdlets:
     description:
-      - Where Exchange's cmdlets run, as in M(mailops.exchange.organization_info). V(remote) is tried in any case.
-        V(local) is tried if it is chosen, or if V(remote) fails and this is not check mode.
+      - Where the Exchange cmdlets run, as in M(mailops.exchange.organization_info). V(remote) is always tested.
+        V(local) is tested if you select it, or if V(remote) fails outside check mode.
       - By default C(mailops_exchange_cmdlets).
     type: str
     choices:
@@ -64,8 +64,8 @@ options:
       - local
   shell:
     description:
-      - How to connect to Exchange's remote shell, as in M(mailops.exchange.organization_info). By default to the host
-        itself, as the user of the connection.
+      - Remote PowerShell options, as in M(mailops.exchange.organization_info). By default, the module connects to the
+        host itself as the connection user.
     type: dict
     suboptions:
       servers:
@@ -79,11 +79,11 @@ options:
         type: str
       password:
         description:
-          - Password of that user.
+          - Password of the account that runs the cmdlets.
         type: str
       transport:
         description:
-          - How to log on.
+          - Authentication method.
         type: str
         choices:
           - kerberos
@@ -92,62 +92,62 @@ options:
         default: kerberos
       scheme:
         description:
-          - By default V(http), and V(https) for the logon V(basic).
+          - URL scheme. Defaults to V(http), or to V(https) with V(basic) authentication.
         type: str
         choices:
           - http
           - https
       port:
         description:
-          - By default 80, or 443 for V(https).
+          - TCP port. Defaults to 80, or to 443 with V(https).
         type: int
       ca_file:
         description:
-          - Certificates to trust instead of those of the control node.
+          - CA certificates to trust instead of the control node's.
         type: path
       validate_certs:
         description:
-          - Whether the certificate of the server is checked.
+          - Whether to validate the certificate of the server.
         type: bool
         default: true
       timeout:
         description:
-          - Seconds for each cmdlet.
+          - Timeout for each cmdlet, in seconds.
         type: int
         default: 600
   copy_medium:
     description:
-      - Whether the host gets its own copy of a cumulative update's medium. Otherwise the setup account must be able to
-        read the medium on its share.
+      - Whether the installation media of a cumulative update is copied to the host. Otherwise the Setup account must be
+        able to read it on the share.
       - By default C(mailops_exchange_copy_medium).
     type: bool
     default: false
   setup_trial:
     description:
-      - Whether a job on the host tests the logon of the setup account. Nothing of it stays there.
+      - Whether to test the logon of the Setup account with a job on the host. The job is removed afterward.
       - By default C(mailops_exchange_setup_trial).
     type: bool
     default: true
   disk_space:
     description:
-      - Megabytes that must be free on the drives to which an update writes.
+      - Free space in megabytes that is required on the drives that an update writes to.
       - By default C(mailops_exchange_disk_space).
     type: int
     default: 500
   judged:
     description:
-      - Result of an earlier task whose failure was ignored. Nothing is checked then. The task fails if a step failed
-        there, with the first remedy and without the list of all steps.
+      - Result of an earlier task whose failure was ignored. With this option, no checks run. The task fails if that
+        result has a failed check, and shows the first remedy instead of the full list.
     type: dict
   report:
     description:
-      - Results of an earlier task, by host. Nothing is checked then. The task shows the warnings and failures of all
-        hosts, each only once, and how many hosts are ready.
+      - Results of an earlier task, by host. With this option, no checks run. The task shows each warning and failure
+        once for all hosts, and the number of hosts that are ready.
     type: dict
     version_added: 1.1.0
   show_problems:
     description:
-      - Whether this task shows warnings and failures. Turn it off if a task with O(report) does that.
+      - Whether this task shows warnings and failures. Turn it off if a task with O(report) shows them.
     type: bool
     default: true
     version_added: 1.1.0
@@ -166,7 +166,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Find out what is wrong with a host
+- name: Diagnose a host
   mailops.exchange.connection_doctor:
     updates:
       - exchange2003-sp2
@@ -176,7 +176,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The host is ready.
@@ -187,21 +187,21 @@ reported:
   sample: false
   version_added: 1.1.0
 checks:
-  description: Every step in order.
+  description: All checks, in order.
   returned: always
   type: list
   elements: dict
   contains:
     id:
-      description: Keyword for programs.
+      description: Machine-readable ID of the check.
       type: str
       returned: always
     title:
-      description: Checked item.
+      description: What was checked.
       type: str
       returned: always
     result:
-      description: V(ok), V(warning), V(failed) or V(skipped).
+      description: Result of the check, which is V(ok), V(warning), V(failed) or V(skipped).
       type: str
       returned: always
     seen:
@@ -209,7 +209,7 @@ checks:
       type: str
       returned: always
     remedy:
-      description: Remedy; empty for none.
+      description: How to fix the problem. Empty if there is no remedy.
       type: str
       returned: always
   sample:
@@ -219,7 +219,7 @@ checks:
       seen: TCP port 5985 answers
       remedy: ""
 table:
-  description: The same as lines of text.
+  description: The checks as lines of text.
   returned: always
   type: list
   elements: str

@@ -9,19 +9,19 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: dag_hold
-short_description: Keep a database availability group from moving its databases by itself
+short_description: Suspend or resume automatic database failback in a DAG
 version_added: 1.0.0
 description:
-  - Exchange 2016 and later move every database back to its first copy once an hour. V(held) disables that while members
-    are being updated, and V(released) restores the original setting.
-  - Before the group is changed, the member gets a note (C(C:\Windows\mailops\roll\server.json)) of where each
-    database is active and how often the group moves them. Any later run reads it, from any control node.
+  - In Exchange 2016 and later, a database availability group (DAG) moves every database back to its preferred copy once
+    an hour. V(held) suspends this while members are being updated, and V(released) restores the original setting.
+  - Before it changes the DAG, the module saves the location of each active copy and the failback interval in a state
+    file on the member (C(C:\Windows\mailops\roll\server.json)). A later run can read it from any control node.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   state:
     description:
-      - V(held) to keep the group from moving its databases, V(released) to allow it again.
+      - V(held) suspends automatic failback. V(released) resumes it.
     type: str
     choices:
       - held
@@ -29,20 +29,21 @@ options:
     default: held
   dag:
     description:
-      - Name of the group to which the host belongs.
+      - Name of the host's DAG.
     type: str
     required: true
   databases:
     description:
-      - Each database with the member to note for it, with O(state=held). By default the member where it is active.
+      - The member to save for each database, with O(state=held). Defaults to the member where the database is active.
     type: dict
   moves_home_every:
     description:
-      - Seconds to note, if an earlier run has noted them on another member. By default the current value.
+      - Failback interval to save, in seconds, if an earlier run saved it on another member. Defaults to the current
+        value.
     type: float
   keep_note:
     description:
-      - Whether to keep the note on the member for a later run, with O(state=released).
+      - Whether to keep the saved database layout on the member for a later run, with O(state=released).
     type: bool
     default: false
 extends_documentation_fragment:
@@ -59,7 +60,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Keep the databases on their members during the update
+- name: Suspend automatic failback during the update
   mailops.exchange.dag_hold:
     dag: DAG1
     servers:
@@ -68,7 +69,7 @@ EXAMPLES = r"""
     user: exadmin@CONTOSO.EXAMPLE
     password: "{{ vault_exadmin_password }}"
 
-- name: Let the group move them back by itself again
+- name: Resume automatic failback
   mailops.exchange.dag_hold:
     state: released
     dag: DAG1
@@ -82,18 +83,18 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: DAG1 leaves its databases where they are.
 before:
-  description: Note on the member before; C(databases) is null without a note.
+  description: The saved database layout on the member before the task. C(databases) is null if none was saved.
   returned: when the host was read
   type: dict
   sample:
     databases: null
 after:
-  description: Note on the member afterwards; in check mode, the expected one.
+  description: The saved database layout on the member after the task. In check mode, this is the predicted layout.
   returned: when the host was read
   type: dict
   sample:
@@ -103,7 +104,7 @@ after:
     moves_home_every: 3600.0
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 2

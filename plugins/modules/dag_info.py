@@ -9,24 +9,24 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: dag_info
-short_description: Read database availability groups
+short_description: Read the status of database availability groups (DAGs)
 version_added: 1.0.0
 description:
-  - Reads the database availability groups of Exchange 2013 and later through the remote shell of one Exchange server,
-    with their members, and each database with its active member and its copies.
-  - It sends five cmdlets and one for each member, whatever the number of databases. They only read.
+  - Reads each database availability group (DAG) of Exchange 2013 and later, with its members, its databases, and their
+    active and passive copies. The module uses remote PowerShell on one Exchange server.
+  - The module runs five read-only cmdlets plus one per member, regardless of the number of databases.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   only:
     description:
-      - Names of the groups to read. By default all of the organisation.
+      - Names of the DAGs to read. Defaults to all DAGs in the organization.
     type: list
     elements: str
     default: []
   dead_members:
     description:
-      - Computer names of members that will not return. They are ignored while their cluster node is down.
+      - Computer names of members that are permanently offline. They are ignored while their cluster node is down.
       - By default C(mailops_exchange_dead_members).
     type: list
     elements: str
@@ -43,7 +43,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Read the state of the group
+- name: Read the status of the DAG
   mailops.exchange.dag_info:
     servers:
       - ex1.contoso.example
@@ -62,25 +62,25 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "DAG1: 3 members, 10 databases."
 dags:
   description:
-    - The groups by their names. Members are called by their computer names, in capitals.
+    - The DAGs, by name. Members are identified by their computer names, in uppercase.
   returned: success
   type: dict
   contains:
     members:
       description:
         - Each member with C(up), the state of its cluster C(node), C(site), C(fqdn), activation C(policy), C(move_now),
-          C(max_active), C(max_preferred), and the components that an administrator keeps out of service for maintenance
+          C(max_active), C(max_preferred), and the components that an administrator has set inactive for maintenance
           (C(held)). C(dead) shows whether it is in O(dead_members).
       type: dict
       returned: success
     manager:
-      description: The primary active manager.
+      description: The member that holds the Primary Active Manager role.
       type: str
       returned: success
     witness:
@@ -88,17 +88,18 @@ dags:
       type: str
       returned: success
     witness_works:
-      description: Whether its share is in use; null where no witness has a vote.
+      description: Whether the witness share is in use, or null if no witness has a vote.
       type: bool
       returned: success
     moves_home_every:
-      description: Seconds after which the group moves databases back to their first copy; null for never.
+      description: Interval in seconds at which the DAG moves databases back to their preferred copy, or null if it
+        never does.
       type: float
       returned: success
     databases:
       description:
-        - Each database with the member where it is C(active), whether it is C(mounted) (null if no server reports it,
-          or while it is being moved), whether it is for C(recovery), and its C(copies) by member, each with
+        - Each database, with the member where it is C(active), whether it is C(mounted) (null if no server reports it,
+          or during a switchover), whether it is a C(recovery) database, and its C(copies) by member, each with
           C(preference), C(status), C(copy_queue), C(replay_queue), C(activation_suspended), C(lag) in seconds, and
           C(index).
       type: dict

@@ -9,18 +9,18 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: database_info
-short_description: Read where databases are active, and how many copies are healthy
+short_description: Read where databases are active and how many copies are healthy
 version_added: 1.0.0
 description:
-  - Reads the databases of Exchange 2013 and later through the remote shell of one Exchange server, single ones and
-    those of availability groups, without recovery databases.
-  - It sends two cmdlets, whatever the number of databases. They only read.
+  - Reads the databases of Exchange 2013 and later, both standalone and in a database availability group (DAG), using
+    remote PowerShell on one Exchange server. Recovery databases are excluded.
+  - The module runs two read-only cmdlets, regardless of the number of databases.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   only_on:
     description:
-      - Computer names of servers. Only databases with a copy on one of them are returned. By default all.
+      - Computer names of servers. Only databases with a copy on one of them are returned. Defaults to all servers.
     type: list
     elements: str
     default: []
@@ -36,7 +36,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Read where the databases are
+- name: Read where the databases are active
   mailops.exchange.database_info:
     servers:
       - ex1.contoso.example
@@ -47,25 +47,25 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 copies:
-  description: The databases by their names.
+  description: The databases, by name.
   returned: success
   type: dict
   contains:
     active:
-      description: The server on which it is active; null if unknown.
+      description: The server where the database is active, or null if unknown.
       type: str
       returned: always
     mounted:
-      description: Whether it is mounted; null if unknown.
+      description: Whether the database is mounted, or null if unknown.
       type: bool
       returned: always
     copies:
-      description: The servers that have a copy, the active one included.
+      description: The servers that have a copy, including the active one.
       type: list
       elements: str
       returned: always
     healthy:
-      description: Those of them whose copy is healthy, with short queues.
+      description: The servers whose copy is healthy and has short queues.
       type: list
       elements: str
       returned: always
@@ -79,7 +79,7 @@ copies:
       healthy:
         - EX1
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "1 databases; down to one healthy copy: DB01."

@@ -9,19 +9,20 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: database_move
-short_description: Activate databases of an availability group on other members
+short_description: Switch over databases to other DAG members
 version_added: 1.0.0
 description:
-  - Moves databases one after the other, and waits before each move until the copy there has caught up. Users cannot use
-    a database for some seconds while it moves. A database that is already active there is not changed.
-  - After each move, the module checks whether the database is mounted on the right member. A move that Exchange does
-    not make is retried after a minute. If that fails, too, no further database moves.
+  - Performs database switchovers in a database availability group (DAG), one at a time. Before each one, the module
+    waits for the target copy to catch up. A database is unavailable for a few seconds during its switchover. A database
+    that is already active on the target is not changed.
+  - After each switchover, the module verifies that the database is mounted on the target. A failed switchover is
+    retried after one minute. If the retry also fails, no more databases are moved.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   moves:
     description:
-      - The databases, in their order. Either this or O(steps) is needed.
+      - The databases to switch over, in order. Either this option or O(steps) is required.
     type: list
     elements: dict
     suboptions:
@@ -30,19 +31,19 @@ options:
         type: str
         required: true
       to:
-        description: The member on which it becomes active.
+        description: The member on which to activate the database.
         type: str
         required: true
   steps:
     description:
-      - The planned steps that the task carries out, as M(mailops.exchange.rolling_plan) returned them.
-      - The change record lists each of them. In check mode the states before and after come from the steps.
+      - The plan steps that the task performs, as returned by M(mailops.exchange.rolling_plan).
+      - The change record lists each step. In check mode, the states before and after are taken from the steps.
       - A database that was dismounted after the plan was made is not moved.
     type: list
     elements: dict
   timeout:
     description:
-      - Seconds for each cmdlet, and for a copy to catch up.
+      - Seconds to wait for each cmdlet, and for a copy to catch up.
     type: int
     default: 600
 extends_documentation_fragment:
@@ -75,30 +76,30 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: 2 databases moved.
 before:
-  description: Where each database was active.
+  description: Where each database was active before the task.
   returned: when the databases were read
   type: dict
   sample:
     DB01: EX1
 after:
-  description: Where each database is active now; in check mode, where it would be.
+  description: Where each database is active after the task. In check mode, this is a prediction.
   returned: when the databases were read
   type: dict
   sample:
     DB01: EX2
 due:
-  description: Databases that were not moved because an administrator has suspended the copy there, with the reason.
+  description: Databases that were not moved because an administrator suspended the target copy, with the reason.
   returned: success
   type: list
   elements: str
   sample: []
 steps:
-  description: Each move with C(before), C(after), C(changed), C(started) and C(ended), and the data of a failure.
+  description: Each switchover, with C(before), C(after), C(changed), C(started), C(ended), and details if it failed.
   returned: when the databases were read
   type: list
   elements: dict

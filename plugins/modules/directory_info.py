@@ -12,29 +12,29 @@ module: directory_info
 short_description: Read the Exchange servers from Active Directory
 version_added: 1.0.0
 description:
-  - Reads every Exchange server and virtual server of the forest with its version and whether it is a front-end,
-    by LDAP from the control node.
-  - A virtual server has been upgraded when the directory shows its new version. Since Exchange 2013 the directory shows
-    cumulative updates, but no security updates.
-  - The task succeeds if the forest has no Exchange, or if the account sees the organisation but may not read its
-    numbers. RV(msg) then has the remedy.
-  - Every message is encrypted, with the keys of the logon (Kerberos or NTLM) or by TLS. The module only reads.
+  - Reads every Exchange server and virtual server in the forest, with its version and whether it is a front-end server.
+    The module uses LDAP from the control node.
+  - A virtual server is upgraded once Active Directory shows its new version. For Exchange 2013 and later, Active
+    Directory shows cumulative updates but not security updates.
+  - The task also succeeds if the forest has no Exchange, or if the account can see the organization but cannot read its
+    version numbers. RV(msg) then contains the remedy.
+  - All traffic is encrypted, by Kerberos, NTLM or TLS. The module changes nothing.
 requirements:
   - sansldap and pyspnego on the control node
 options:
   uri:
     description:
-      - Address of a domain controller. With V(ldap://dc1.contoso.example) the logon encrypts everything, by Kerberos or
-        else by NTLM, and no certificate is needed.
-      - V(ldaps://dc1.contoso.example) uses TLS, and the password itself is sent. V(ldap://) uses StartTLS if there is a
-        O(ca_file).
+      - Address of a domain controller. With V(ldap://dc1.contoso.example), Kerberos or else NTLM encrypts all traffic,
+        and no certificate is needed.
+      - V(ldaps://dc1.contoso.example) uses TLS and sends the password itself. V(ldap://) uses StartTLS if O(ca_file) is
+        set.
       - By default C(mailops_exchange_directory.uri).
     type: str
     required: true
   user:
     description:
-      - Account that reads the directory, C(name@domain) or C(DOMAIN\name). By default
-        C(mailops_exchange_directory.user), without it the account of the connection to the task's host.
+      - Account that reads Active Directory, as C(name@domain) or C(DOMAIN\name). By default
+        C(mailops_exchange_directory.user), or else the connection account of the task's host.
     type: str
   password:
     description:
@@ -43,18 +43,18 @@ options:
     type: str
   ca_file:
     description:
-      - Certificates to trust instead of those of the control node.
+      - CA certificates to trust instead of the control node's.
       - By default C(mailops_exchange_directory.ca_file).
     type: path
   validate_certs:
     description:
-      - Whether the certificate of the domain controller is checked.
+      - Whether to validate the certificate of the domain controller.
       - By default C(mailops_exchange_directory.validate_certs).
     type: bool
     default: true
   tls_minimum:
     description:
-      - Lowest version of TLS. Windows Server 2003 supports nothing newer than V(1.0).
+      - Minimum TLS version. Windows Server 2003 supports nothing later than V(1.0).
       - By default C(mailops_exchange_directory.tls_minimum).
     type: str
     choices:
@@ -65,60 +65,61 @@ options:
     default: "1.2"
   account:
     description:
-      - Another account, C(name@domain) or C(DOMAIN\name), whose logon is tested in the domain, for example the one for
-        setup. This is a single logon with O(account_password).
+      - Another account whose domain logon is tested, such as the Setup account, as C(name@domain) or C(DOMAIN\name).
+        The module makes a single logon attempt with O(account_password).
       - By default C(mailops_exchange_setup_user).
     type: str
   account_password:
     description:
-      - Password of O(account). Without it no logon is tested.
+      - Password of O(account). Without it, the logon is not tested.
       - By default C(mailops_exchange_setup_password).
     type: str
   try_account:
     description:
-      - Whether O(account) is tested, or without one that of the connection. By default only if the task itself names
-        O(account).
+      - Whether to test O(account), or the connection account if there is none. By default, the test runs only if the
+        task itself specifies O(account).
     type: bool
   expect:
     description:
-      - Name of a server, or network name of a virtual server, with the number of the service pack that the directory
-        must show for it. Since Exchange 2013 the cumulative update, as V(CU15), V(exchange2019-cu15) or
-        V(15.2.1748.10), whose first three parts count.
-      - The directory is read again until it shows this, because replication takes time.
+      - The service pack number that Active Directory must show, by server name or by the network name of a virtual
+        server. For Exchange 2013 and later, specify the cumulative update as V(CU15), V(exchange2019-cu15) or
+        V(15.2.1748.10). Only the first three parts of a build are compared.
+      - The module polls until Active Directory shows these versions, because replication takes time.
     type: dict
     default: {}
   expect_timeout:
     description:
-      - Seconds after which the task fails if the directory does not show what is expected.
+      - Seconds to wait for the expected versions before the task fails.
     type: int
     default: 900
   timeout:
     description:
-      - Seconds for each operation.
+      - Timeout for each operation, in seconds.
       - By default C(mailops_exchange_directory.timeout).
     type: int
     default: 30
   updates:
     description:
-      - Keys of updates. For a cumulative update, the module reads from each relevant domain controller how far the
-        directory is prepared, and the groups of O(account).
-      - For an update of May 2022 or later, it reads from each domain of the forest whether it is prepared against
+      - Keys of updates. For a cumulative update, the module reads the Active Directory preparation status from each
+        relevant domain controller, and the group memberships of O(account).
+      - For an update from May 2022 or later, the module checks whether each domain in the forest is hardened against
         CVE-2022-21978.
-      - For a cumulative update, it also searches for Exchange's own mailboxes without a database.
+      - For a cumulative update, the module also looks for system mailboxes that have no database.
     type: list
     elements: str
     default: []
   controllers:
     description:
-      - Names of the domain controllers that must show the preparation of the directory. By default
-        C(mailops_exchange_directory_controllers), without it the schema master, and those in sites with Exchange.
+      - Names of the domain controllers that must show Active Directory as prepared. By default
+        C(mailops_exchange_directory_controllers), or else the schema master and the domain controllers in sites with
+        Exchange.
     type: list
     elements: str
     default: []
   addresses:
     description:
-      - Addresses of domain controllers by name, if they are not reached by their names. The certificate must contain
-        the name.
+      - Addresses of domain controllers that cannot be reached by name, keyed by name. The certificate must contain the
+        name.
     type: dict
     default: {}
 extends_documentation_fragment:
@@ -142,7 +143,7 @@ EXAMPLES = r"""
   run_once: true
   register: found
 
-- name: Wait until the directory shows the cumulative update of a server
+- name: Wait until Active Directory shows the cumulative update of a server
   mailops.exchange.directory_info:
     uri: ldap://dc1.contoso.example
     user: reader@contoso.example
@@ -155,157 +156,162 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The directory holds 4 servers.
 directory:
-  description: Data from the directory.
+  description: The data from Active Directory.
   returned: success
   type: dict
   contains:
     account:
-      description: Whether the domain accepts O(account).
+      description: The result of the logon test for O(account).
       type: dict
-      returned: when an account was tried
+      returned: when an account was tested
       contains:
         name:
-          description: The account.
+          description: Name of the account.
           type: str
           returned: always
         accepted:
-          description: Whether it may log on with this password; null if unknown.
+          description: Whether the account can log on with this password, or null if unknown.
           type: bool
           returned: always
         problem:
-          description: Reason why it may not, or why this is unknown; or null.
+          description: Why the account cannot log on or why that is unknown, or null.
           type: str
           returned: always
         may_add_content_filter:
           description:
-            - Name of each organisation, and whether the account may create the object C(UCE Content Filter) there, as
-              the first Exchange 2003 SP2 does. Organisations that it cannot read are missing.
+            - Whether the account can create the C(UCE Content Filter) object, by organization name. The first
+              installation of Exchange 2003 SP2 creates this object. Organizations that the account cannot read are
+              omitted.
           type: dict
           returned: always
         groups:
           description:
-            - The groups of the forest's domains that it is in, directly or not, by the last number of their identifiers
-              (512 Domain Admins, 518 Schema Admins, 519 Enterprise Admins); null if unknown.
+            - The groups in the forest that the account belongs to, directly or indirectly, by RID (512 Domain Admins,
+              518 Schema Admins, 519 Enterprise Admins), or null if unknown.
           type: list
           elements: int
-          returned: when it is let in, and a cumulative update is among O(updates)
+          returned: when the logon succeeds and O(updates) includes a cumulative update
         organization_management:
           description:
-            - Whether it is in Exchange's role group Organization Management, directly or not; null if unknown.
+            - Whether the account belongs to the Organization Management role group, directly or indirectly, or null if
+              unknown.
           type: bool
-          returned: when it is let in, and a cumulative update is among O(updates)
+          returned: when the logon succeeds and O(updates) includes a cumulative update
     connectors:
       description: Names of the servers on which Active Directory Connector is installed.
       type: list
       elements: str
-      returned: when a service pack of Exchange 2000 or 2003 is among O(updates)
+      returned: when O(updates) includes an Exchange 2000 or 2003 service pack
       sample: [DC1]
     exchange:
       description:
-        - Whether the account sees an Exchange organisation in the forest. If not, C(CN=Microsoft Exchange,CN=Services)
-          is missing in its configuration, or empty.
+        - Whether the account can see an Exchange organization in the forest. If not, C(CN=Microsoft
+          Exchange,CN=Services) is missing from the configuration partition, or is empty.
       type: bool
       returned: always
     lost_mailboxes:
       description:
-        - Exchange's own mailboxes (for arbitration, discovery and public folders) without a database, for example after
-          it was deleted. Setup fails because of them.
+        - System mailboxes (arbitration, discovery and public folder mailboxes) that have no database, for example
+          because it was deleted. They cause Setup to fail.
       type: dict
-      returned: when a cumulative update is among O(updates), and RV(directory.preparation) is not null
+      returned: when O(updates) includes a cumulative update and RV(directory.preparation) is not null
       contains:
         names:
-          description: Their names; null if unknown.
+          description: Names of the mailboxes, or null if unknown.
           type: list
           elements: str
           returned: always
           sample: ["SystemMailbox{e0dc1c29-89c3-4034-b678-e6c29d823ed9}"]
         problem:
-          description: Reason why they are unknown, or null.
+          description: Why the mailboxes could not be determined, or null.
           type: str
           returned: always
     organizations:
-      description: Name of each Exchange organisation with Exchange 2000 or later.
+      description: Name of each Exchange organization with Exchange 2000 or later.
       type: dict
       returned: always
       contains:
         content_filter:
-          description: Whether it has the object C(UCE Content Filter), which the first Exchange 2003 SP2 creates.
+          description: Whether the organization has the C(UCE Content Filter) object, which the first installation of
+            Exchange 2003 SP2 creates.
           type: bool
           returned: always
     preparation:
       description:
-        - How far the directory is prepared for Exchange, as this domain controller sees it; null if no server has
-          Exchange 2013 or later.
+        - The Active Directory preparation status on this domain controller, or null if no server runs Exchange 2013 or
+          later.
       type: dict
       returned: always
       contains:
         schema:
           description:
-            - The number (C(rangeUpper)) of the schema; null if there is none, or if it is unknown
-              (RV(directory.preparation.unknown)). The same applies to the next two.
+            - The schema version (C(rangeUpper)), or null if it is missing or unknown (see
+              RV(directory.preparation.unknown)).
           type: int
           returned: always
         organization:
-          description: The number (C(objectVersion)) of the organisation; null if there is none.
+          description: The organization version (C(objectVersion)), or null if it is missing or unknown.
           type: int
           returned: always
         domain:
           description:
-            - The number (C(objectVersion)) of C(Microsoft Exchange System Objects) in the domain of the controller;
-              null if there is none.
+            - The version (C(objectVersion)) of C(Microsoft Exchange System Objects) in the domain controller's domain,
+              or null if it is missing or unknown.
           type: int
           returned: always
         unknown:
           description:
-            - Which of C(schema), C(organization) and C(domain) have a number that the account may not read.
+            - Which of the C(schema), C(organization) and C(domain) versions the account cannot read.
           type: list
           elements: str
           returned: always
           sample: []
         domains:
           description:
-            - The domains of the forest, each with its C(name); C(exchange), whether it has the objects of Exchange;
-              C(number), their C(objectVersion); and C(hardened), whether the setup of an update of May 2022 or later
-              has prepared it, which closes CVE-2022-21978. Unknown values are null, with the reason in C(problem).
+            - The domains in the forest, each with its C(name). C(exchange) shows whether it has Exchange objects, and
+              C(number) is their C(objectVersion). C(hardened) shows whether Setup from May 2022 or later has prepared
+              the domain, which fixes CVE-2022-21978. Unknown values are null, with the reason in C(problem).
           type: list
           elements: dict
-          returned: when an update of May 2022 or later is among O(updates)
+          returned: when O(updates) includes an update from May 2022 or later
         prepared_for:
           description:
-            - The newest cumulative updates that need no further preparation, by their names in the catalogue. Some have
-              the same numbers.
+            - Catalogue names of the latest cumulative updates that need no further preparation. Some cumulative updates
+              share the same versions.
           type: list
           elements: str
           returned: always
           sample: [exchange2019-cu15, exchangese-rtm]
         master:
           description:
-            - The schema master, with C(name), C(site), C(domain) and C(system), its Windows; null if unknown.
+            - The schema master, with its C(name), C(site), C(domain) and Windows version (C(system)), or null if
+              unknown.
           type: dict
-          returned: when a cumulative update is among O(updates)
+          returned: when O(updates) includes a cumulative update
         sites:
-          description: Name of each server with Exchange 2013 or later in capitals, and its site.
+          description: The site of each server with Exchange 2013 or later, by server name in uppercase.
           type: dict
-          returned: when a cumulative update is among O(updates)
+          returned: when O(updates) includes a cumulative update
         controllers:
           description:
-            - The relevant domain controllers, each with C(name), C(site), C(domain), the C(numbers) of schema,
-              organization and domain that it shows (null if unknown), and the C(problem) that is the reason.
+            - The relevant domain controllers, each with C(name), C(site), C(domain), and the schema, organization and
+              domain versions that it shows (C(numbers)). If these are unknown, they are null and C(problem) gives the
+              reason.
           type: list
           elements: dict
-          returned: when a cumulative update is among O(updates)
+          returned: when O(updates) includes a cumulative update
     servers:
-      description: Name of each server in capitals. A virtual server has its network name.
+      description: The servers, by name in uppercase. A virtual server is listed under its network name.
       type: dict
       returned: always
       contains:
         name:
-          description: The name as in the directory.
+          description: The name as stored in Active Directory.
           type: str
           returned: always
         serial_number:
@@ -314,27 +320,28 @@ directory:
           returned: always
         product:
           description:
-            - V(5.5), V(2000), V(2003), V(2013), V(2016), V(2019) or V(se); null for any other version and an unknown
-              format.
+            - The Exchange product, which is V(5.5), V(2000), V(2003), V(2013), V(2016), V(2019) or V(se). Null for any
+              other version or an unknown format.
           type: str
           returned: always
         service_pack:
-          description: Service pack, 0 for none; null for an unknown format.
+          description: Service pack number, 0 for none, or null for an unknown format.
           type: int
           returned: always
         build:
           description:
-            - Build as in the text, which since Exchange 2007 is greater by 30000; null for an unknown format.
+            - Build number from the version text, or null for an unknown format. For Exchange 2007 and later, it is
+              offset by 30000.
           type: int
           returned: always
         cumulative_update:
-          description: Since Exchange 2013 the cumulative update, V(CU15) or V(RTM); null if unknown.
+          description: The cumulative update of Exchange 2013 and later, such as V(CU15) or V(RTM), or null if unknown.
           type: str
           returned: always
         full_build:
           description:
-            - Since Exchange 2013 the build of the cumulative update in all four parts, as
-              M(mailops.exchange.exchange_info) returns it for a server without a security update; otherwise null.
+            - The four-part build of the cumulative update, as M(mailops.exchange.exchange_info) returns it for a server
+              without a security update. Null before Exchange 2013.
           type: str
           returned: always
         front_end:
@@ -342,39 +349,40 @@ directory:
           type: bool
           returned: always
         organization:
-          description: Name of the Exchange organisation; null if the entry is elsewhere.
+          description: Name of the Exchange organization, or null if the entry is elsewhere.
           type: str
           returned: always
         administrative_group:
-          description: Name of the administrative group; null if the entry is elsewhere.
+          description: Name of the administrative group, or null if the entry is elsewhere.
           type: str
           returned: always
         fqdn:
-          description: DNS name in small letters; null if the entry has none.
+          description: DNS name in lowercase, or null if the entry has none.
           type: str
           returned: always
         role:
           description:
-            - Role of a server with Exchange 2007 or later, V(mailbox), V(client_access) or V(edge); otherwise null.
+            - Server role, which is V(mailbox), V(client_access) or V(edge). Null before Exchange 2007.
           type: str
           returned: always
         site:
           description:
-            - Active Directory site of the server, or the site to which an Edge Transport server is subscribed; null if
+            - Active Directory site of the server, or the site to which an Edge Transport server is subscribed. Null if
               unknown.
           type: str
           returned: always
         dag:
-          description: Database availability group that it is a member of; null for none.
+          description: The server's database availability group (DAG), or null if it has none.
           type: str
           returned: always
         databases:
-          description: Its databases with C(name) and C(file); null if the directory does not have them (5.5).
+          description: The server's databases, with C(name) and C(file). Null if Active Directory does not list them
+            (Exchange 5.5).
           type: list
           elements: dict
           returned: always
         queues:
-          description: Folders of its SMTP queues, as far as the directory has them.
+          description: The server's SMTP queue folders, if Active Directory lists them.
           type: list
           elements: str
           returned: always

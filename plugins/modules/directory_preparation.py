@@ -9,31 +9,34 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: directory_preparation
-short_description: Prepare Active Directory for a cumulative update of Exchange, exactly once
+short_description: Prepare Active Directory for an Exchange cumulative update, exactly once
 version_added: 1.0.0
 description:
-  - Runs the setup of a cumulative update with C(/PrepareAD), C(/PrepareAllDomains) or C(/PrepareDomain), whichever is
-    needed, by a job on the host. Or calls an operator, and waits until a domain controller shows the result.
-  - Then it waits until every relevant domain controller shows schema, organisation and domains prepared.
-  - Nothing runs if that is already the case. After an interruption, the next run continues the setup.
-  - Schema and organisation can only be prepared on a host in the domain and site of the schema master.
+  - Runs Setup from a cumulative update with C(/PrepareAD), C(/PrepareAllDomains) or C(/PrepareDomain), as needed, as a
+    job on the host. Alternatively, the module calls an operator and waits until a domain controller shows the result.
+  - The module then waits until the prepared schema, organization and domains have replicated to every relevant domain
+    controller.
+  - Nothing runs if Active Directory is already prepared. After an interruption, a rerun picks up the Setup that was
+    already started.
+  - The schema and the organization can be prepared only from a host in the same domain and site as the schema master.
 options:
   controllers:
     description:
-      - Names of the domain controllers that must show the preparation of the directory. By default
-        C(mailops_exchange_directory_controllers), without it the schema master, and those in sites with Exchange.
+      - Names of the domain controllers that must show Active Directory as prepared. By default
+        C(mailops_exchange_directory_controllers), or else the schema master and the domain controllers in sites with
+        Exchange.
     type: list
     elements: str
     default: []
   addresses:
     description:
-      - Addresses of domain controllers by name, if they are not reached by their names. The certificate must contain
-        the name.
+      - Addresses of domain controllers that cannot be reached by name, keyed by name. The certificate must contain the
+        name.
     type: dict
     default: {}
   method:
     description:
-      - V(run) runs setup by a job as O(account), V(person) calls an operator.
+      - V(run) runs Setup in a job as O(account). V(person) calls an operator.
       - By default C(mailops_exchange_directory_preparation).
     type: str
     choices:
@@ -42,13 +45,14 @@ options:
     default: run
   source:
     description:
-      - Full path of C(Setup.exe) in the unpacked medium, as the host sees it. By default that of the catalogue.
+      - Full path of C(Setup.exe) in the extracted installation media, as seen from the host. Defaults to the path in
+        the catalogue.
     type: str
   share_user:
     description:
-      - Account that may read the share with the medium.
-      - By default C(mailops_exchange_share_user), without it that of the connection if the host cannot read the share
-        by itself.
+      - Account that can read the share that holds the installation media.
+      - By default C(mailops_exchange_share_user). If that is not set and the host cannot read the share itself, the
+        connection account is used.
     type: str
   share_password:
     description:
@@ -57,9 +61,10 @@ options:
     type: str
   account:
     description:
-      - Account that runs setup, a member of Schema Admins and Enterprise Admins. It also reads the medium.
-      - By default C(mailops_exchange_setup_user), without it that of the connection, whose password may be typed
-        (C(-k)).
+      - Account that runs Setup and reads the installation media. It must be a member of Schema Admins and Enterprise
+        Admins.
+      - By default C(mailops_exchange_setup_user), or else the connection account, whose password can be entered at the
+        prompt (C(-k)).
     type: str
   password:
     description:
@@ -68,13 +73,13 @@ options:
     type: str
   timeout:
     description:
-      - Seconds to wait for setup, or for the operator.
+      - Seconds to wait for Setup or for the operator.
       - By default C(mailops_exchange_install_timeout).
     type: int
     default: 7200
   replication_timeout:
     description:
-      - Seconds after which the task fails if a domain controller does not show the result. The message names it.
+      - Seconds to wait for replication. After that, the task fails and names the domain controller that is behind.
       - By default C(mailops_exchange_replication_timeout).
     type: int
     default: 7200
@@ -114,12 +119,12 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Active Directory is prepared for Exchange 2019 CU15.
 before:
-  description: The lowest number of each part on any domain controller before the task.
+  description: The lowest schema, organization and domain versions on any domain controller before the task.
   returned: success
   type: dict
   sample:
@@ -127,7 +132,7 @@ before:
     organization: 16762
     domain: 13243
 after:
-  description: The lowest number afterwards; in check mode, the expected one.
+  description: The lowest versions after the task. In check mode, these are the predicted versions.
   returned: success
   type: dict
   sample:
@@ -140,30 +145,30 @@ method:
   type: str
   sample: run
 problems:
-  description: Why setup did not complete, each with what to do.
+  description: The reasons why Setup did not finish, each with its remedy.
   returned: success
   type: list
   elements: dict
   sample: []
 call:
-  description: The call for an operator; null if none is needed.
+  description: The call for an operator, or null if none is needed.
   returned: with O(call=only)
   type: dict
   contains:
     computer:
-      description: Computer name of the server at which the operator is needed.
+      description: Computer name of the server where the operator is needed.
       type: str
       returned: always
     task:
-      description: Task of the operator, as an infinitive.
+      description: What the operator has to do, as an infinitive phrase.
       type: str
       returned: always
     away:
-      description: What users cannot use until then; empty for nothing.
+      description: What is unavailable to users in the meantime. Empty if users are not affected.
       type: str
       returned: always
     steps:
-      description: Steps of the task.
+      description: The steps that the operator has to perform.
       type: list
       elements: str
       returned: always
@@ -177,16 +182,16 @@ call:
       type: dict
       returned: always
     until:
-      description: End of the wait.
+      description: When the wait ends.
       type: str
       returned: always
     text:
-      description: The whole call, line by line, as the terminal shows it.
+      description: The full text of the call, line by line, as shown on the terminal.
       type: list
       elements: str
       returned: always
     file:
-      description: The file on the host with the call.
+      description: The file on the host that contains the call.
       type: str
       returned: always
   sample:
@@ -194,15 +199,15 @@ call:
     task: prepare Active Directory for Exchange 2019 CU15
     away: All servers stay in service meanwhile; none is updated before this is done.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

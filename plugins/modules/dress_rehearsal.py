@@ -11,45 +11,48 @@ module: dress_rehearsal
 short_description: "Internal: Rehearse an update on a model of the servers"
 version_added: 1.0.0
 description:
-  - Starts the lab of this collection with an estate, and runs the whole update on it, with the same playbooks as on
-    real servers. Nothing leaves the loopback network of the control node.
-  - Compares the model's plan with that of the real servers, and reports whose users had no mail, and for how long.
-  - With O(faults) and O(mishaps) the run is repeated with problems, and the report has the result of each run.
-  - The playbook C(mailops.exchange.dress_rehearsal) does all of it. It needs Linux.
+  - Starts the collection's lab (a simulator) with an estate (a description of the servers), and runs the whole update
+    there with the same playbooks as on real servers. No traffic leaves the control node's loopback network.
+  - Compares the model's plan with the plan for the real servers, and reports user downtime by server.
+  - With O(faults) and O(mishaps), the run is repeated with injected faults, and the report shows the result of each
+    run.
+  - The C(mailops.exchange.dress_rehearsal) playbook performs the whole rehearsal. It requires Linux.
 options:
   estate:
     description:
-      - The file, as M(mailops.exchange.estate_file) writes it. The results are written next to it.
+      - The estate file written by M(mailops.exchange.estate_file). The results are written next to it.
     type: path
     required: true
   plan:
     description:
-      - The plan of the real servers, as M(mailops.exchange.rolling_plan) returns it.
+      - The plan for the real servers, as returned by M(mailops.exchange.rolling_plan).
     type: dict
     default: {}
   schedule:
     description:
-      - Expected time of each part of the plan, as M(mailops.exchange.rolling_plan) returns it. In a job of AWX the
-        report ends with a summary for the approval, which needs it.
+      - Estimated time of each part of the plan, as returned by M(mailops.exchange.rolling_plan). It is needed for the
+        approval summary that ends the report in an AWX job.
     type: dict
     default: {}
   start_after:
     description:
-      - Beginning of the maintenance window, for this summary. By default C(mailops_exchange_start_after).
+      - Start of the maintenance window, for the approval summary. By default C(mailops_exchange_start_after).
     type: str
   stop_after:
     description:
-      - Its end. By default C(mailops_exchange_stop_after).
+      - End of the maintenance window, for the approval summary. By default C(mailops_exchange_stop_after).
     type: str
   rehearsed:
     description:
-      - Whether the update requires a successful rehearsal, for this summary. By default C(mailops_exchange_rehearsed).
+      - Whether the update requires a successful rehearsal, for the approval summary.
+        By default C(mailops_exchange_rehearsed).
     type: bool
     default: false
     version_added: 1.1.0
   gates:
     description:
-      - Results of the gates on the real servers. The rehearsal treats closed ones as resolved, and lists them.
+      - Results of the preflight checks on the real servers. The rehearsal treats failed checks as resolved, and lists
+        them.
     type: list
     elements: dict
     default: []
@@ -61,23 +64,23 @@ options:
     default: []
   hooks:
     description:
-      - Custom task files by place, as in the setting C(mailops_exchange_hooks). They run in check mode, and only if the
-        system lets the rehearsal close its network.
+      - Custom task files by hook, as in C(mailops_exchange_hooks). They run in check mode, and only if the system
+        allows the rehearsal to isolate its network.
     type: dict
     default: {}
   faults:
     description:
-      - File with faults that strike together in an additional run.
+      - File with faults that are injected together in an additional run.
     type: str
     default: ""
   mishaps:
     description:
-      - Number of additional runs, each with a random mishap.
+      - Number of additional runs, each with a random injected fault.
     type: int
     default: 0
   seed:
     description:
-      - Seed for the random mishaps. The same number gives the same mishaps.
+      - Seed for the random faults. The same seed produces the same faults.
     type: int
     default: 1
 extends_documentation_fragment:
@@ -90,7 +93,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Rehearse the update, and ten more times with a mishap
+- name: Rehearse the update, and repeat it ten times with a random fault
   mailops.exchange.dress_rehearsal:
     estate: rehearsal/estate.yml
     mishaps: 10
@@ -101,18 +104,18 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 page:
-  description: Page of the run without problems; empty in a job of AWX without a mounted folder for it.
+  description: The HTML page of the run without faults. Empty in an AWX job that has no mounted folder for it.
   returned: success
   type: str
   sample: /home/exadmin/exchange/rehearsal/night/record.html
 report:
   description:
-    - Results of the rehearsal. C(report.json) next to the estate has them, too.
+    - Results of the rehearsal. They are also written to C(report.json) next to the estate file.
   returned: success
   type: dict
   contains:
     digest:
-      description: Digest of the plan of the real servers; null if there is none.
+      description: Digest of the plan for the real servers, or null if there is none.
       type: str
       returned: always
     ended:
@@ -120,7 +123,7 @@ report:
       type: str
       returned: always
     outcome:
-      description: Outcome of the run without problems, as in a change record; null without a record.
+      description: Outcome of the run without faults, as in a change record, or null without a record.
       type: str
       returned: always
     same_plan:
@@ -133,7 +136,7 @@ report:
       elements: str
       returned: always
     closed_gates:
-      description: The gates that are closed on the real servers, with C(id), C(host), C(observed) and C(remedy).
+      description: The preflight checks that failed on the real servers, with C(id), C(host), C(observed) and C(remedy).
       type: list
       elements: dict
       returned: always
@@ -143,14 +146,14 @@ report:
       elements: str
       returned: always
     seed:
-      description: Seed for the random mishaps.
+      description: Seed for the random faults.
       type: int
       returned: always
     nights:
       description:
-        - Each run with C(name), C(mishap) in words (null for the run without problems), C(faults), C(outcome),
-          C(not_back) (servers that are not in service at the end), C(without_mail) (those whose users have no mail),
-          C(problems), C(outages) and C(violations).
+        - The runs, each with C(name), C(mishap) (the injected fault as text, or null for the run without faults),
+          C(faults), C(outcome), C(not_back) (servers that are not in service at the end), C(without_mail) (servers
+          whose users have no mail), C(problems), C(outages) and C(violations).
       type: list
       elements: dict
       returned: always
@@ -165,12 +168,12 @@ report:
     seed: 1
     nights: []
 well:
-  description: Whether the run without problems succeeded, and all servers are in service again.
+  description: Whether the run without faults succeeded, and all servers are back in service.
   returned: success
   type: bool
   sample: true
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "The last dress rehearsal of this plan was on 20 November 2026, 16:30 UTC: done."

@@ -8,35 +8,35 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: estate_file
-short_description: "Internal: Write the servers of a run to an estate of the lab"
+short_description: "Internal: Describe the servers of a run in an estate file for the lab"
 version_added: 1.0.0
 description:
-  - Writes a file from which the lab makes a model of these servers. It contains versions, sites, clusters and
-    availability groups with their databases, services, components, certificates, backups and packages, and the settings
+  - Writes an estate file, from which the lab (the collection's simulator) builds a model of these servers. It contains
+    versions, sites, clusters, DAGs, databases, services, components, certificates, backups, packages and the settings
     of the run.
-  - It contains no address, account, password or mailbox content.
+  - The file contains no addresses, accounts, passwords or mailbox content.
   - A second file (C(estate-without-names.yml)) has the same data with all names replaced, so that it can be shared.
-  - Nothing is sent to any host. The playbook C(mailops.exchange.dress_rehearsal) does all of it.
+  - Nothing is sent to any host. The C(mailops.exchange.dress_rehearsal) playbook calls this module for you.
 options:
   path:
     description:
-      - The file, relative to the working folder. An existing one is replaced.
+      - The file to write, relative to the working directory. An existing file is overwritten.
     type: str
     default: rehearsal/estate.yml
   updates:
     description:
-      - Keys of the updates of the run.
+      - Keys of the updates in this run.
     type: list
     elements: str
     required: true
   hosts:
     description:
-      - Data of each server, in the form for M(mailops.exchange.preflight).
+      - The facts of each server, in the format that M(mailops.exchange.preflight) takes.
     type: dict
     required: true
   controllers:
     description:
-      - The same for each domain controller.
+      - The facts of each domain controller, in the format that M(mailops.exchange.preflight) takes.
     type: dict
     default: {}
   directory:
@@ -54,7 +54,7 @@ options:
     default: {}
   gates:
     description:
-      - Results of the gates, as M(mailops.exchange.preflight) returns them.
+      - Results of the preflight checks, as returned by M(mailops.exchange.preflight).
     type: list
     elements: dict
     default: []
@@ -70,7 +70,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Write the servers to an estate of the lab
+- name: Write an estate file for the lab
   mailops.exchange.estate_file:
     updates:
       - exchange-2026-10-su
@@ -93,7 +93,7 @@ not_modelled:
   sample:
     - "dc1: domain controllers are played with Windows Server 2003."
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The servers are in /home/exadmin/exchange/rehearsal/estate.yml, as an estate of the lab.

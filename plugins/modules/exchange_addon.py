@@ -9,21 +9,20 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: exchange_addon
-short_description: Upgrade Mailbox Manager or InterOrg Replication of Exchange 5.5 from a service pack
+short_description: Upgrade Exchange 5.5 Mailbox Manager or InterOrg Replication from a service pack
 version_added: 1.0.0
 description:
-  - A service pack of Exchange 5.5 does not include these two components. Their new versions are in the folder
-    C(ENG\Server\Support) of its package. Nothing happens if the component is not installed, or not older than the
-    service pack.
-  - Mailbox Manager has a setup. No unattended form of it is known, so an operator runs it unless there is a custom
-    command line. The file version of its program proves the upgrade.
-  - For InterOrg Replication, the service is stopped, its two files are copied from the package, and it is started
-    again.
-  - After an interruption, the next run finds the setup that was started, and continues it.
+  - An Exchange 5.5 service pack does not upgrade these two components. Their new versions are in the
+    C(ENG\Server\Support) folder of the package. Nothing changes if the component is not installed or is not older than
+    the service pack.
+  - Mailbox Manager Setup has no known unattended mode, so an operator runs it unless you specify a command line. The
+    upgrade is verified by the program's file version.
+  - For InterOrg Replication, the module stops the service, copies its two files from the package, and starts it again.
+  - After an interruption, a rerun picks up the Setup that was already started.
 options:
   name:
     description:
-      - The component.
+      - The component to upgrade.
     type: str
     required: true
     choices:
@@ -31,14 +30,14 @@ options:
       - interorg_replication
   updates:
     description:
-      - Keys of the updates of the run. The last service pack of Exchange 5.5 among them is used.
+      - Keys of the updates in this run. The last Exchange 5.5 service pack in the list is used.
     type: list
     elements: str
     required: true
   method:
     description:
-      - For Mailbox Manager. V(command) runs O(command) as O(account), V(operator) calls an operator, V(auto) uses the
-        command if there is one.
+      - How to upgrade Mailbox Manager. V(command) runs O(command) as O(account). V(operator) calls an operator. V(auto)
+        uses the command if there is one.
     type: str
     choices:
       - auto
@@ -47,26 +46,26 @@ options:
     default: auto
   command:
     description:
-      - Custom command line that runs the setup without questions. C({folder}) is replaced by its folder.
+      - Custom command line that runs Setup unattended. C({folder}) is replaced with the Setup folder.
     type: str
   source:
     description:
-      - Root folder of the unpacked service pack on the host, which contains C(ENG). By default
-        C(mailops_exchange_addon_source), without it the folder of the unpacked update. If that is missing, the staged
-        package is unpacked.
+      - Root folder of the extracted service pack on the host, which contains C(ENG). By default
+        C(mailops_exchange_addon_source), or else the folder of the extracted update. If that is missing, the staged
+        package is extracted.
     type: str
   verify:
     description:
-      - How the package is verified before it is unpacked, see M(mailops.exchange.update_package).
+      - How the package is verified before it is extracted. See M(mailops.exchange.update_package).
     type: str
     choices:
       - hash
       - size
   account:
     description:
-      - Local administrator account that runs the setup or unpacks the package.
-      - By default C(mailops_exchange_setup_user), without it that of the connection, whose password may be typed
-        (C(-k)).
+      - Local administrator account that runs Setup or extracts the package.
+      - By default C(mailops_exchange_setup_user), or else the connection account, whose password can be entered at the
+        prompt (C(-k)).
     type: str
   password:
     description:
@@ -75,13 +74,13 @@ options:
     type: str
   timeout:
     description:
-      - Seconds to wait for the setup, or for the operator.
+      - Seconds to wait for Setup or for the operator.
       - By default C(mailops_exchange_install_timeout).
     type: int
     default: 7200
   service_timeout:
     description:
-      - Seconds to wait for a service that is stopped or started.
+      - Seconds to wait for a service to stop or start.
       - By default C(mailops_exchange_service_timeout).
     type: int
     default: 600
@@ -101,14 +100,14 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Upgrade Mailbox Manager by an operator
+- name: Have an operator upgrade Mailbox Manager
   mailops.exchange.exchange_addon:
     name: mailbox_manager
     updates:
       - exchange55-sp4
     method: operator
 
-- name: Copy the new files of InterOrg Replication
+- name: Copy the new InterOrg Replication files
   mailops.exchange.exchange_addon:
     name: interorg_replication
     updates:
@@ -118,24 +117,24 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: mbx1 has Mailbox Manager 5.5.2653.23.
 before:
-  description: Whether the upgrade was due.
+  description: Whether the upgrade was needed before the task.
   returned: success
   type: dict
   sample:
     due: true
 after:
-  description: Whether it still is; in check mode as it would be.
+  description: Whether the upgrade is still needed. In check mode, this is a prediction.
   returned: success
   type: dict
   sample:
     due: false
 addon:
-  description: The component after the task; null if it is not installed.
+  description: The component after the task, or null if it is not installed.
   returned: when the host was read
   type: dict
   sample:
@@ -153,24 +152,24 @@ problems:
   elements: dict
   sample: []
 call:
-  description: The call for an operator; null if none is needed.
+  description: The call for an operator, or null if none is needed.
   returned: with O(call=only)
   type: dict
   contains:
     computer:
-      description: Computer name of the server at which the operator is needed.
+      description: Computer name of the server where the operator is needed.
       type: str
       returned: always
     task:
-      description: Task of the operator, as an infinitive.
+      description: What the operator has to do, as an infinitive phrase.
       type: str
       returned: always
     away:
-      description: What users cannot use until then; empty for nothing.
+      description: What is unavailable to users in the meantime. Empty if users are not affected.
       type: str
       returned: always
     steps:
-      description: Steps of the task.
+      description: The steps that the operator has to perform.
       type: list
       elements: str
       returned: always
@@ -184,16 +183,16 @@ call:
       type: dict
       returned: always
     until:
-      description: End of the wait.
+      description: When the wait ends.
       type: str
       returned: always
     text:
-      description: The whole call, line by line, as the terminal shows it.
+      description: The full text of the call, line by line, as shown on the terminal.
       type: list
       elements: str
       returned: always
     file:
-      description: The file on the host with the call.
+      description: The file on the host that contains the call.
       type: str
       returned: always
   sample:
@@ -201,25 +200,25 @@ call:
     task: upgrade the virtual server EVS1
     away: There is no mail on EVS1 until this is done.
 exit_code:
-  description: Exit code of the setup, or of a command that failed.
-  returned: when the host was read, and on failure of a command
+  description: Exit code of Setup, or of a command that failed.
+  returned: when the host was read, and when a command fails
   type: int
   sample: 0
 output:
   description: Output of the failed command.
-  returned: on failure of a command
+  returned: when a command fails
   type: str
   sample: Access is denied.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service MSExchangeDS to stop: 30 s of at most 30 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,53 +9,54 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: exchange_info
-short_description: Read the version of Exchange on a Windows host, and the progress of an update
+short_description: Read the Exchange version of a Windows host and the progress of an update
 version_added: 1.0.0
 description:
-  - Reads product, service pack, build, hotfixes, services, Windows, the file version of C(store.exe) and boot time
-    from the registry, the service manager and WMI of the host.
-  - With O(updates) it also returns whether the packages of these updates, and of those that they require, are on the
-    host, the progress of their installers, and the owners of cluster groups that are noted there.
-  - With O(expect) or O(step) it fails if the host is not at the expected level, or if services that start automatically
-    do not run in time.
-  - It also works on NT 4.0, Windows 2000 and Server 2003, which have neither Python nor a usable PowerShell.
+  - Reads the product, service pack, build, hotfixes, services, Windows version, C(store.exe) file version and boot time
+    from the host's registry, service manager and WMI.
+  - With O(updates), the module also returns whether the packages of these updates and their prerequisites are on the
+    host, the progress of their installers, and the saved owners of cluster groups.
+  - With O(expect) or O(step), the task fails if the host does not have the expected version, or if automatic services
+    do not start in time.
+  - The module also works on Windows NT 4.0, Windows 2000 and Windows Server 2003, which have neither Python nor a
+    usable PowerShell.
 options:
   updates:
     description:
-      - Keys of updates in the catalogue whose state is needed, for example V(exchange2003-sp2).
-      - Required updates are included if the catalogue has a package for them (C(package.path)).
+      - Catalogue keys of the updates to report on, for example V(exchange2003-sp2).
+      - Prerequisite updates are included if the catalogue has a package for them (C(package.path)).
     type: list
     elements: str
     default: []
   source:
     description:
-      - The package, as a path of the host or as a UNC path. A path that ends in a backslash is the folder of the file
-        that the catalogue names.
-      - By default C(package.path) of the catalogue. Not with several updates.
+      - Path of the package, either local to the host or a UNC path. A path that ends in a backslash is a folder, and
+        the file name is taken from the catalogue.
+      - Defaults to C(package.path) in the catalogue. This option cannot be used with more than one update.
     type: str
   verify:
     description:
-      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue, V(size) only its size,
-        for hosts that cannot compute a hash.
-      - By default C(package.verify) of the catalogue.
+      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
+        its size, for hosts that cannot compute a hash.
+      - Defaults to C(package.verify) in the catalogue.
     type: str
     choices:
       - hash
       - size
   expect:
     description:
-      - Level that the host must have. By default, when O(step) is given, the level that the step ends with.
-      - The file version of C(store.exe) must match, too, if the host returns one.
-      - Every service of Exchange that starts automatically must run, too.
+      - Version that the host must have. With O(step), it defaults to the version after that step.
+      - The file version of C(store.exe) must also match, if the host returns one.
+      - All automatic Exchange services must also be running.
     type: dict
     suboptions:
       service_pack:
         description:
-          - Number of the service pack.
+          - Service pack number.
         type: int
       build:
         description:
-          - Lowest build; since Exchange 2013 all four parts, for example V(15.2.1748.55).
+          - Minimum build. For Exchange 2013 and later, specify all four parts, for example V(15.2.1748.55).
         type: raw
       hotfixes:
         description:
@@ -64,11 +65,11 @@ options:
         elements: str
       windows_service_pack:
         description:
-          - Lowest service pack of Windows.
+          - Minimum Windows service pack.
         type: int
       suite_service_pack:
         description:
-          - Lowest service pack of Small Business Server.
+          - Minimum Small Business Server service pack.
         type: int
   timeout:
     description:
@@ -77,8 +78,8 @@ options:
     default: 600
   database_timeout:
     description:
-      - Seconds to wait while services of Exchange are starting, for example a store that upgrades its databases, which
-        can take hours.
+      - Seconds to wait while Exchange services are starting. An Information Store that is upgrading its databases can
+        take hours.
       - By default C(mailops_exchange_database_timeout).
     type: int
     default: 14400
@@ -123,21 +124,21 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Exchange 2003 with service pack 1, build 7226.
 exchange:
-  description: The host's Exchange.
+  description: The Exchange installation on the host.
   returned: when the host was read
   type: dict
   contains:
     computer_name:
-      description: Name of the computer, in capitals.
+      description: Name of the computer, in uppercase.
       type: str
       returned: always
     domain:
-      description: DNS domain of the computer, in small letters; null if it has none.
+      description: DNS domain of the computer, in lowercase, or null if it has none.
       type: str
       returned: always
     installed:
@@ -145,113 +146,115 @@ exchange:
       type: bool
       returned: always
     product:
-      description: V(5.5), V(2000), V(2003), V(2013), V(2016), V(2019) or V(se); null without Exchange.
+      description: The Exchange product, which is V(5.5), V(2000), V(2003), V(2013), V(2016), V(2019) or V(se). Null
+        without Exchange.
       type: str
       returned: always
     version:
-      description: V(5.5), V(6.0), V(6.5), V(15.0), V(15.1) or V(15.2); null without Exchange.
+      description: The Exchange version, which is V(5.5), V(6.0), V(6.5), V(15.0), V(15.1) or V(15.2). Null without
+        Exchange.
       type: str
       returned: always
     version_shown:
-      description: Version, build and service pack as Exchange System Manager shows them; null without Exchange.
+      description: Version, build and service pack as Exchange System Manager shows them, or null without Exchange.
       type: str
       returned: always
     build:
       description:
-        - Build of Exchange; null without Exchange.
-        - Since Exchange 2013 all four parts, from the file version of C(ExSetup.exe), which also shows security
+        - Exchange build, or null without Exchange.
+        - For Exchange 2013 and later, this is the four-part file version of C(ExSetup.exe), which reflects security
           updates.
       type: raw
       returned: always
     service_pack:
-      description: Service pack of Exchange, 0 for none; null without Exchange.
+      description: Exchange service pack, 0 for none, or null without Exchange.
       type: int
       returned: always
     cumulative_update:
       description:
-        - Cumulative update of Exchange 2013 and later, for example V(CU15) or V(RTM); null if unknown, and for older
+        - The cumulative update of Exchange 2013 and later, such as V(CU15) or V(RTM). Null if unknown, and for older
           versions.
       type: str
       returned: always
     security_update:
       description:
-        - Release of the build, for example V(exchange-2026-10-su); null without a security update, and for an unknown
-          build.
+        - The installed security update release, for example V(exchange-2026-10-su). Null if there is none or the build
+          is unknown.
       type: str
       returned: always
     unfinished_setup:
       description:
-        - Task of a setup of Exchange 2013 or later that was interrupted, V(upgrade) or V(install); empty for none.
+        - The interrupted Setup action on Exchange 2013 or later, V(upgrade) or V(install). Empty if there is none.
       type: str
       returned: always
     left_disabled:
       description:
-        - Services of Exchange 2013 or later that an update has left disabled, each with its usual start type.
+        - Services that an update of Exchange 2013 or later left disabled, each with its normal startup type.
       type: dict
       returned: with Exchange 2013 or later
     role:
       description:
-        - Role of a server of Exchange 2013 or later, V(mailbox), V(client_access) or V(edge); V(tools) for a computer
-          with only the management tools; null for earlier versions.
+        - Server role on Exchange 2013 or later, which is V(mailbox), V(client_access) or V(edge), or V(tools) for a
+          computer with only the management tools. Null for earlier versions.
       type: str
       returned: always
     site:
-      description: Active Directory site of a computer with only the management tools; otherwise null.
+      description: Active Directory site of a computer with only the management tools, or null otherwise.
       type: str
       returned: with Exchange 2013 or later
     hotfixes:
-      description: Hotfixes of Exchange for this service pack, and of Windows, as C(KBnnnnnn).
+      description: Exchange hotfixes for this service pack, and Windows hotfixes, as C(KBnnnnnn).
       type: list
       elements: str
       returned: always
     unproven_hotfixes:
       description:
-        - Hotfixes that the registry shows, but during whose installation by this collection a file was in use. They are
-          not in RV(exchange.hotfixes), because they must be installed again.
+        - Hotfixes that appear in the registry, although a file was in use when the collection installed them. They must
+          be reinstalled, so RV(exchange.hotfixes) omits them.
       type: list
       elements: str
-      returned: when O(updates) was given
+      returned: when O(updates) is specified
     store_version:
-      description: File version of C(store.exe); null without Exchange, or if the host does not return it.
+      description: File version of C(store.exe). Null without Exchange, or if the host does not return it.
       type: str
       returned: always
     earlier_hotfixes:
-      description: Hotfixes for an earlier service pack, which do not count for this one.
+      description: Hotfixes for an earlier service pack, which do not apply to this one.
       type: list
       elements: str
       returned: always
     edition:
-      description: V(small_business), V(conferencing) or null.
+      description: The Exchange edition, which is V(small_business), V(conferencing) or null.
       type: str
       returned: always
     suite_service_pack:
-      description: Service pack of Small Business Server, 0 for none; null if the registry does not have it.
+      description: Small Business Server service pack, 0 for none, or null if it is not in the registry.
       type: int
       returned: always
     os:
       description:
-        - Windows with C(name) (V(nt4), V(2000), V(server2003), to V(server2025); V(workstation) for a client version),
-          C(version), C(build) and C(service_pack).
+        - The Windows version, with C(name), C(version), C(build) and C(service_pack). The name is V(nt4), V(2000),
+          V(server2003) through V(server2025), or V(workstation) for a client version.
       type: dict
       returned: always
     clustered:
-      description: Whether the host is a node of a cluster with virtual servers of Exchange.
+      description: Whether the host is a node of a cluster with Exchange virtual servers.
       type: bool
       returned: always
     member:
-      description: Whether it is a member of a database availability group.
+      description: Whether the host is a member of a database availability group (DAG).
       type: bool
       returned: always
     services:
-      description: The services of Exchange, and the Cluster service, each with C(state) and C(start_type).
+      description: The Exchange services and the Cluster service, each with C(state) and C(start_type).
       type: dict
       returned: always
     boot_time:
-      description: When Windows was started, as WMI writes it.
+      description: When Windows last started, in WMI format.
       type: str
       returned: always
     pending_restart:
-      description: Whether Windows, or files of Windows or Exchange, wait for a restart.
+      description: Whether a restart is pending for Windows, or for Windows or Exchange files.
       type: bool
       returned: always
   sample:
@@ -286,40 +289,40 @@ exchange:
     boot_time: "20261122101500.500000+060"
     pending_restart: false
 notices:
-  description: Notices for the operator, although nothing is wrong, for example about an unknown file version.
+  description: Informational notices for the operator, for example about an unknown file version.
   returned: when the host was read
   type: list
   elements: str
   sample: []
 packages:
   description:
-    - The package of each update on the host, by the update's key. With O(step) packages are not read, because the
-      updates are installed by then.
-  returned: when O(updates) was given
+    - The package of each update on the host, by update key. With O(step), packages are not read, because the updates
+      are already installed.
+  returned: when O(updates) is specified
   type: dict
   contains:
     needed:
-      description: Whether it must be copied to the host.
+      description: Whether the package must be copied to the host.
       type: bool
       returned: always
     staged:
-      description: Whether it is at C(path), complete and verified.
+      description: Whether the package is at C(path), complete and verified.
       type: bool
       returned: always
     path:
-      description: Its current or future path; null if the catalogue names no package.
+      description: Current or future path of the package, or null if the catalogue specifies no package.
       type: str
       returned: always
     size:
-      description: Its size in bytes; null if there is no file.
+      description: Size of the package in bytes, or null if there is no file.
       type: int
       returned: always
     sha256:
-      description: Its hash; null if none was computed.
+      description: Hash of the package, or null if none was computed.
       type: str
       returned: always
     problem:
-      description: Reason why it is not staged, C(what) and C(remedy); or null.
+      description: Why the package is not staged, with C(what) and C(remedy), or null.
       type: dict
       returned: always
   sample:
@@ -331,18 +334,18 @@ packages:
       sha256: 9f2b1c6e0f0c5d0a6e1b2f3c4d5e6f708192a3b4c5d6e7f8091a2b3c4d5e6f70
       problem: null
 installations:
-  description: Progress of each update's installer on the host, by the update's key.
-  returned: when O(updates) was given
+  description: Progress of each installer on the host, by update key.
+  returned: when O(updates) is specified
   type: dict
   contains:
     phase:
       description:
-        - V(none), V(prepared), V(armed), V(running), V(finished) or V(interrupted).
-        - An interrupted installer is never started again by itself.
+        - Phase of the installer, which is V(none), V(prepared), V(armed), V(running), V(finished) or V(interrupted).
+        - An interrupted installer is never restarted automatically.
       type: str
       returned: always
     exit_code:
-      description: Exit code of the installer; null until it has ended.
+      description: Exit code of the installer, or null until it has ended.
       type: int
       returned: always
     restart_pending:
@@ -350,7 +353,7 @@ installations:
       type: bool
       returned: always
     folder:
-      description: Folder with the files of the job on the host.
+      description: Folder on the host that contains the job's files.
       type: str
       returned: always
     unproven:
@@ -363,7 +366,7 @@ installations:
       elements: str
       returned: always
     reported:
-      description: Whether an earlier run has reported its failure. The next attempt is a new one.
+      description: Whether an earlier run has already reported the failure. The next attempt starts from scratch.
       type: bool
       returned: always
   sample:
@@ -377,9 +380,9 @@ installations:
       reported: false
 note:
   description:
-    - Owners of cluster groups, and possible owners of the resources that hold virtual servers, as noted on the host;
-      null without a note.
-  returned: when O(updates) was given
+    - The saved owners of cluster groups, and the saved possible owners of the resources that restrict virtual servers.
+      Null if the host has no such state file.
+  returned: when O(updates) is specified
   type: dict
   sample:
     owners:
@@ -390,20 +393,20 @@ note:
         - N1
         - N2
 before:
-  description: In check mode with O(step), the level before the step as the plan predicts it.
+  description: The predicted version before O(step), in check mode.
   returned: in check mode with O(step)
   type: dict
   sample:
     service_pack: 2
 after:
-  description: In check mode with O(step), the level after the step as the plan predicts it.
+  description: The predicted version after O(step), in check mode.
   returned: in check mode with O(step)
   type: dict
   sample:
     service_pack: 2
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

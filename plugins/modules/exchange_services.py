@@ -9,23 +9,25 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: exchange_services
-short_description: Stop the services of Exchange 5.5 for a service pack, and restart those that were running
+short_description: Stop the Exchange 5.5 services for a service pack, and restart those that were running
 version_added: 1.0.0
 description:
-  - All services of Exchange 5.5 must be stopped before the setup of a service pack starts. The module stops the
-    optional ones first, then the others with C(net stop MSExchangeSA /yes). The directory takes 10 to 15 minutes to
-    stop. The module waits for it, and then repeats the command, as Microsoft's articles do.
+  - All Exchange 5.5 services must be stopped before service pack Setup starts. The module stops the optional services
+    first, then the rest with C(net stop MSExchangeSA /yes). The directory service takes 10 to 15 minutes to stop. The
+    module waits for it and then repeats the command, as Microsoft's KB articles describe.
   - Other services that depend on Exchange are stopped and started with it.
-  - Before the first change, the running services are noted on the host, in C(mailops\roll\exchange.json). The file is
-    removed when all of them run again, so that the next run can repair an interrupted one.
-  - On a node of a cluster the module refuses, because there the Cluster service stops and starts Exchange.
+  - Before the first change, the module saves the list of running services on the host, in
+    C(mailops\roll\exchange.json). The file stays until all of them are running again, so that a rerun can recover from
+    an interruption.
+  - The task fails on a cluster node, where the Cluster service stops and starts Exchange.
 options:
   state:
     description:
-      - V(noted) notes the running services, for an installer that stops and starts them itself. If it is interrupted,
-        or hangs and is ended, V(restored) starts the remaining ones.
-      - V(stopped) notes and stops them. If one cannot be stopped, all of them are started again and the task fails.
-      - V(restored) starts the noted services, the System Attendant first, and removes the note.
+      - V(noted) saves the list of running services, for an installer that stops and starts them itself. If the
+        installer is interrupted, or hangs and is terminated, V(restored) starts the remaining services.
+      - V(stopped) saves the list and stops the services. If one cannot be stopped, all are started again and the task
+        fails.
+      - V(restored) starts the saved services, beginning with the System Attendant, and removes the state file.
     type: str
     required: true
     choices:
@@ -34,7 +36,7 @@ options:
       - restored
   timeout:
     description:
-      - Seconds to wait for each service. The directory always gets half an hour.
+      - Seconds to wait for each service. The directory service always gets 30 minutes.
       - By default C(mailops_exchange_service_timeout).
     type: int
     default: 600
@@ -64,7 +66,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "Stopped: MSExchangeMTA, MSExchangeIS, MSExchangeDS, MSExchangeSA."
@@ -76,7 +78,7 @@ before:
     services:
       MSExchangeSA: running
 after:
-  description: The services after the task; in check mode, the expected state.
+  description: The services after the task. In check mode, this is the predicted state.
   returned: with O(state=stopped) and O(state=restored), when something is changed
   type: dict
   sample:
@@ -84,24 +86,24 @@ after:
       MSExchangeSA: stopped
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 0
 output:
   description: Output of the failed command.
-  returned: on failure of a command
+  returned: when a command fails
   type: str
   sample: Access is denied.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service MSExchangeDS to stop: 30 s of at most 30 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,22 +9,22 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: hook_state
-short_description: "Internal: Save on a server which hooks are pending there"
+short_description: "Internal: Save a server's pending hooks on that server"
 version_added: 1.1.0
 description:
-  - Keeps the list in C(C:\Windows\mailops\roll\hooks.json), from which the next run learns what an interrupted one has
-    not finished. The file is removed with its last entry.
-  - The file is no change of the server, so RV(ignore:changed) is always false.
+  - Keeps the list in C(C:\Windows\mailops\roll\hooks.json), so that a rerun knows which hooks an interrupted run did
+    not finish. The file is removed with its last entry.
+  - Writing the file does not count as a change, so RV(ignore:changed) is always false.
 options:
   pending:
     description:
-      - Hooks to add. Each is a place, followed by the key of the update or the number of the wave if it has one.
+      - Hooks to add. Each is a hook name, followed by the update key or the wave number if it has one.
     type: list
     elements: str
     default: []
   finished:
     description:
-      - Hooks to remove. A place alone removes all of its entries.
+      - Hooks to remove. A hook name alone removes all of its entries.
     type: list
     elements: str
     default: []
@@ -40,7 +40,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Save that a hook has to follow the installation
+- name: Record that a hook must run after the installation
   mailops.exchange.hook_state:
     pending:
       - after_installation exchangese-rtm-kb5128895

@@ -9,19 +9,18 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: host_note
-short_description: "Internal: Note on a host which node owns which cluster group before an update"
+short_description: "Internal: Save the owners of the cluster groups on a host before an update"
 version_added: 1.0.0
 description:
-  - Writes, or removes, a small file on the host (C(C:\Windows\mailops\roll\owners.json)) with the owners of the cluster
-    groups, and the possible owners and the offline resources of the virtual servers, as they are before the first
-    change.
-  - At the end, groups and possible owners are restored from it, even if the run was interrupted and continued from
+  - Writes or removes a state file on the host (C(C:\Windows\mailops\roll\owners.json)). It records the owners of the
+    cluster groups, and the possible owners and offline resources of the virtual servers, before the first change.
+  - At the end, groups and possible owners are restored from this file, even if the run was interrupted and resumed from
     elsewhere.
-  - The first note has the original state. A different note is never overwritten, but reported.
+  - The first file holds the original state. An existing file with different content is reported, never overwritten.
 options:
   state:
     description:
-      - Whether the note must exist.
+      - Whether the state file should exist.
     type: str
     choices:
       - present
@@ -29,16 +28,16 @@ options:
     default: present
   owners:
     description:
-      - Name of each group with the node that owns it. Needed with O(state=present).
+      - The owner node of each group, by group name. Required with O(state=present).
     type: dict
   possible_owners:
     description:
-      - Group of each virtual server with the nodes that may own the resource that holds it on updated nodes.
+      - The possible owners of the resource that restricts a virtual server to updated nodes, by group name.
     type: dict
     default: {}
   offline:
     description:
-      - Group of a virtual server with its offline resources, such as unused protocols.
+      - The offline resources of each virtual server, such as unused protocols, by group name.
       - M(mailops.exchange.cluster_resource) leaves them offline, and the virtual server counts as online without them.
     type: dict
     default: {}
@@ -58,7 +57,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Note the owners
+- name: Save the owners
   mailops.exchange.host_note:
     owners:
       Cluster Group: N1
@@ -68,7 +67,7 @@ EXAMPLES = r"""
         - N1
         - N2
 
-- name: Remove the note after the update
+- name: Remove the saved owners after the update
   mailops.exchange.host_note:
     state: absent
 """
@@ -76,18 +75,18 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "Noted: Cluster Group on N1, EVS1 on N1, EVS1 possible on N1 and N2."
 before:
-  description: The note before the task; C(owners) is null without one.
+  description: The saved owners before the task. C(owners) is null if there is no state file.
   returned: success
   type: dict
   sample:
     owners: null
 after:
-  description: The note after the task; in check mode, the expected one.
+  description: The saved owners after the task. In check mode, this is a prediction.
   returned: success
   type: dict
   sample:
@@ -100,24 +99,24 @@ after:
         - N2
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,22 +9,22 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: host_restart
-short_description: Restart a Windows host if necessary, and wait until it has really started
+short_description: Restart a Windows host if necessary, and wait until it is back up
 version_added: 1.0.0
 description:
-  - Restarts the host with C(shutdown.exe) and waits until Windows has started and no service is starting or stopping. A
-    changed boot time proves the restart.
-  - A server is restarted only if the installer or the update requires it. Pass this as O(required).
-  - Give O(boot_time) so that a task which is repeated after a lost connection does not restart the host twice.
+  - Restarts the host with C(shutdown.exe) and waits until Windows is up and no service is starting or stopping. The
+    restart is verified by the new boot time.
+  - Use O(required) to restart a server only if the installer or the update requires it.
+  - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
 options:
   reason:
     description:
-      - Reason for the event log of the host, at most 127 characters.
+      - Reason to record in the host's event log, up to 127 characters.
     type: str
     required: true
   required:
     description:
-      - Whether a restart is needed. With V(false) nothing is done. By default it is needed.
+      - Whether a restart is needed. With V(false), the module does nothing. By default, the host is restarted.
     type: bool
   boot_time:
     description:
@@ -33,16 +33,17 @@ options:
     type: str
   timeout:
     description:
-      - Seconds for the host to start, and for its services to settle. Windows may install its own updates in this time.
-      - If a host does not shut down within ten minutes, the task fails after half an hour, unless Windows is installing
+      - Seconds to wait for the host to start and its services to settle. Windows may install its own updates during
+        this time.
+      - If a host does not shut down within 10 minutes, the task fails after 30 minutes, unless Windows is installing
         updates.
       - By default C(mailops_exchange_restart_timeout).
     type: int
     default: 7200
   web_port:
     description:
-      - Port on which the server accepts clients by TLS. If it answers while WinRM does not, the task reports that
-        Windows is up. With V(0), and up to Windows Server 2003, it is not tested.
+      - TLS port for client connections. If it responds while WinRM does not, the task reports that Windows is up. The
+        port is not tested with V(0), or on Windows Server 2003 and earlier.
       - By default C(mailops_exchange_web_port).
     type: int
     default: 443
@@ -62,11 +63,11 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Restart after a security update, which takes effect with a restart only
+- name: Restart to complete a security update
   mailops.exchange.host_restart:
     reason: Security update of October 2026
 
-- name: Restart if the installer asked for it
+- name: Restart if the installer requires it
   mailops.exchange.host_restart:
     reason: Exchange 2003 service pack 2
     required: "{{ installed.restart_required }}"
@@ -76,7 +77,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The host was restarted and is back after 271 seconds.
@@ -87,36 +88,36 @@ before:
   sample:
     boot_time: "20261122101500.500000+060"
 after:
-  description: The boot time after the task; in check mode, the expected one.
+  description: The boot time after the task. In check mode, this is a prediction.
   returned: success
   type: dict
   sample:
     boot_time: "20261122224810.500000+060"
 seconds:
   description: Seconds until the host was back.
-  returned: when it was restarted
+  returned: when the host was restarted
   type: int
   sample: 271
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,21 +9,21 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: host_status
-short_description: "Internal: Read the current state of a mail server"
+short_description: "Internal: Read the current status of a mail server"
 version_added: 1.0.0
 description:
-  - Reads once whether Exchange runs, where virtual servers are online, and which services are stopped although they
-    should run.
-  - It changes nothing and never fails. Data that cannot be read is reported as such.
-  - The playbook C(apply) reads every server in this way after a failure, for the end of the change record.
+  - Checks once whether Exchange is running, where virtual servers are online, and which services are stopped but should
+    be running.
+  - The module changes nothing and never fails. It reports anything that it cannot read.
+  - After a failure, the C(apply) playbook runs this module on every server for the final section of the change record.
 options:
   set:
     description:
-      - Name of the load-balanced set of a front-end, to tell whether it is in the rotation.
+      - Name of the front-end server's load-balanced pool, to check whether the server is in the rotation.
     type: str
   method:
     description:
-      - How the front-end leaves and joins its set.
+      - How the front-end server leaves and joins its pool.
     type: str
     choices:
       - auto
@@ -33,7 +33,7 @@ options:
     default: auto
   web_port:
     description:
-      - Port on which clients reach the server over the web. With 0, that is not tested.
+      - Port for client access over the web. With 0, client access is not tested.
     type: int
     default: 0
 extends_documentation_fragment:
@@ -59,29 +59,30 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: State of the host, in a sentence.
+  description: Status of the host, in a sentence.
   returned: always
   type: str
   sample: "The Cluster service is running; EVS1 is online on N1."
 standing:
-  description: State of the host.
+  description: Status of the host.
   returned: always
   type: dict
   contains:
     exchange:
       description:
-        - V(running), V(starting), V(partly) or V(stopped), by the services of Exchange that start with Windows.
-        - V(tools) for a computer with only the management tools; null without Exchange, and on a node of a cluster.
+        - Status of the automatic Exchange services, which is V(running), V(starting), V(partly) or V(stopped).
+        - The value is V(tools) on a computer with only the management tools, and null without Exchange or on a cluster
+          node.
       type: str
       returned: when the host was reachable
     stopped:
-      description: Services that should run and do not. These are services of Exchange, and those that a run has
-        stopped.
+      description: Services that should be running but are not. This covers Exchange services and services that a run
+        has stopped.
       type: list
       elements: str
       returned: when the host was reachable
     rotation:
-      description: V(in), V(out) or V(draining) for a front-end of O(set), else null.
+      description: State of a front-end server in O(set), which is V(in), V(out) or V(draining). Null on other hosts.
       type: str
       returned: when the host was reachable
     cluster:
@@ -92,14 +93,14 @@ standing:
       returned: when the host was reachable
     today:
       description:
-        - Null, or for Exchange 2013 and later C(service) (V(in), V(out) or V(unknown)), C(databases) (each one with a
-          copy on the server, and whether it is mounted here or elsewhere) and C(by_hand), the commands that return the
-          server to service, in their order. C(missing) has the stopped services without which no mail flows there,
-          C(unreached) what clients cannot reach over the web, if that was tested.
+        - Status of Exchange 2013 and later, or null. C(service) is V(in), V(out) or V(unknown). C(databases) lists each
+          database with a copy on the server, and whether it is mounted here or elsewhere. C(by_hand) lists the commands
+          that end maintenance mode, in order. C(missing) lists stopped services that mail flow requires. C(unreached)
+          lists what clients cannot reach over the web, if that was tested.
       type: dict
       returned: when the host was reachable
     problem:
-      description: Data that could not be read, and why; empty for none.
+      description: What could not be read, and why. Empty if everything was read.
       type: str
       returned: always
   sample:

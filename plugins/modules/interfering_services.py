@@ -12,21 +12,21 @@ module: interfering_services
 short_description: Stop the services that interfere with an update, and restore their original state
 version_added: 1.0.0
 description:
-  - Stops services that would block an update of Exchange, such as antivirus, backup agents, SNMP and monitoring, with
-    the services that depend on them. Afterwards it restores the state and start type of all of them.
-  - Before the first change, state and start type are noted on the host in C(C:\Windows\mailops\roll\server.json), or
-    C(services.json) up to Windows Server 2003. The note is removed after the last change, so that the next run can
-    repair an interrupted one.
-  - While they are stopped, their start type is C(disabled), so that neither a restart nor a monitor starts them.
-  - Services that were not running stay unchanged. One that cannot be stopped, such as antivirus that protects itself,
-    continues to run. It is reported with the reason, and the others are stopped all the same.
-  - The collection has a list of interfering services. Services of Windows and Exchange, and Microsoft Defender, are
-    never stopped.
+  - Stops services that would block an Exchange update, such as antivirus, backup agents, SNMP and monitoring, along
+    with their dependent services. Afterward, the module restores their state and startup type.
+  - Before the first change, the module saves each state and startup type on the host in
+    C(C:\Windows\mailops\roll\server.json), or in C(services.json) on Windows Server 2003 and earlier. The saved state
+    stays until the last change, so that a rerun can recover from an interruption.
+  - The stopped services are set to C(disabled), so that neither a restart nor a monitoring tool starts them.
+  - Services that were not running are left unchanged. A service that cannot be stopped, such as antivirus with tamper
+    protection, keeps running and is reported with the reason. The others are still stopped.
+  - The collection has a built-in list of interfering services. Windows services, Exchange services and Microsoft
+    Defender are never stopped.
 options:
   state:
     description:
-      - V(stopped) notes and stops them.
-      - V(restored) restores the noted state, and removes the note.
+      - V(stopped) saves the state of the services and stops them.
+      - V(restored) restores the saved state and then deletes it.
     type: str
     required: true
     choices:
@@ -34,14 +34,14 @@ options:
       - restored
   extra:
     description:
-      - Names of further interfering services, or patterns such as V(Acme*).
+      - Names of additional services to stop, or patterns such as V(Acme*).
       - By default C(mailops_exchange_interfering_services).
     type: list
     elements: str
     default: []
   keep:
     description:
-      - Names or patterns of services that are never stopped. This overrides O(extra) and the list of the collection.
+      - Names or patterns of services that are never stopped. This overrides O(extra) and the built-in list.
       - By default C(mailops_exchange_keep_services).
     type: list
     elements: str
@@ -67,7 +67,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Stop interfering services, and a custom one
+- name: Stop the interfering services, including a custom one
   mailops.exchange.interfering_services:
     state: stopped
     extra:
@@ -81,7 +81,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "Stopped: SNMP. SAVService (it refuses to be stopped, error 5) keeps running during the update."
@@ -93,7 +93,8 @@ before:
     services:
       SNMP: running
 after:
-  description: The services after the task; in check mode, the expected state. Those that cannot be stopped are running.
+  description: The services after the task. In check mode, this is the predicted state. Services that cannot be stopped
+    are shown as running.
   returned: when something is changed
   type: dict
   sample:
@@ -101,24 +102,24 @@ after:
       SNMP: stopped
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 1051
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: "[SC] ControlService FAILED 1051:"
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service SNMP to stop: 30 s of at most 5 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

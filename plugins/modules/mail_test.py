@@ -9,17 +9,16 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: mail_test
-short_description: Test the mail flow through a server
+short_description: Test mail flow through a server
 version_added: 1.0.0
 description:
-  - Sends a test message to the server by SMTP, from the control node, and waits until it has left the server's queue.
-  - On a node of a cluster, each virtual server that is online there is tested by its own address. A node without one
-    needs no test.
-  - With Exchange 2013 and later and O(shell), the tracking logs show when the message is in its mailbox.
-  - With earlier versions, a message that has left the queue was delivered to a mailbox, passed to the next server, or
-    returned to its sender, which is the recipient, too. Only somebody who opens the mailbox can see whether it is
-    there.
-  - A server with Exchange 5.5 accepts mail by SMTP only if it has the Internet Mail Service.
+  - Sends a test message from the control node to the server over SMTP, and waits until it has left the server's queue.
+  - On a cluster node, each virtual server that is online there is tested at its own address. A node without one is not
+    tested.
+  - On Exchange 2013 and later with O(shell), the message tracking logs confirm delivery to the mailbox.
+  - On earlier versions, a message that has left the queue was delivered, relayed to the next server, or returned to the
+    sender, which is also the recipient. To confirm delivery, open the mailbox.
+  - An Exchange 5.5 server accepts SMTP mail only if it has the Internet Mail Service.
 options:
   recipient:
     description:
@@ -28,14 +27,14 @@ options:
     required: true
   port:
     description:
-      - Port of SMTP.
+      - SMTP port.
       - By default C(mailops_exchange_mail_port).
     type: int
     default: 25
   state:
     description:
-      - With V(asked) no message is sent. The server only reports whether it would accept mail for O(recipient).
-      - In check mode V(tested) does the same.
+      - With V(asked), no message is sent. The module only checks whether the server would accept mail for O(recipient).
+      - In check mode, V(tested) does not send a message either, and performs only this check.
     type: str
     choices:
       - asked
@@ -43,20 +42,21 @@ options:
     default: tested
   queues:
     description:
-      - Folders of the queues, by the name of the server or virtual server in capitals, as the directory has them (see
+      - Queue folders from Active Directory, by server or virtual server name in uppercase (see
         M(mailops.exchange.directory_info)).
-      - Without them, the default folder of a single server is used. That of a virtual server is unknown then.
+      - Without this option, a standalone server's default folder is used, and the folder of a virtual server is
+        unknown.
     type: dict
     default: {}
   closed:
     description:
-      - Servers that did not accept mail before the update either. For these it is no failure afterwards.
+      - Servers that already refused mail before the update. The task does not fail if they still refuse it.
     type: list
     elements: str
     default: []
   failure:
     description:
-      - Whether the task fails if mail does not flow, or only warns.
+      - Whether the task fails or only warns if mail does not flow.
     type: str
     choices:
       - stop
@@ -64,7 +64,7 @@ options:
     default: stop
   timeout:
     description:
-      - Seconds for the server to accept the message, and again for the message to leave its queue.
+      - Seconds to wait for the server to accept the message, and again for the message to leave the queue.
     type: int
     default: 300
 extends_documentation_fragment:
@@ -82,7 +82,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Test the mail flow through the server
+- name: Test mail flow through the server
   mailops.exchange.mail_test:
     recipient: mailtest@contoso.example
 """
@@ -90,7 +90,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "mbx1: a test message was taken and has left the queue."
@@ -101,7 +101,7 @@ mail:
   elements: dict
   contains:
     server:
-      description: The host by its name in the inventory, or C(CLUSTER/GROUP).
+      description: Inventory name of the host, or C(CLUSTER/GROUP).
       type: str
       returned: always
     address:
@@ -110,18 +110,19 @@ mail:
       returned: always
     result:
       description:
-        - V(delivered) if it is in its mailbox, V(through) if it was accepted and has left the queue or the
-          organisation, V(taken) if the queue or the tracking logs could not be read, V(refused), V(returned) if it was
-          accepted and not delivered, V(stuck) if it is still in the queue, V(untested).
-        - V(open) or V(closed) with O(state=asked).
+        - Result of the test. V(delivered) means that the message is in the mailbox. V(through) means that it was
+          accepted and has left the queue or the organization. V(taken) means that the queue or the tracking logs could
+          not be read. V(returned) means that it was accepted but not delivered. V(stuck) means that it is still in the
+          queue. The other values are V(refused) and V(untested).
+        - With O(state=asked), the result is V(open) or V(closed).
       type: str
       returned: always
     why:
-      description: Message of the server, or what is missing; empty for a good result.
+      description: The server's response, or what is missing. Empty if the test passed.
       type: str
       returned: always
     waiting:
-      description: Number of messages in the queue; null if unknown.
+      description: Number of messages in the queue, or null if unknown.
       type: int
       returned: always
   sample:

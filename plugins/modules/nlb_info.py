@@ -9,25 +9,26 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: nlb_info
-short_description: Read the state of a front-end in its load-balanced set
+short_description: Read the status of a front-end server in its load-balanced pool
 version_added: 1.0.0
 description:
-  - Reads whether Network Load Balancing is set up on the host, and whether it accepts new connections of users.
-  - The state is read as a number from WMI if the host has it, otherwise from the output of C(wlbs query). A state that
-    is not certain is V(unknown).
-  - Changes nothing.
+  - Checks whether Network Load Balancing (NLB) is configured on the host, and whether the host accepts new client
+    connections.
+  - The state is read from WMI if available, and otherwise from the output of C(wlbs query). If it is ambiguous, it is
+    reported as V(unknown).
+  - The module changes nothing.
 options:
   set:
     description:
-      - Name of the load-balancing set that the host belongs to.
-      - Without it RV(rotation) is null, and a host without Network Load Balancing is no error.
+      - Name of the load-balanced pool that the host belongs to.
+      - Without this option, RV(rotation) is null, and a host without Network Load Balancing is not an error.
     type: str
   method:
     description:
-      - How members of the set leave and join the rotation.
-      - V(auto) and V(nlb) mean Network Load Balancing on the host, which must be set up there when O(set) is given.
-      - V(hook) means a balancer that is controlled by custom tasks. Only these can find out the state of the host, so
-        it is null here.
+      - How pool members leave and join the rotation.
+      - V(auto) and V(nlb) use Network Load Balancing on the host, which must be configured if O(set) is specified.
+      - V(hook) means that custom tasks control a load balancer. Only those tasks can determine the state of the host,
+        so this module returns null for it.
       - V(none) means that nothing takes the host out of the rotation.
     type: str
     choices:
@@ -50,12 +51,12 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Read the state of the front-end in the set web
+- name: Read the status of the front-end server in the pool named web
   mailops.exchange.nlb_info:
     set: web
   register: found
 
-- name: Show it
+- name: Show the status
   ansible.builtin.debug:
     msg: "{{ found.rotation.state }}"
 """
@@ -63,29 +64,30 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: "Network Load Balancing: converged."
 rotation:
-  description: State of the host in its set, in the form for the plan; null without O(set).
+  description: Status of the host in its pool, in the format that the plan needs. Null without O(set).
   returned: success
   type: dict
   contains:
     set:
-      description: Name of the set.
+      description: Name of the pool.
       type: str
       returned: always
     method:
-      description: V(nlb), V(hook) or V(none).
+      description: How the host leaves and joins the pool, which is V(nlb), V(hook) or V(none).
       type: str
       returned: always
     state:
-      description: V(in), V(out), V(draining) or V(unknown); null with V(hook).
+      description: State of the host, which is V(in), V(out), V(draining) or V(unknown). Null with V(hook).
       type: str
       returned: always
     held:
-      description: Whether this collection keeps the host out of the rotation (its note is on the host).
+      description: Whether the collection is keeping the host out of the rotation, according to the state file on the
+        host.
       type: bool
       returned: with V(nlb)
   sample:
@@ -94,31 +96,32 @@ rotation:
     state: in
     held: false
 balancing:
-  description: State of Network Load Balancing; null if it is not set up or was not read.
+  description: Status of Network Load Balancing, or null if it is not configured or was not read.
   returned: success
   type: dict
   contains:
     present:
-      description: Whether it is set up on the host.
+      description: Whether Network Load Balancing is configured on the host.
       type: bool
       returned: always
     state:
-      description: V(stopped), V(suspended), V(draining), V(converging), V(converged) or V(unknown).
+      description: The NLB state, which is V(stopped), V(suspended), V(draining), V(converging), V(converged) or
+        V(unknown).
       type: str
       returned: always
     source:
-      description: Source of the state, V(number) from WMI, V(words) of the program, or V(none).
+      description: Source of the state, which is V(number) for WMI, V(words) for program output, or V(none).
       type: str
       returned: always
     clusters:
       description:
-        - The load-balancing clusters that the host belongs to, with their address and whether the host joins when
-          Windows starts.
+        - The NLB clusters that the host belongs to, each with its address and whether the host joins it at startup.
       type: list
       elements: dict
       returned: always
     held:
-      description: Whether this collection keeps the host out of the rotation (its note is on the host).
+      description: Whether the collection is keeping the host out of the rotation, according to the state file on the
+        host.
       type: bool
       returned: always
   sample:
@@ -131,12 +134,12 @@ balancing:
     held: false
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 """

@@ -9,18 +9,18 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: nlb_node
-short_description: Remove a front-end from the rotation of its load-balanced set, or add it again
+short_description: Take a front-end server out of its load-balanced pool, or put it back
 version_added: 1.0.0
 description:
-  - With O(state=out) the host refuses new connections at once (C(wlbs drainstop)). Existing ones get O(timeout) seconds
-    to end, then they are closed (C(wlbs stop)). After that the host is suspended, and C(ClusterModeOnStart) in its
-    registry is set to 0, so that neither a remote command nor a restart returns it to the rotation. The original value
-    is noted on the host before.
-  - With O(state=in) the noted value is restored, the host is resumed and started, and the task waits until its cluster
-    has converged.
-  - The state is read again after each command; a state that cannot be read for certain is refused.
-  - With O(method=hook) custom tasks control a balancer. This action then sends nothing to the host. It checks the
-    result of these tasks, and reports the step.
+  - With O(state=out), the host immediately stops accepting new connections (C(wlbs drainstop)). Existing connections
+    have O(timeout) seconds to drain before they are closed (C(wlbs stop)). The module then suspends the host and sets
+    the C(ClusterModeOnStart) registry value to 0, so that neither a remote command nor a restart returns it to the
+    rotation. The original value is saved on the host first.
+  - With O(state=in), the module restores the saved value, resumes and starts the host, and waits until the cluster has
+    converged.
+  - The module reads the state after each command, and fails if it is ambiguous.
+  - With O(method=hook), custom tasks control the load balancer, and the module sends nothing to the host. It only
+    checks the result of those tasks and reports the step.
 options:
   state:
     description:
@@ -32,7 +32,7 @@ options:
       - out
   method:
     description:
-      - Network Load Balancing on the host, or custom tasks that have already run.
+      - Whether to use Network Load Balancing on the host, or the result of custom tasks that have already run.
     type: str
     choices:
       - nlb
@@ -40,7 +40,7 @@ options:
     default: nlb
   found:
     description:
-      - With O(method=hook), state of the host before the custom tasks.
+      - State of the host before the custom tasks ran, with O(method=hook).
     type: str
     choices:
       - in
@@ -49,11 +49,11 @@ options:
       - unknown
   said:
     description:
-      - With O(method=hook), current state of the host according to the custom tasks.
+      - Current state of the host as reported by the custom tasks, with O(method=hook).
     type: str
   timeout:
     description:
-      - Seconds for the connections of users to end, or for the cluster to converge.
+      - Seconds to wait for client connections to drain, or for the cluster to converge.
     type: int
     default: 600
 extends_documentation_fragment:
@@ -71,12 +71,12 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Take the front-end out of the rotation, with five minutes for its users
+- name: Take the server out of the rotation, and allow five minutes for connections to drain
   mailops.exchange.nlb_node:
     state: out
     timeout: 300
 
-- name: Return it to the rotation
+- name: Put the server back into the rotation
   mailops.exchange.nlb_node:
     state: in
 """
@@ -84,52 +84,52 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The server is out of the rotation.
 before:
-  description: State of the host before.
+  description: State of the host before the task.
   returned: success
   type: dict
   sample:
     rotation: in
 after:
-  description: State of the host after the task; in check mode, the expected one.
+  description: State of the host after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
     rotation: out
 forced:
-  description: Whether connections were still open at the deadline, and were closed.
-  returned: when the host left the rotation by Network Load Balancing
+  description: Whether connections were still open at the timeout and had to be closed.
+  returned: when Network Load Balancing took the host out of the rotation
   type: bool
   sample: false
 seconds:
-  description: How long it took, by the clock of the session.
+  description: Duration in seconds, by the session's clock.
   returned: when Network Load Balancing was read
   type: int
   sample: 185
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 2

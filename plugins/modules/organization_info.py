@@ -9,30 +9,29 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: organization_info
-short_description: Read the servers and databases of Exchange 2013 and later, and what is wrong with them
+short_description: Read the servers, databases and health of an organization with Exchange 2013 or later
 version_added: 1.0.0
 description:
-  - Reads all servers of the organisation through the remote shell of one Exchange server, as the Exchange Management
-    Shell does, with product, cumulative update, edition and site. For each Mailbox server it also reads inactive
-    components and who requested that, services, health, queues, certificates and databases.
-  - RV(problems) lists all problems, each with its remedy. A problem is no failure.
-  - It sends cmdlets with their parameters, no script, and only cmdlets that read.
-  - The directory knows the cumulative update of a server, not its security updates.
+  - Reads the product, cumulative update, edition and site of every server in the organization. Like the Exchange
+    Management Shell, the module uses remote PowerShell on one Exchange server. For each Mailbox server, it also reads
+    inactive components and their requesters, services, health sets, queues, certificates and databases.
+  - RV(problems) lists all problems, each with its remedy. Problems do not fail the task.
+  - The module sends only read-only cmdlets with their parameters, never a script.
+  - Active Directory shows a server's cumulative update, but not its security updates.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   only:
     description:
-      - Names of the servers to read. By default all of the organisation.
+      - Names of the servers to read. Defaults to all servers in the organization.
     type: list
     elements: str
     default: []
   aspects:
     description:
-      - What to read in addition to the list of servers. Each aspect but V(databases), V(rights) and V(routes) needs a
-        request for every server.
-      - V(rights) checks, without changing anything, whether the account may use the cmdlets that put a server into
-        maintenance.
+      - What to read in addition to the list of servers. Every aspect except V(databases), V(rights) and V(routes) needs
+        one request per server.
+      - V(rights) checks whether the account is allowed to run the cmdlets for maintenance mode. It changes nothing.
     type: list
     elements: str
     choices:
@@ -66,7 +65,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Check whether the organisation is ready for an update
+- name: Check whether the organization is ready for an update
   mailops.exchange.organization_info:
     servers:
       - ex1.contoso.example
@@ -82,7 +81,7 @@ EXAMPLES = r"""
     fail_msg: "{{ found.problems | map(attribute='what') | join('; ') }}"
   run_once: true
 
-- name: Find out who has taken components of a server out of service
+- name: Find out who set server components to inactive
   mailops.exchange.organization_info:
     servers:
       - ex2.contoso.example
@@ -96,12 +95,12 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: 3 Exchange servers, no problems.
 organization:
-  description: Data from the organisation's cmdlets.
+  description: The data returned by the cmdlets.
   returned: success
   type: dict
   contains:
@@ -111,34 +110,34 @@ organization:
       returned: always
     servers:
       description:
-        - Name of each server in capitals. An Edge Transport server, and one older than Exchange 2013, only has the
+        - The servers, by name in uppercase. Edge Transport servers and servers older than Exchange 2013 have only the
           entries up to RV(organization.servers.activation_policy).
-        - An aspect that could not be read from a server is null, and a problem.
+        - An aspect that could not be read from a server is null, and is reported as a problem.
       type: dict
       returned: always
       contains:
         name:
-          description: The name.
+          description: Name of the server.
           type: str
           returned: always
         fqdn:
-          description: DNS name in small letters.
+          description: DNS name in lowercase.
           type: str
           returned: always
         product:
-          description: V(2013), V(2016), V(2019) or V(se); null for an older one.
+          description: The Exchange product, which is V(2013), V(2016), V(2019) or V(se). Null for an older version.
           type: str
           returned: always
         cumulative_update:
-          description: For example V(CU15), V(RTM); null if unknown.
+          description: The cumulative update, such as V(CU15) or V(RTM), or null if unknown.
           type: str
           returned: always
         newest_update:
           description:
-            - The last security update that the collection knows for that cumulative update, with C(name) and C(build);
-              null if it gets none any more. Downloaded packages do not count here.
-            - M(mailops.exchange.exchange_info) and the playbook C(mailops.exchange.verify) show whether the server has
-              it.
+            - The latest security update that the collection knows for this cumulative update, with C(name) and
+              C(build). Null if it no longer receives security updates. Downloaded packages are not considered.
+            - To see whether the server has this update, use M(mailops.exchange.exchange_info) or the
+              C(mailops.exchange.verify) playbook.
           type: dict
           returned: always
         version:
@@ -146,106 +145,107 @@ organization:
           type: str
           returned: always
         edition:
-          description: V(Standard), V(Enterprise), or one of these with V(Evaluation) behind it.
+          description: The edition, which is V(Standard) or V(Enterprise), optionally followed by V(Evaluation).
           type: str
           returned: always
         roles:
-          description: V(mailbox), V(edge), V(clientaccess).
+          description: The server roles, from V(mailbox), V(edge) and V(clientaccess).
           type: list
           elements: str
           returned: always
         mitigations:
-          description: Mitigations that Exchange's own service has applied, such as V(M2.1.0).
+          description: Mitigations applied by the Exchange Emergency Mitigation service, such as V(M2.1.0).
           type: list
           elements: str
           returned: always
         site:
-          description: The site of Active Directory.
+          description: The Active Directory site.
           type: str
           returned: always
         dag:
-          description: The database availability group; null if it is in none.
+          description: The server's database availability group (DAG), or null if it has none.
           type: str
           returned: always
         activation_policy:
-          description: Whether copies of databases may be activated there by themselves, V(Unrestricted),
-            V(IntrasiteOnly) or V(Blocked).
+          description: The automatic activation policy for database copies, which is V(Unrestricted), V(IntrasiteOnly)
+            or V(Blocked).
           type: str
           returned: always
         components:
           description:
-            - Name of each component that is inactive, or that is requested to be inactive or draining, with C(state),
-              and with the requests in the C(registry) of the server and in the C(directory).
+            - Components that are inactive, or requested to be inactive or draining, by name. Each has its C(state), and
+              the requests in the server's C(registry) and in Active Directory (C(directory)).
           type: dict
-          returned: when asked for by O(aspects)
+          returned: when requested in O(aspects)
         services:
-          description: Services that its roles need and that do not run.
+          description: Services that the server's roles require but that are not running.
           type: list
           elements: str
-          returned: when asked for by O(aspects)
+          returned: when requested in O(aspects)
         health:
-          description: Health sets that are not healthy.
+          description: Unhealthy health sets.
           type: list
           elements: str
-          returned: when asked for by O(aspects)
+          returned: when requested in O(aspects)
         queues:
           description: Queues that hold messages, with C(name), C(messages), C(delivery), C(status), C(next_hop) and
             C(last_error).
           type: list
           elements: dict
-          returned: when asked for by O(aspects)
+          returned: when requested in O(aspects)
         certificates:
           description:
             - Certificates that Exchange uses or may use, with C(thumbprint), C(subject), DNS C(names), C(services) and
-              C(ends).
-            - The remote shell does not return which services use a certificate. V(SMTP), for mail between the servers,
-              and V(server-to-server authentication) are found by other cmdlets. C(services) is empty if no use is
-              known. The certificates of IIS are in RV(mailops.exchange.preflight_facts#module:facts.web_certificates).
+              expiration date (C(ends)).
+            - Remote PowerShell does not report which services use a certificate. Other cmdlets identify the
+              certificates for V(SMTP) between the servers and for V(server-to-server authentication). C(services) is
+              empty if no use is known. The IIS certificates are in
+              RV(mailops.exchange.preflight_facts#module:facts.web_certificates).
           type: list
           elements: dict
-          returned: when asked for by O(aspects)
+          returned: when requested in O(aspects)
         unread_certificates:
-          description: How many further certificates cannot be read.
+          description: Number of additional certificates that could not be read.
           type: int
-          returned: when V(certificates) are asked for by O(aspects)
+          returned: when O(aspects) includes V(certificates)
         connectors:
           description:
-            - Receive connectors with C(name), C(role), the transport service that they belong to, and C(bindings),
-              addresses with ports.
+            - Receive connectors, each with its C(name), its transport service (C(role)), and its addresses and ports
+              (C(bindings)).
           type: list
           elements: dict
-          returned: when asked for by O(aspects)
+          returned: when requested in O(aspects)
     databases:
       description:
-        - Name of each mailbox database with C(server), C(mounted), C(size) in bytes, C(last_full_backup), whether a
-          backup of it is under way (C(backup_running)), C(copies), whether it has any, and whether it is for
-          C(recovery).
+        - The mailbox databases, by name. Each has C(server), C(mounted), C(size) in bytes and C(last_full_backup), and
+          shows whether a backup is in progress (C(backup_running)), whether it has C(copies), and whether it is a
+          C(recovery) database.
       type: dict
-      returned: always; null when not asked for by O(aspects)
+      returned: always; null unless requested in O(aspects)
     lacking:
       description:
-        - Cmdlets that the maintenance of a server needs, but that the account may not use; null if O(aspects) does not
-          include them.
+        - Cmdlets that maintenance mode requires but that the account is not allowed to run. Null unless requested in
+          O(aspects).
       type: list
       elements: str
       returned: always
     overrides:
       description:
-        - Overridden settings, with C(name) and C(parameters).
-        - Null if O(aspects) does not include them, or if the account may not see them.
+        - Setting overrides, each with C(name) and C(parameters).
+        - The value is null unless requested in O(aspects), or if the account cannot view the overrides.
       type: list
       elements: dict
       returned: always
     routes:
       description:
-        - The sites through which mail between others is relayed (C(hub_sites)), and the source servers of each Send
-          connector (C(send_connectors)); null if O(aspects) does not include them.
+        - The hub sites that relay mail between other sites (C(hub_sites)), and the source servers of each Send
+          connector (C(send_connectors)). Null unless requested in O(aspects).
       type: dict
       returned: always
     authentication:
       description:
-        - Thumbprint of the certificate of server-to-server authentication, the same for all servers. Empty if none is
-          set, null if unknown or not in O(aspects).
+        - Thumbprint of the Auth certificate for server-to-server authentication, which all servers share. Empty if none
+          is set, and null if it is unknown or not requested in O(aspects).
       type: str
       returned: always
   sample:

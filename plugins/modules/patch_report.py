@@ -9,39 +9,40 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: patch_report
-short_description: Report which Exchange server lacks which update
+short_description: Report missing updates for each Exchange server
 version_added: 1.0.0
 description:
-  - Reports for each server which updates it lacks, whether Microsoft still supports it, and what an interrupted update
-    has left behind. The playbook C(mailops.exchange.verify) begins with this report.
+  - Reports which updates each server is missing, whether Microsoft still supports it, and what an interrupted update
+    has left behind. The C(mailops.exchange.verify) playbook starts with this report.
   - The report appears as a table on the terminal, and as C(patches.html) and C(patches.json) next to the change record.
-  - No server is contacted. An outdated server is no failure.
-  - Security updates count for Exchange 2013 and later, service packs for older versions.
+  - No server is contacted. An out-of-date server does not fail the task.
+  - The report covers security updates for Exchange 2013 and later, and service packs for older versions.
 options:
   hosts:
     description:
-      - Host with C(found) of M(mailops.exchange.host_look).
+      - The C(found) result of M(mailops.exchange.host_look), by host.
     type: dict
     required: true
   expected:
     description:
-      - The hosts of the report. One that is not in O(hosts) could not be read. By default all of O(hosts).
+      - The hosts to report on. A host that is missing from O(hosts) is reported as unreadable. Defaults to all of
+        O(hosts).
     type: list
     elements: str
     default: []
   updates:
     description:
-      - Updates of a run. A server with these counts as current, even if there are newer ones.
+      - The updates of a run. A server that has them is reported as current, even if newer updates exist.
     type: list
     elements: str
     default: []
   folder:
     description:
-      - Folder for the page and the JSON file. By default the folder of the change record.
+      - Folder for the HTML and JSON files. Defaults to the folder of the change record.
     type: path
   metrics:
     description:
-      - File for the textfile collector of Prometheus' node exporter. Its name must end in C(.prom).
+      - File for the textfile collector of the Prometheus node exporter. Its name must end in C(.prom).
       - By default C(mailops_exchange_metrics).
     type: path
 extends_documentation_fragment:
@@ -78,50 +79,50 @@ servers:
   elements: dict
   contains:
     host:
-      description: The host.
+      description: Name of the host.
       type: str
       returned: always
     state:
-      description: V(current), V(behind), or V(unknown) for one that could not be read.
+      description: Patch status, which is V(current), V(behind), or V(unknown) if the server could not be read.
       type: str
       returned: always
     exchange:
-      description: Product and cumulative update or service pack in words.
+      description: The product and its cumulative update or service pack, as text.
       type: str
       returned: always
     product:
-      description: V(5.5), V(2000), V(2003), V(2013), V(2016), V(2019) or V(se).
+      description: The Exchange product, which is V(5.5), V(2000), V(2003), V(2013), V(2016), V(2019) or V(se).
       type: str
       returned: always
     build:
-      description: The build, with its security update since Exchange 2013.
+      description: The build. For Exchange 2013 and later, it reflects the security update.
       type: str
       returned: always
     cumulative_update:
-      description: The cumulative update, since Exchange 2013.
+      description: The cumulative update, for Exchange 2013 and later.
       type: str
       returned: always
     has:
       description:
-        - The release of the server, or the key of an update that is newer than the collection.
-        - Null if it has none, or if it is unknown.
+        - The installed release, or the key of an update that is newer than the collection.
+        - The value is null if no release is installed or it is unknown.
       type: str
       returned: always
     newest:
-      description: The newest release for it.
+      description: The latest release for the server.
       type: str
       returned: always
     lacks:
-      description: All missing releases, the oldest first. The newest one includes the others.
+      description: All missing releases, oldest first. The latest one includes the others.
       type: list
       elements: str
       returned: always
     supported_until:
-      description: The last day of Microsoft's support; null where none is set.
+      description: The last day of Microsoft support, or null if no date is set.
       type: str
       returned: always
     supported:
-      description: Whether that day is in the future. Paid support after it does not count.
+      description: Whether the end of support is still in the future. Paid extended support is not considered.
       type: bool
       returned: always
     remarks:
@@ -131,12 +132,13 @@ servers:
       returned: always
     to_get:
       description:
-        - The package of the newest release that it lacks, else its download, or the reason why there is none.
-        - Null where it lacks nothing.
+        - The package of the latest missing release. Without a package, this is the download, or the reason why there is
+          none.
+        - The value is null if no update is missing.
       type: str
       returned: always
     words:
-      description: State of the server, in sentences that follow its name.
+      description: Status of the server, as text that follows its name.
       type: str
       returned: always
   sample:
@@ -166,7 +168,7 @@ files:
   sample:
     - /home/anna/exchange/record/patches.json
 msg:
-  description: The report in a sentence.
+  description: A one-sentence summary of the report.
   returned: always
   type: str
   sample: 4 of 5 servers up to date, 1 behind.

@@ -9,24 +9,26 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: performance_optimizer
-short_description: Run the Performance Optimizer of Exchange 5.5, and save the values that it overwrites
+short_description: Run the Exchange 5.5 Performance Optimizer, and save the values that it overwrites
 version_added: 1.0.0
 description:
-  - The Performance Optimizer must run after each service pack of Exchange 5.5. It runs as a job on the host, without a
-    window, from an answer file. It never analyses disks or moves files, unless a custom answer file requires it.
-  - It overwrites registry values that were tuned by hand. They are written to files next to the change record before
-    the service pack, and changed ones are reported afterwards.
-  - It hangs while Key Management Server runs, so that service is stopped before it and started afterwards.
-  - Its progress is noted on the host, in C(mailops\roll\optimizer.json), so that the next run can continue after an
-    interruption, and no service stays stopped.
-  - On a node of a cluster the module refuses to run it, because the cluster's registry checkpoints undo what it sets.
+  - The Performance Optimizer must run after each Exchange 5.5 service pack. The module runs it unattended from an
+    answer file, as a job on the host. It never analyzes disks or moves files, unless a custom answer file tells it to.
+  - The Performance Optimizer overwrites manually tuned registry values. The module saves them next to the change record
+    before the service pack, and reports any changes afterward.
+  - The Performance Optimizer hangs while Key Management Server is running, so the module stops that service first and
+    starts it afterward.
+  - Progress is saved on the host, in C(mailops\roll\optimizer.json), so that a rerun can resume after an interruption
+    and no service is left stopped.
+  - The module does not run it on a cluster node, because the cluster's registry checkpoints undo its changes.
 options:
   state:
     description:
-      - V(saved) writes the values that it sets to C(tuning-HOST.json) and, as a file for C(regedit.exe), to
-        C(tuning-HOST.reg).
-      - V(due) notes that it is due after O(update). Use this before the service pack is installed.
-      - V(run) runs it if it is noted as due, or continues an interrupted run.
+      - V(saved) exports the values that the Performance Optimizer sets to C(tuning-HOST.json), and to
+        C(tuning-HOST.reg) for C(regedit.exe).
+      - V(due) records that the Performance Optimizer must run after O(update). Use this before you install the service
+        pack.
+      - V(run) runs the Performance Optimizer if it is recorded as due, or resumes an interrupted run.
       - V(restored) starts services that a run has left stopped.
     type: str
     required: true
@@ -37,32 +39,32 @@ options:
       - restored
   update:
     description:
-      - Key of the service pack. Needed with O(state=due).
+      - Key of the service pack. Required with O(state=due).
     type: str
   folder:
     description:
-      - Folder on the control node for the files. By default that of the change record.
+      - Folder for the files on the control node. Defaults to the folder of the change record.
     type: path
   settings:
     description:
-      - Data of the server for the answer file. For missing values the program uses its own defaults.
+      - Server details for the answer file. The program uses its own defaults for missing values.
       - By default C(mailops_exchange_optimizer).
     type: dict
     default: {}
     suboptions:
       users:
         description:
-          - Users of the server, as the answer file numbers them. V(0) is fewer than 500, V(1) fewer than 1000, V(2)
-            fewer than 5000, V(3) fewer than 25000, V(4) fewer than 50000, V(5) more.
+          - Number of users on the server, as an answer file code. V(0) is fewer than 500, V(1) fewer than 1000, V(2)
+            fewer than 5000, V(3) fewer than 25000, V(4) fewer than 50000, and V(5) more.
         type: int
       org_users:
         description:
-          - Users of the organisation, as the answer file numbers them, from V(0) (fewer than 1000) to V(4) (500000 or
+          - Number of users in the organization, as an answer file code from V(0) (fewer than 1000) to V(4) (500000 or
             more).
         type: int
       server_type:
         description:
-          - What the server does, of V(public), V(private), V(connectors), V(several_servers), V(pop3).
+          - The server's functions, from V(public), V(private), V(connectors), V(several_servers) and V(pop3).
         type: list
         elements: str
       limit_memory:
@@ -71,14 +73,14 @@ options:
         type: int
       answer_file:
         description:
-          - A complete custom answer file instead of the other settings. Its text, beginning with C([Perfwiz]), or the
-            path of a file on the control node.
+          - A complete custom answer file that replaces the other settings. Specify its text, starting with
+            C([Perfwiz]), or its path on the control node.
         type: str
   account:
     description:
-      - Local administrator account that runs it.
-      - By default C(mailops_exchange_setup_user), without it that of the connection, whose password may be typed
-        (C(-k)).
+      - Local administrator account that runs the Performance Optimizer.
+      - By default C(mailops_exchange_setup_user), or else the connection account, whose password can be entered at the
+        prompt (C(-k)).
     type: str
   password:
     description:
@@ -87,13 +89,14 @@ options:
     type: str
   timeout:
     description:
-      - Seconds to wait for it. After that it continues, and the task fails with the remedy.
+      - Seconds to wait for the Performance Optimizer. After that, the task fails with a remedy, and the program keeps
+        running.
       - By default C(mailops_exchange_optimizer_timeout).
     type: int
     default: 3600
   service_timeout:
     description:
-      - Seconds to wait for each service that is stopped or started.
+      - Seconds to wait for each service to stop or start.
       - By default C(mailops_exchange_service_timeout).
     type: int
     default: 600
@@ -115,7 +118,7 @@ EXAMPLES = r"""
   mailops.exchange.performance_optimizer:
     state: saved
 
-- name: Run it after the service pack
+- name: Run the Performance Optimizer after the service pack
   mailops.exchange.performance_optimizer:
     state: run
     settings:
@@ -130,18 +133,18 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The Performance Optimizer has run.
 before:
-  description: Whether the values were saved, or whether it had run.
+  description: Whether the values had been saved, or the Performance Optimizer had run, before the task.
   returned: with O(state=saved), O(state=run) and O(state=restored)
   type: dict
   sample:
     optimized: false
 after:
-  description: The same after the task; in check mode, the expected one.
+  description: The state after the task. In check mode, this is the predicted state.
   returned: with O(state=saved), O(state=run) and O(state=restored)
   type: dict
   sample:
@@ -155,7 +158,7 @@ files:
     - /var/lib/rolls/record/tuning-mbx1.json
     - /var/lib/rolls/record/tuning-mbx1.reg
 set:
-  description: Values that it has set, according to its log.
+  description: Values that the Performance Optimizer set, according to its log.
   returned: with O(state=run)
   type: list
   elements: dict
@@ -164,7 +167,7 @@ set:
       before: 96
       after: 25
 changes:
-  description: Values that differ from the saved ones. Null stands for a missing one.
+  description: Values that differ from the saved ones. A missing value is null.
   returned: with O(state=run)
   type: list
   elements: dict
@@ -180,32 +183,32 @@ problems:
   elements: dict
   sample: []
 due:
-  description: Work that is still due, for the change record.
-  returned: with O(state=run), when it has changed values
+  description: Follow-up tasks for the change record.
+  returned: with O(state=run), when values were changed
   type: list
   elements: str
   sample:
     - "mbx1: see which of the values that the Performance Optimizer has changed were tuned by hand."
 exit_code:
   description: Exit code of the Performance Optimizer, or of a command that failed.
-  returned: with O(state=run), and on failure of a command
+  returned: with O(state=run), and when a command fails
   type: int
   sample: 0
 output:
   description: Output of the failed command.
-  returned: on failure of a command
+  returned: when a command fails
   type: str
   sample: Access is denied.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for service MSExchangeDS to stop: 30 s of at most 30 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,19 +9,19 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: preflight_facts
-short_description: "Internal: Read the data of a host that the gates before an update need"
+short_description: "Internal: Gather host facts for the preflight checks"
 version_added: 1.0.0
 description:
-  - Reads the clock, the evidence of backups in the event log, all services, the processes, the free space of the
-    drives that matter, whether a restart is pending, the local administrators and the language.
-  - It does not depend on the language of the host, only on numbers, sources and insertion strings.
-  - Unknown data is missing, with the reason in RV(facts.problems), and the gate that needs it reports that.
-  - The module only reads. M(mailops.exchange.preflight) judges by what it returns.
+  - Reads the clock, backup events, services, processes, free space on the relevant drives, pending restarts, local
+    administrators and language.
+  - The module works in any Windows language, because it relies only on event IDs, sources and insertion strings.
+  - A fact that cannot be read is omitted, with the reason in RV(facts.problems). The check that needs it reports this.
+  - The module changes nothing. M(mailops.exchange.preflight) evaluates its results.
 options:
   role:
     description:
-      - V(server) for an Exchange server, V(controller) for a domain controller, of which only clock, backups and
-        processes matter.
+      - Use V(server) for an Exchange server, or V(controller) for a domain controller, where only the clock, backups
+        and processes matter.
     type: str
     choices:
       - server
@@ -29,12 +29,12 @@ options:
     default: server
   lookback:
     description:
-      - Hours of the event log in which to search for backups.
+      - How many hours of the event log to search for backups.
     type: int
     default: 192
   updates:
     description:
-      - Keys of the updates of the run. Packages on a share of this host are read there.
+      - Keys of the updates in this run. Packages on a share of this host are read locally.
     type: list
     elements: str
     default: []
@@ -52,7 +52,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Read the data for the gates
+- name: Gather the facts for the preflight checks
   mailops.exchange.preflight_facts:
   register: preflight
 
@@ -65,17 +65,17 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Everything could be read.
 facts:
-  description: What was read.
+  description: The facts that were gathered.
   returned: success
   type: dict
   contains:
     time:
-      description: The host's own time in seconds since 1970; null if unknown.
+      description: The host's own time in seconds since 1970, or null if unknown.
       type: float
       returned: always
     drift:
@@ -85,23 +85,24 @@ facts:
     backup:
       description:
         - Evidence of backups.
-        - C(engine) has under C(databases) each database file with a full backup, under C(failed) the storage groups
-          with a failed one, and under C(running) those with one in progress, with their ages in hours.
-        - C(system_state) is the age in hours of the newest system-state backup, or null.
+        - C(engine) lists the database files with a full backup (C(databases)), and the storage groups whose backup has
+          C(failed) or is C(running), each with its age in hours.
+        - C(system_state) is the age of the latest system state backup in hours, or null.
         - C(problem) is the reason why the event log was not read, or null.
       type: dict
       returned: always
     system:
       description:
-        - The Windows of the host, from V(nt4) and V(2000) to V(server2025), or V(workstation); null if unknown.
+        - The Windows version, from V(nt4) and V(2000) to V(server2025), or V(workstation). Null if unknown.
       type: str
       returned: always
     server_backup:
-      description: Whether its backup program is Windows Server Backup, whose events are not read here.
+      description: Whether the host uses Windows Server Backup, whose events this module does not read.
       type: bool
       returned: always
     rights:
-      description: V(administrator), V(none), or V(unknown) if the host does not return it.
+      description: Rights of the connection user, which are V(administrator), V(none), or V(unknown) if the host does
+        not report them.
       type: str
       returned: for a server
     services:
@@ -109,20 +110,20 @@ facts:
       type: dict
       returned: for a server
     processes:
-      description: Image names of the processes, each once; null if unknown.
+      description: Image names of the processes, without duplicates, or null if unknown.
       type: list
       elements: str
       returned: always
     domain:
-      description: Full name of the domain; null if unknown.
+      description: DNS name of the domain, or null if unknown.
       type: str
       returned: for a domain controller
     connector:
-      description: Whether Active Directory Connector is installed; null if unknown.
+      description: Whether Active Directory Connector is installed, or null if unknown.
       type: bool
       returned: for a domain controller
     packages:
-      description: Path of each package that lies on a share of this host, with its C(size) and C(sha256), or null.
+      description: Path of each package that is stored on a share of this host, with its C(size) and C(sha256), or null.
       type: dict
       returned: always
     drives:
@@ -131,21 +132,22 @@ facts:
       type: dict
       returned: for a server
     pending_restart:
-      description: Signs of a pending restart; empty for none.
+      description: Signs of a pending restart. Empty if there are none.
       type: list
       elements: str
       returned: for a server
     waiting_files:
-      description: The first files that Windows replaces or deletes at its next start, in words; null if unknown.
+      description: The first few files that Windows will replace or delete at the next restart, as text, or null if
+        unknown.
       type: list
       elements: str
       returned: for a server
     account:
-      description: User of the connection; null without a password, with which no setup could log on.
+      description: The connection user. Null if there is no password, because Setup could not log on without one.
       type: str
       returned: always
     administrators:
-      description: Direct members of the local administrators; null if unknown.
+      description: Direct members of the local Administrators group, or null if unknown.
       type: list
       elements: str
       returned: for a server
@@ -154,47 +156,46 @@ facts:
       type: int
       returned: for a server
     language:
-      description: Language of Windows as a number of the registry, V(0409) for English.
+      description: The Windows language ID from the registry, such as V(0409) for English.
       type: str
       returned: for a server
     databases:
-      description: Files of the databases of Exchange 5.5, as its registry names them; null on other servers.
+      description: The Exchange 5.5 database files listed in the registry, or null on other servers.
       type: list
       elements: str
       returned: for a server
     application_server:
-      description: Whether Windows is an application server of Terminal Services; null if unknown.
+      description: Whether Terminal Services is in application server mode, or null if unknown.
       type: bool
       returned: for a server
     install_path:
-      description: Folder of Exchange.
+      description: The Exchange installation folder.
       type: str
       returned: for a server
     quorum:
-      description: C(resource) is the quorum in the cluster's registry; null if the host is not a running node.
+      description: C(resource) is the quorum in the cluster's registry, or null if the host is not a running node.
       type: dict
       returned: for a server
     web_certificates:
       description:
-        - Thumbprints of the certificates with which IIS serves Exchange 2013 and later, at the ports 443 and 444; null
-          if unknown.
+        - Thumbprints of the IIS certificates for Exchange 2013 and later on ports 443 and 444, or null if unknown.
       type: list
       elements: str
       returned: for a server
     lost_web_certificates:
       description:
-        - Bindings of IIS at the ports 443 and 444 whose certificate or private key is missing on the server, such as
-          V(0.0.0.0:444); null if unknown.
+        - IIS bindings on ports 443 and 444 whose certificate or private key is missing, such as V(0.0.0.0:444), or null
+          if unknown.
       type: list
       elements: str
       returned: for a server
     keeps_no_passwords:
-      description: Whether a policy prevents the host from storing passwords, which a scheduled task with an account
-        needs.
+      description: Whether a policy prevents the host from storing passwords. A scheduled task that runs under an
+        account needs a stored password.
       type: bool
       returned: for a server
     problems:
-      description: Unknown data, with the reason.
+      description: Facts that could not be read, each with the reason.
       type: dict
       returned: always
   sample:

@@ -12,13 +12,12 @@ module: server_check
 short_description: Check whether a server is as healthy after its update as before
 version_added: 1.0.0
 description:
-  - Checks everything that an administrator checks before updating the next server. For Exchange 2013 and later, this is
-    what clients reach over the web, whether the databases are mounted, the copies of databases, the component states,
-    the health sets, and the errors in the event logs. For earlier versions and Edge Transport servers, it is the errors
-    in the event logs.
-  - With the result of an earlier task, it waits until the server is as healthy as then. Earlier problems are reported,
-    but not waited for.
-  - Data that cannot be read is unknown, and does not make the task fail.
+  - Runs the checks that an administrator would run before updating the next server. On Exchange 2013 and later, they
+    cover client access over the web, mounted databases, database copies, component states, health sets, and event log
+    errors. On earlier versions and Edge Transport servers, they cover only event log errors.
+  - With the result of an earlier task as a baseline, the module waits until the server is as healthy as it was then.
+    Existing problems are reported, but not waited for.
+  - Anything that cannot be read is reported as unknown, and does not fail the task.
 options:
   name:
     description:
@@ -26,38 +25,39 @@ options:
     type: str
   servers:
     description:
-      - Servers with a remote shell, by the names in their certificates and tickets. The checked server itself is used
-        last. Without any, only the event logs are checked.
+      - Servers to use for remote PowerShell, by the names in their certificates and Kerberos tickets. The server being
+        checked is tried last. Without any, only the event logs are checked.
     type: list
     elements: str
     required: false
     default: []
   web_port:
     description:
-      - Port on which the server accepts clients by TLS. With V(0) it is not tested.
+      - TLS port for client connections. With V(0), client access is not tested.
       - By default C(mailops_exchange_web_port).
     type: int
     default: 443
   before:
     description:
-      - RV(look) of an earlier task.
+      - The baseline, which is RV(look) from an earlier task.
     type: dict
   services:
     description:
-      - The server's services before its turn, each with RV(ignore:state) and RV(ignore:start_type).
-      - If Windows has restarted by itself since the restart by the run, for instance to finish an update, manual
-        services that were running are started again.
+      - The server's services before its update, each with RV(ignore:state) and RV(ignore:start_type).
+      - If Windows restarted on its own after the planned restart, for example to finish an update, manual services that
+        were running are started again.
     type: dict
     default: {}
   steps:
-    description: The steps of its turn. Services that they have stopped are started in the same way.
+    description: The plan steps of the server's update. Services that these steps stopped are also started again after
+      such a restart.
     type: list
     elements: dict
     default: []
   stop_on:
     description:
-      - Aspects that make the task fail if they are worse than before. For the others it only warns, and waits for five
-        minutes at most.
+      - Aspects that fail the task if they are worse than before. For other aspects, the task waits up to five minutes
+        and only warns.
     type: list
     elements: str
     choices:
@@ -74,22 +74,23 @@ options:
       - components
   remember:
     description:
-      - Whether the server keeps a note of its state. With O(before) the note has the earlier state of everything that
-        has become worse, until it is healthy again. M(mailops.exchange.host_look) returns it as C(unwell.before), for
-        O(before).
-      - Without O(before), everything that is healthy in such a note also counts as healthy in RV(look), whatever its
-        current state.
-      - A note from before an update counts as soon as M(mailops.exchange.update_install) has started the installer.
+      - Whether to save the health baseline in the server's state file. With O(before), the file keeps the earlier state
+        of everything that got worse, until it is healthy again. M(mailops.exchange.host_look) returns this as
+        C(unwell.before), which you can pass to O(before).
+      - Without O(before), anything that is healthy in the saved baseline is also reported as healthy in RV(look),
+        regardless of its current state.
+      - A baseline saved before an update takes effect when M(mailops.exchange.update_install) starts the installer.
     type: bool
     default: false
   own_installer:
     description:
-      - Whether the update is installed by other means than M(mailops.exchange.update_install). The note counts at once.
+      - Whether the update is installed by something other than M(mailops.exchange.update_install). If so, the saved
+        baseline takes effect immediately.
     type: bool
     default: false
   settle_timeout:
     description:
-      - Seconds until everything must be healthy again.
+      - Seconds to wait for the server to become healthy again.
     type: int
     default: 900
 extends_documentation_fragment:
@@ -112,7 +113,7 @@ EXAMPLES = r"""
       - ex1.contoso.example
   register: before
 
-- name: Check that it is as healthy as before
+- name: Check that the server is as healthy as before
   mailops.exchange.server_check:
     servers:
       - ex2.contoso.example
@@ -124,10 +125,12 @@ RETURN = r"""
 ---
 look:
   description:
-    - The problems, and in C(at) their time by the server's clock. C(found) has for each of C(web), C(databases),
-      C(copies), C(components), C(health) and C(events) the problem of each thing, empty for none, and null if unknown,
-      with the reason in C(unknown). C(certificate) is the thumbprint of the one that clients get.
-    - With O(before) also new problems (C(since)), and earlier or possibly earlier ones (C(before)).
+    - The health check results, with the server's time in C(at). C(found) lists the items under C(web), C(databases),
+      C(copies), C(components), C(health) and C(events). Each item has its problem, an empty string if it is healthy, or
+      null if it is unknown, with the reason in C(unknown). C(certificate) is the thumbprint of the certificate
+      presented to clients.
+    - With O(before), the result also lists new problems (C(since)), and problems that existed or may have existed
+      earlier (C(before)).
   returned: success
   type: dict
   sample:
@@ -140,10 +143,10 @@ look:
     unknown: {}
 due:
   description:
-    - Problems that need attention, but do not make the task fail. This includes problems that may have existed before,
-      and another certificate for the clients.
-    - Without O(before), problems since an earlier update after which the server was not as healthy as before.
-  returned: when there is any
+    - Problems that need attention but do not fail the task. These include problems that may have existed before, and a
+      change of the certificate presented to clients.
+    - Without O(before), these are the problems that remain from an earlier update that left the server less healthy.
+  returned: when there are such problems
   type: list
   elements: str
   sample:
@@ -151,7 +154,7 @@ due:
       ex1 is not as well as before its update: the health set OWA is Unhealthy. On EX1: Get-ServerHealth EX1 -HealthSet
       OWA names the monitors.
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: ex1 is as well as before its update.

@@ -9,23 +9,22 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: server_claim
-short_description: "Internal: Claim a server for a run"
+short_description: "Internal: Lock a server for a run"
 version_added: 1.0.0
 description:
-  - Writes or removes a small file on the server (C(C:\Windows\mailops\roll\run.json)) that says which run is working
-    there, from which control node, and since when. Only one run at a time can have it.
-  - Claim all servers that can replace each other with one task, in a loop in the order of their names. After the first
-    server that another run has claimed, the remaining ones are skipped.
-  - The file gets a heartbeat while a task of the same run waits for something on the server. After 20 minutes without
-    one a run counts as dead, and the next one takes its place. On the same control node, the process of the run decides
-    that instead.
-  - A run never takes back a server that another one has taken over. Its tasks fail there.
-  - The claim is no change of the server, so RV(ignore:changed) is always false.
+  - Writes or removes a lock file on the server (C(C:\Windows\mailops\roll\run.json)) that shows which run is working
+    there, from which control node, and since when. Only one run at a time can hold the lock.
+  - Lock all servers that can stand in for each other in one task, with a loop sorted by name. As soon as one is locked
+    by another run, the remaining servers are skipped.
+  - The lock gets a heartbeat while a task of its run is waiting on the server. After 20 minutes without one, the run is
+    considered dead and the next run takes over. On the same control node, the module checks the run's process instead.
+  - A run never reacquires a lock that another run has taken over. Its tasks fail on that server.
+  - The lock does not count as a change, so RV(ignore:changed) is always false.
 options:
   state:
     description:
-      - Whether to claim the server or to release it. V(observed) only reads who has claimed it, and whether it is in
-        maintenance.
+      - Whether to acquire or release the lock. V(observed) only reads who holds the lock, and whether the server is in
+        maintenance mode.
     type: str
     choices:
       - observed
@@ -34,19 +33,19 @@ options:
     default: taken
   maintenance:
     description:
-      - Server that stays in maintenance beyond the end of the run. With O(state=released) the file is also removed if
-        another run has written it for the same server.
-      - Such a file of the same user counts as this run's own, and is left as it is.
+      - Server that stays in maintenance mode after the run ends. With O(state=released), the lock is also removed if
+        another run wrote it for the same server.
+      - If the same user wrote such a lock, it counts as this run's own and is left unchanged.
     type: str
   silent:
     description:
-      - Whether the run may send no heartbeat for up to four hours, until its next task that claims the server. Set this
-        before long tasks that do not belong to this collection.
+      - Whether the run may go without a heartbeat for up to four hours, until it next locks the server. Set this before
+        long-running tasks from outside this collection.
     type: bool
     default: false
   take_over:
     description:
-      - Name of a run that has certainly ended, as in RV(other).
+      - Name of a run that is known to have ended, as in RV(other).
       - By default C(mailops_exchange_take_over).
     type: str
 extends_documentation_fragment:
@@ -64,7 +63,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Claim the members for this run
+- name: Lock the members for this run
   mailops.exchange.server_claim:
   loop:
     - ex1
@@ -73,7 +72,7 @@ EXAMPLES = r"""
   register: claimed
   run_once: true
 
-- name: Release a member for other runs
+- name: Release the lock on a member
   mailops.exchange.server_claim:
     state: released
 """
@@ -81,14 +80,14 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: Name of the run that is working there, in a sentence.
+  description: A sentence that names the run that holds the lock.
   returned: always
   type: str
   sample: This run is at work there.
 other:
   description:
-    - Another run that is working on the server, as C(at_work) of M(mailops.exchange.host_look), or null. If there is
-      one, nothing was changed.
+    - Another run that holds the lock, in the format of C(at_work) from M(mailops.exchange.host_look), or null. If there
+      is one, nothing was changed.
   returned: success
   type: dict
   sample:
@@ -100,7 +99,7 @@ other:
     words: rossi is at work by a run on ctl1, since 22:14 UTC
     over: false
 maintenance:
-  description: Null, or how far a run has put the server into maintenance, as M(mailops.exchange.host_look) returns it.
+  description: Null, or the progress of maintenance mode on the server, as returned by M(mailops.exchange.host_look).
   returned: with O(state=observed)
   type: dict
   sample:
@@ -109,8 +108,8 @@ maintenance:
     policy:
     since: 1797373000.0
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample: []

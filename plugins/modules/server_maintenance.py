@@ -9,32 +9,36 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: server_maintenance
-short_description: Put a server of Exchange 2013 or later into maintenance, or return it to service
+short_description: Put a server with Exchange 2013 or later into maintenance mode, or take it out
 version_added: 1.0.0
 description:
-  - For any work on a server. V(entered) drains and restarts transport, moves the queues to other servers or waits for
-    them, and then takes all components offline, as Microsoft requires before an update.
-  - A member of a database availability group first moves its databases away and is blocked for others. Its cluster node
-    is paused, and the role of the primary active manager moves to another member. The task refuses if another member is
-    away, if the group would lose its majority, or if a database would lose its last healthy copy.
-  - On an Edge Transport server, transport is paused, so that it accepts no new mail and delivers its queues, which the
-    task waits for. This needs no cmdlets.
-  - A computer with only the management tools has no users. There V(entered) changes nothing and reports this, and
-    V(left) starts services that an installer has left stopped.
-  - Databases without a copy elsewhere stay mounted. Their users are offline until the server returns to service.
-  - The original state is noted on the server, in C(C:\Windows\mailops\roll\server.json). V(left) restores it, also
-    in another run from another control node, but keeps what others have requested. It also reactivates components that
-    an interrupted setup has left offline, and waits until the services run and the copies of databases have caught up.
-  - A server that is already out of service is read again, and anything that has returned to it is moved away again.
-  - Exchange's cmdlets run on one of O(servers), and on the server itself only if no other responds. Services and the
-    cluster node are managed over the connection to the host.
-  - It refuses a server that another administrator has put into maintenance.
+  - Use this module for any maintenance on a server. V(entered) drains and restarts transport, redirects the queues to
+    other servers or waits for them to empty, and then takes all components offline, as Microsoft requires before an
+    update.
+  - On a member of a database availability group (DAG), the module first switches over the active databases and blocks
+    activation. It pauses the cluster node and moves the Primary Active Manager role to another member. The task fails
+    if another member is unavailable, if the DAG would lose quorum, or if a database would lose its last healthy copy.
+  - On an Edge Transport server, the module pauses transport so that it accepts no new mail, and waits for the queues to
+    drain. This requires no cmdlets.
+  - A computer with only the management tools has no users. On such a computer, V(entered) changes nothing and says so,
+    and V(left) starts services that an installer left stopped.
+  - Databases without another copy stay mounted. Their users are offline until the server is taken out of maintenance
+    mode.
+  - The original state is saved on the server, in C(C:\Windows\mailops\roll\server.json). V(left) restores it, even in a
+    different run or from a different control node, and keeps component states set by other requesters. It also
+    reactivates components that an interrupted Setup left offline, and waits until the services are running and the
+    database copies have caught up.
+  - If the server is already in maintenance mode, the module checks it again and moves off anything that has moved back
+    to it.
+  - The Exchange cmdlets run on one of O(servers), and on the server itself only if no other server responds. Services
+    and the cluster node are managed over the connection to the host.
+  - The task fails if another administrator has put the server into maintenance mode.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   state:
     description:
-      - V(entered) takes the server out of service, V(left) returns it to service.
+      - V(entered) puts the server into maintenance mode. V(left) takes it out of maintenance mode.
     type: str
     required: true
     choices:
@@ -42,43 +46,43 @@ options:
       - left
   name:
     description:
-      - Name of the server in Exchange. By default the computer's own.
+      - Name of the server in Exchange. Defaults to the computer name.
     type: str
   snap_in:
     description:
-      - With O(state=left), on the only server of an organisation whose IIS does not work, run the cmdlets by Exchange's
-        snap-in. It is loaded only if the server does not respond otherwise, and only returns the server to service and
-        mounts its databases.
+      - Whether O(state=left) may use the Exchange snap-in when IIS is not working on the only server in the
+        organization. The snap-in is loaded only if the server does not respond otherwise, and is used only to end
+        maintenance mode and mount the databases.
       - Microsoft warns that this "is not supported and may result in irreparable damage to your Exchange deployment"
         (U(https://learn.microsoft.com/exchange/release-notes-for-exchange-2013-exchange-2013-help)).
       - By default C(mailops_exchange_snap_in).
     type: bool
   hand_to:
     description:
-      - Full names of Mailbox servers. The first one that can takes over the waiting messages of this server. Without
-        any, and if it does not accept all in time, the messages wait on the server's disk until it returns to service.
-        By default the other members of its database availability group, those of its site first.
+      - FQDNs of Mailbox servers to redirect queued messages to. The first available one is used. If there is none, or
+        it does not accept all messages in time, they stay on disk until maintenance mode ends. Defaults to the other
+        DAG members, starting with those in the same site.
     type: list
     elements: str
     default: []
   copies_left:
     description:
-      - How many usable copies of each database must remain on other members. By default
-        C(mailops_exchange_copies_left), without it one if the database has two copies, and two if it has more. With
-        V(0) databases without a copy elsewhere may be offline.
+      - Number of usable copies of each database that must remain on other members. By default
+        C(mailops_exchange_copies_left), or else one for a database with two copies, and two for a database with more.
+        With V(0), databases without another copy may go offline.
     type: int
   dead_members:
     description:
-      - Computer names of members of its group that will not return. While their cluster node is down, they do not
-        prevent the maintenance of this one, as long as the cluster reports that it keeps its majority.
+      - Computer names of DAG members that are permanently offline. While their cluster node is down, they do not block
+        maintenance mode on this server, as long as the cluster reports that it keeps quorum.
       - By default C(mailops_exchange_dead_members).
     type: list
     elements: str
     default: []
   at_once:
     description:
-      - Computer names of members of its group that are out of service at the same time. They count as away even while
-        they are still in service, and one more vote may be lost.
+      - Computer names of DAG members that go into maintenance mode at the same time. They count as unavailable even
+        while they are still in service, and the DAG must be able to lose one more vote.
     type: list
     elements: str
     default: []
@@ -89,34 +93,33 @@ options:
     default: true
   copies_timeout:
     description:
-      - Seconds for the copies of databases to catch up, with O(state=left). They must copy and replay what was written
-        in the meantime. With Exchange 2013 and 2016 their content indexes must be complete, too.
-      - The task does not wait for problems that need an administrator, such as a content index that has failed for 15
-        minutes.
+      - Seconds to wait for the database copies to catch up, with O(state=left). They must copy and replay the logs
+        written in the meantime. On Exchange 2013 and 2016, their content indexes must also be complete.
+      - The task does not wait for problems that need an administrator, such as a content index that has been in a
+        failed state for 15 minutes.
     type: int
     default: 3600
   queue_timeout:
     description:
-      - Seconds to wait for the queues of an Edge Transport server to become empty, with O(state=entered). Remaining
-        messages stay on its disk until it returns to service.
+      - Seconds to wait for the queues of an Edge Transport server to drain, with O(state=entered). Remaining messages
+        stay on its disk until maintenance mode ends.
       - By default C(mailops_exchange_queue_timeout).
     type: int
   databases:
     description:
-      - Whether the databases that a member has moved away become active there again once it is healthy, with
-        O(state=left).
+      - Whether the databases that were switched over fail back to the member once it is healthy, with O(state=left).
     type: bool
     default: true
   retry:
     description:
-      - With O(state=left), whether to retry services and databases that did not return when the maintenance ended
-        earlier. They are noted on the server until it is healthy.
+      - Whether O(state=left) retries services and databases that did not come back when maintenance mode ended earlier.
+        The state file lists them until the server is healthy.
     type: bool
     default: true
   tell_only:
     description:
-      - Aspects that only cause a warning with O(state=left) if they are not restored, which can be mounted databases,
-        and copies that have to catch up.
+      - Aspects that only cause a warning if O(state=left) cannot restore them. This can apply to mounting databases and
+        to copies catching up.
     type: list
     elements: str
     choices:
@@ -125,7 +128,7 @@ options:
     default: []
   timeout:
     description:
-      - Seconds for each cmdlet, for the queues to become empty, and for the services to run.
+      - Seconds to wait for each cmdlet, for the queues to drain, and for the services to start.
     type: int
     default: 600
 extends_documentation_fragment:
@@ -142,7 +145,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Take the server out of service
+- name: Put the server into maintenance mode
   mailops.exchange.server_maintenance:
     state: entered
     servers:
@@ -153,7 +156,7 @@ EXAMPLES = r"""
     user: exadmin@CONTOSO.EXAMPLE
     password: "{{ vault_exadmin_password }}"
 
-- name: Return it to service
+- name: Take the server out of maintenance mode
   mailops.exchange.server_maintenance:
     state: left
     servers:
@@ -166,24 +169,24 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: EX1 is out of service.
 before:
-  description: Whether the server was C(serving).
+  description: Whether the server was in service (C(serving)) before the task.
   returned: when the server was read
   type: dict
   sample:
     serving: true
 after:
-  description: Whether it is C(serving) now; in check mode, whether it would be.
+  description: Whether the server is in service (C(serving)) after the task. In check mode, this is a prediction.
   returned: when the server was read
   type: dict
   sample:
     serving: false
 by_hand:
-  description: Commands that end the maintenance without this collection, in their order.
+  description: Commands to end maintenance mode manually, in order.
   returned: with O(state=entered), except for Edge Transport
   type: list
   elements: str
@@ -191,25 +194,25 @@ by_hand:
   sample:
     - Set-ServerComponentState EX1 -Component ServerWideOffline -Requester Maintenance -State Active
 messages_left:
-  description: Messages that still wait on the server, for a Mailbox server only those for others of the organisation;
-    null if unknown.
+  description: Number of messages still queued on the server, or null if unknown. On a Mailbox server, only messages for
+    other servers in the organization are counted.
   returned: with O(state=entered)
   type: int
   sample: 0
 switched:
   description:
-    - Times when all components of the server were offline, and when they were active again. In between, its users were
-      without service. Before and afterwards its transport was drained and restarted, and mail waited.
-  returned: when that has changed, not on an Edge Transport server
+    - When all server components went offline, and when they were active again. The time in between is user downtime.
+      Before and after it, mail was queued while transport was drained and restarted.
+  returned: when the component state changed, except on an Edge Transport server
   type: str
   sample: "2026-11-22T22:31:07Z"
 due:
   description:
-    - Manual work, for the change record.
-    - With O(state=entered) backups that were running at that moment.
-    - With O(state=left) files of Exchange in which a setup has replaced custom settings, if no run was there when it
-      ended.
-  returned: when there is any
+    - Follow-up tasks for the change record.
+    - With O(state=entered), these are the backups that were running at the time.
+    - With O(state=left), these are the Exchange files in which Setup overwrote custom settings, if no run was active
+      when Setup finished.
+  returned: when there are such problems
   type: list
   elements: str
   sample:
@@ -218,7 +221,7 @@ due:
       appSettings/QueueDatabasePath. Write into the new file what is still wanted. As it was before:
       C:\Windows\mailops\configuration\15.2.1544.25\Bin\EdgeTransport.exe.config.
 lifted:
-  description: Components that a setup had left offline and that are active again.
+  description: Components that Setup had left offline and that were reactivated.
   returned: with O(state=left)
   type: list
   elements: str
@@ -226,7 +229,7 @@ lifted:
     - Monitoring
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 2
@@ -238,8 +241,8 @@ step:
     unpredictable: false
     reason: Users are served by the others of the set, or by nobody, while the front-end is updated.
 rule:
-  description: Name of the rule that keeps the server in service, the first of several.
-  returned: on failure, where the rest of its availability group cannot do without it
+  description: Name of the rule that blocks maintenance mode. If several rules apply, this is the first.
+  returned: on failure, when the DAG cannot spare the server
   type: str
   sample: quorum
 progress:

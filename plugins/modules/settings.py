@@ -9,19 +9,19 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: settings
-short_description: "Internal: Find all mistakes in the settings of a run before it begins"
+short_description: "Internal: Validate the settings before a run starts"
 version_added: 1.0.0
 description:
-  - Checks every variable that begins with C(mailops_exchange_), wherever it was set (inventory, C(-e), a survey), for
-    all hosts of a run at once, and fails with all mistakes in one message.
-  - For an unknown name it suggests a similar one, for an invalid value the expected one, both with the place of the
-    variable if Ansible knows it.
+  - Validates every variable that starts with C(mailops_exchange_) for all hosts in the run, wherever it was set
+    (inventory, C(-e) or a survey). The task fails with all errors in one message.
+  - The message suggests a similar name for an unknown one, and gives the expected value for an invalid one. It also
+    says where the variable was set, if Ansible knows.
   - A blank value counts as not set. C(ansible-doc -t role mailops.exchange.exchange_roll) lists all settings.
   - Nothing is sent to any host.
 options:
   hosts:
     description:
-      - Names of the hosts of the run. Its updates are those of the first one.
+      - Names of the hosts in the run. The updates are taken from the first host.
     type: list
     elements: str
     required: true
@@ -58,13 +58,13 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence; all mistakes if there are any.
+  description: A one-sentence summary of the result, or all errors if there are any.
   returned: always
   type: str
   sample: >-
     mailops_exchange_canery is not known (/srv/mail/inventory.yml, line 12). Did you mean mailops_exchange_canary?
 problems:
-  description: The mistakes, each with C(host) (empty if it concerns no single one), C(what) and C(remedy).
+  description: The errors, each with C(host) (empty if it is not specific to one host), C(what) and C(remedy).
   returned: on failure
   type: list
   elements: dict
@@ -73,7 +73,7 @@ problems:
       what: mailops_exchange_home is 'west' (/srv/mail/inventory.yml, line 14)
       remedy: It must be preferred, as_found or stay.
 refused:
-  description: Whether the run is refused.
+  description: Whether the run is blocked.
   returned: on failure
   type: bool
   sample: true

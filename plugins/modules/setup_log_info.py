@@ -9,17 +9,17 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: setup_log_info
-short_description: Explain why the setup of Exchange 2013 or later stopped
+short_description: Explain why Setup of Exchange 2013 or later failed
 version_added: 1.0.0
 description:
-  - Reads the last run of Exchange's setup on a server from C(ExchangeSetup.log), and reports its result and progress,
-    and the remedy for each known cause.
-  - Setup always writes in English. Only the relevant lines are read.
-  - The task succeeds even if setup has failed. It changes nothing on the server.
+  - Reads the most recent Exchange Setup run from C(ExchangeSetup.log) on a server, and reports its result, its
+    progress, and the remedy for each known error.
+  - Setup always logs in English. Only the relevant lines are read.
+  - The task succeeds even if Setup failed. It changes nothing on the server.
 options:
   path:
     description:
-      - The log on the server, or a copy of one that was put there.
+      - Path of the Setup log, or of a copy of it, on the server.
     type: str
     default: C:\ExchangeSetupLogs\ExchangeSetup.log
 extends_documentation_fragment:
@@ -37,7 +37,7 @@ EXAMPLES = r"""
   mailops.exchange.setup_log_info:
   register: found
 
-- name: Show the causes, each with what to do
+- name: Show each cause with its remedy
   ansible.builtin.debug:
     var: found.troubles
 """
@@ -45,16 +45,16 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 setup:
-  description: The last run of setup; null without a log.
+  description: The most recent Setup run, or null if there is no log.
   returned: success
   type: dict
   contains:
     product:
-      description: The product to install.
+      description: The product being installed.
       type: str
       returned: always
     version:
-      description: Build of the medium.
+      description: Build of the installation media.
       type: str
       returned: always
     from_version:
@@ -62,56 +62,56 @@ setup:
       type: str
       returned: always
     task:
-      description: V(upgrade), V(install), V(uninstall), or what was prepared, such as V(preparead).
+      description: The Setup action, which is V(upgrade), V(install), V(uninstall), or a preparation such as
+        V(preparead).
       type: str
       returned: always
     begun:
-      description: When it began, according to the log, which has no time zone.
+      description: When Setup started, according to the log, which has no time zone.
       type: str
       returned: always
     last:
-      description: Time of its last message, likewise.
+      description: Time of the last log entry, without a time zone.
       type: str
       returned: always
     result:
-      description: >-
-        V(succeeded), V(prerequisites) (stopped by its checks, the server is unchanged), V(broken_off) (in the middle),
-        or V(unfinished) (it runs, or was killed).
+      description: The result, which is V(succeeded), V(prerequisites) (the readiness checks failed, and the server is
+        unchanged), V(broken_off) (Setup failed partway), or V(unfinished) (Setup is still running or was killed).
       type: str
       returned: always
     at:
-      description: The component that setup has reached.
+      description: The component that Setup reached.
       type: str
       returned: always
     role:
-      description: The role of that component, if setup names it.
+      description: The role of the component that Setup reached, if the log names it.
       type: str
       returned: always
     step:
-      description: The failed step, by setup's own name, which stays the same from one release to the next.
+      description: Setup's own name for the failed step, which stays the same across releases.
       type: str
       returned: always
     exit_code:
-      description: Exit code; null if setup has not ended. The graphical setup also ends with 0 after an error.
+      description: Exit code, or null if Setup has not ended. The Setup wizard exits with 0 even after an error.
       type: int
       returned: always
     rules:
-      description: The failed prerequisites, by setup's names.
+      description: Setup's rule names for the failed prerequisites.
       type: list
       elements: str
       returned: always
     required:
-      description: The same in setup's words.
+      description: Setup's messages for the failed prerequisites.
       type: list
       elements: str
       returned: always
     errors:
-      description: The errors, each once.
+      description: The errors, without duplicates.
       type: list
       elements: str
       returned: always
     warnings:
-      description: The warnings, each once. Some setups stop with nothing else.
+      description: The warnings, without duplicates. Setup sometimes stops with only a warning.
       type: list
       elements: str
       returned: always
@@ -133,8 +133,7 @@ setup:
       - Cannot start service MSExchangeServiceHost on computer '.'.
     warnings: []
 troubles:
-  description: >-
-    The recognised causes, the most certain first. Unknown errors have the C(id) V(unknown).
+  description: The identified causes, most likely first. Unknown errors have the C(id) V(unknown).
   returned: success
   type: list
   elements: dict
@@ -152,11 +151,11 @@ troubles:
       type: str
       returned: always
     evidence:
-      description: Evidence for it, in setup's words.
+      description: The Setup messages that point to this cause.
       type: str
       returned: always
     source:
-      description: Source of this knowledge, and how certain it is.
+      description: Source of the explanation, and how reliable it is.
       type: str
       returned: always
   sample:
@@ -166,14 +165,13 @@ troubles:
       evidence: Cannot start service MSExchangeServiceHost on computer '.'.
       source: "V: logs"
 way_on:
-  description: >-
-    How to continue - with the same setup, the graphical one, or a recovery of the server; empty if setup has
+  description: How to continue, which is to rerun Setup, use the Setup wizard, or recover the server. Empty if Setup
     completed.
   returned: success
   type: str
   sample: "Setup has changed nothing. Remove the cause, then run it again."
 msg:
-  description: The same in a few sentences.
+  description: A summary of the result in a few sentences.
   returned: always
   type: str
   sample: "The setup of Exchange Server 2019 15.2.1748.10 (upgrade, begun 12/13/2026 22:04:31) broke off."

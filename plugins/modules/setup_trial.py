@@ -9,34 +9,35 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: setup_trial
-short_description: "Internal: Test on a host what the installers of its updates will need"
+short_description: "Internal: Test the installer prerequisites on a host"
 version_added: 1.0.0
 description:
-  - Tests the logon of the setup account, by a scheduled task that does nothing and is removed at once (over
-    P(mailops.exchange.rpc#connection) by a service). The result shows whether the task had administrator rights.
-  - Reads packages on a share from the host itself, with the SHA-256 or the size from the catalogue, and tests whether
-    the control node can copy its own files to the host.
-  - If a host has refused the password of an account, it is not tested on others, because that would lock the account.
-  - If no installer has to run, or an earlier run has begun work on the host, nothing is tested. Nothing stays on the
-    host.
+  - Tests the logon of the Setup account with an empty scheduled task that is removed immediately, or with a service
+    over P(mailops.exchange.rpc#connection). The result shows whether it had administrator rights.
+  - Has the host read the packages on a share, for comparison with the SHA-256 or size in the catalogue, and tests
+    whether the control node can copy its own files to the host.
+  - If one host rejects an account's password, it is not tested on other hosts, to avoid locking out the account.
+  - Nothing is tested if no installer has to run, or if an earlier run has started work on the host. Nothing is left on
+    the host.
 options:
   updates:
     description:
-      - Keys of the updates to install, in their order.
+      - Keys of the updates to install, in order.
     type: list
     elements: str
     required: true
   verify:
     description:
-      - How packages are verified. V(hash) uses SHA-256, V(size) the number of bytes. By default as in the catalogue.
+      - How packages are verified. V(hash) uses the SHA-256, and V(size) uses the size. Defaults to the method in the
+        catalogue.
     type: str
     choices:
       - hash
       - size
   copy_medium:
     description:
-      - Whether the host gets its own copy of a cumulative update's medium. Otherwise the setup account must be able to
-        read the medium on its share.
+      - Whether the installation media of a cumulative update is copied to the host. Otherwise the Setup account must be
+        able to read it on the share.
       - By default C(mailops_exchange_copy_medium).
     type: bool
     default: false
@@ -47,7 +48,7 @@ options:
     required: true
   account:
     description:
-      - Account that runs setup. By default C(mailops_exchange_setup_user), without it that of the connection.
+      - Account that runs Setup. By default C(mailops_exchange_setup_user), or else the connection account.
     type: str
   password:
     description:
@@ -56,12 +57,12 @@ options:
     type: str
   try_account:
     description:
-      - Whether the account is tested. Set V(false) for one that the domain has already refused.
+      - Whether to test the account. Set it to V(false) if the domain has already rejected the account.
     type: bool
     default: true
   share_user:
     description:
-      - Account that may read the share. By default C(mailops_exchange_share_user), or else the accounts that
+      - Account that can read the share. By default C(mailops_exchange_share_user), or else the accounts that
         M(mailops.exchange.update_package) tries.
     type: str
   share_password:
@@ -71,7 +72,7 @@ options:
     type: str
   setup_method:
     description:
-      - Whether a job or an operator runs the setup, as in M(mailops.exchange.preflight).
+      - Whether a job or an operator runs Setup, as in M(mailops.exchange.preflight).
       - By default C(mailops_exchange_setup_method).
     type: str
     choices:
@@ -90,7 +91,7 @@ options:
     default: upgrade
   connector_by_job:
     description:
-      - Whether a job on the host runs the connector's setup.
+      - Whether a job on the host runs the connector's Setup.
     type: bool
     default: false
 extends_documentation_fragment:
@@ -114,7 +115,7 @@ EXAMPLES = r"""
       - packages
   register: looked
 
-- name: Test what its installer will need
+- name: Test the installer prerequisites
   mailops.exchange.setup_trial:
     updates:
       - exchange-2026-10-su
@@ -126,31 +127,31 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: What the installers need was tried.
 tried:
   description:
-    - The results, in the form that M(mailops.exchange.preflight) needs for each host. C(left_out) is the reason why
-      something was not tested.
+    - The results for this host, in the format that M(mailops.exchange.preflight) takes. C(left_out) gives the reason
+      why something was not tested.
   returned: success
   type: dict
   contains:
     account:
       description:
-        - The account, whether its job was an C(administrator), and C(problem) with C(remedy) if its logon was refused.
-          Null if no job needs an account.
+        - The account, whether its job ran as an C(administrator), and C(problem) and C(remedy) if its logon was
+          rejected. Null if no job needs an account.
       type: dict
-      returned: when something was tried
+      returned: when a test was run
     copying:
-      description: Reason why files of the control node cannot be copied; null if none has to be.
+      description: Why files cannot be copied from the control node, or null if none need to be copied.
       type: dict
-      returned: when something was tried
+      returned: when a test was run
     packages:
-      description: Path of each package on a share, in small letters, with C(size) and C(sha256) as the host reads it.
+      description: Path of each package on a share, in lowercase, with C(size) and C(sha256) as the host reads it.
       type: dict
-      returned: when something was tried
+      returned: when a test was run
   sample:
     account:
       name: CONTOSO\exsetup

@@ -9,25 +9,25 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: stale_state
-short_description: "Internal: delete what interrupted runs have left on a server"
+short_description: "Internal: Delete the leftovers of interrupted runs from a server"
 version_added: 1.1.0
 description:
-  - For Exchange 2013 and later. Deletes the scheduled tasks of installers and shells that have ended, because Windows
-    stores a password with each of them.
-  - Deletes the obsolete entries of the state file, such as those of a maintenance that an administrator has ended by
-    hand more than a day ago. Nothing is restored from them.
-  - A server that another run has locked stays as it is.
+  - On Exchange 2013 and later, deletes the scheduled tasks of finished installers and shells, because Windows stores a
+    password with each of them.
+  - Deletes obsolete entries from the state file, for example if an administrator ended maintenance mode manually more
+    than a day ago. Nothing is restored from them.
+  - A server that another run has locked is left unchanged.
 options:
   jobs:
     description:
-      - Keys of the updates whose jobs are deleted with their exit codes, as in C(leftovers.jobs) of
-        M(mailops.exchange.host_look). A job that runs is never deleted.
+      - Keys of the updates whose jobs and exit codes are deleted, as in C(leftovers.jobs) from
+        M(mailops.exchange.host_look). A running job is never deleted.
     type: list
     elements: str
     default: []
   take_over:
     description:
-      - Name of a run that has certainly ended.
+      - Name of a run that is known to have ended.
       - By default C(mailops_exchange_take_over).
     type: str
 extends_documentation_fragment:
@@ -44,7 +44,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Delete what interrupted runs have left
+- name: Delete the leftovers of interrupted runs
   mailops.exchange.stale_state:
     jobs:
       - exchange2019-cu15
@@ -53,19 +53,19 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: What interrupted runs had left is deleted.
 due:
-  description: Follow-up tasks, with the commands for what was not restored.
+  description: Follow-up tasks, with commands for anything that was not restored.
   returned: success
   type: list
   elements: str
   sample: []
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample: []

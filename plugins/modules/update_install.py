@@ -9,37 +9,35 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: update_install
-short_description: Install an update of Exchange on a host, exactly once
+short_description: Install an Exchange update on a host, exactly once
 version_added: 1.0.0
 description:
-  - Runs the setup of an update as an independent job on the host, under the account that Exchange setup needs, or tells
-    an operator at the server what to do. It waits for the end, and decides by exit code, log and version whether setup
-    succeeded.
-  - After an interruption, the next run finds the running or finished job and continues. Setup is never started twice.
-  - It refuses to start while the Cluster service of a node of Exchange 2000 or 2003 or another setup is running, if the
-    package is missing or wrong, or if the update is not for this version of Exchange or Windows.
-  - On a member of a database availability group, the Cluster service runs until the installer itself stops it. Put the
-    member into maintenance first, see M(mailops.exchange.server_maintenance).
-  - If the log of setup reports a file that was in use, this is never a success, whatever the exit code and the registry
-    say. The file is reported, and the update counts as not installed until setup has run again without it.
-  - If setup shows an invisible dialog, the task ends with a timeout. Setup continues, and the next run waits for it
-    again.
-  - The installer of a security update of Exchange 2013 and later disables the services of Exchange, and leaves them
-    disabled if it is interrupted. Their original state is noted on the host. After a failure they are restored and
-    started.
-  - The module never restarts the host, see M(mailops.exchange.host_restart).
+  - Runs Setup for an update as a background job on the host, under the account that Exchange Setup requires, or gives
+    instructions to an operator at the server. The module waits for Setup to finish, and evaluates the exit code, the
+    log and the installed version.
+  - After an interruption, a rerun picks up the running or finished job. Setup is never started twice.
+  - Setup is not started if another Setup is running, if the Cluster service is running on an Exchange 2000 or 2003
+    node, if the package is missing or wrong, or if the update does not apply to this version of Exchange or Windows.
+  - On a member of a database availability group (DAG), the Cluster service runs until the installer stops it. Put the
+    member into maintenance mode first, with M(mailops.exchange.server_maintenance).
+  - If the Setup log reports a file in use, the installation has not succeeded, regardless of the exit code and the
+    registry. The file is reported, and the update counts as not installed until Setup runs again with no file in use.
+  - If Setup is waiting on a hidden dialog box, the task times out. Setup keeps running, and a rerun waits for it again.
+  - A security update for Exchange 2013 and later disables the Exchange services, and leaves them disabled if it is
+    interrupted. The module saves their original state on the host, and restores and starts them after a failure.
+  - The module never restarts the host. Use M(mailops.exchange.host_restart) for that.
 options:
   source:
     description:
-      - The package, as a path of the host or as a UNC path. A path that ends in a backslash is the folder of the file
-        that the catalogue names.
-      - By default C(package.path) of the catalogue.
+      - Path of the package, either local to the host or a UNC path. A path that ends in a backslash is a folder, and
+        the file name is taken from the catalogue.
+      - Defaults to C(package.path) in the catalogue.
     type: str
   verify:
     description:
-      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue, V(size) only its size,
-        for hosts that cannot compute a hash.
-      - By default C(package.verify) of the catalogue.
+      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
+        its size, for hosts that cannot compute a hash.
+      - Defaults to C(package.verify) in the catalogue.
     type: str
     choices:
       - hash
@@ -48,12 +46,12 @@ options:
   state:
     description:
       - V(installed) installs the update if it is missing.
-      - V(cleared) removes the job and its files from the host. The installer's own log, the package and the note of
-        the owners stay.
-      - V(observed) changes nothing, and returns C(node) for the option O(peers) of an installation on another node.
-      - V(proved) changes nothing. It verifies the package, and returns C(proof) for the option O(proof) of the
-        installation. Without WinRM a host cannot compute hashes, so the whole package is read back, which takes
-        minutes. Do this before anything is stopped for the installation.
+      - V(cleared) removes the job and its files from the host. The installer's log, the package and the saved owners
+        are kept.
+      - V(observed) changes nothing. It returns C(node), which you pass to O(peers) when you install on another node.
+      - V(proved) changes nothing. It verifies the package and returns C(proof), which you pass to O(proof) when you
+        install. Without WinRM, a host cannot compute hashes, so the whole package is read back, which takes minutes. Do
+        this before you stop anything for the installation.
     type: str
     choices:
       - installed
@@ -64,9 +62,9 @@ options:
   method:
     description:
       - V(command) runs a command line as O(account).
-      - V(operator) prepares everything for an operator who runs setup at the server, shows what to do, leaves
-        C(WAITING-FOR-OPERATOR.txt) in the folder of the update, and waits for the result.
-      - V(auto) is V(command) if a command line is known, otherwise V(operator).
+      - V(operator) prepares for an operator to run Setup at the server. It shows the instructions, writes
+        C(WAITING-FOR-OPERATOR.txt) to the update's folder, and waits for the result.
+      - V(auto) uses V(command) if a command line is known, and V(operator) otherwise.
       - By default C(mailops_exchange_setup_method).
     type: str
     choices:
@@ -76,51 +74,52 @@ options:
     default: auto
   command:
     description:
-      - Command line for a setup without questions. It overrides the catalogue.
-      - C({package}), C({folder}) and C({log}) are replaced. Write a literal brace twice.
+      - Command line for unattended Setup. It overrides the catalogue.
+      - The placeholders C({package}), C({folder}) and C({log}) are replaced. Double a brace to use it literally.
     type: str
   account:
     description:
-      - Account of the job on the host, C(DOMAIN\name). It must be a local administrator, and before Exchange 2013 also
-        Exchange Full Administrator. The network logon of the session cannot reach Active Directory.
-      - By default C(mailops_exchange_setup_user), without it that of the connection, whose password may be typed
-        (C(-k)).
+      - Account that runs the job on the host, as C(DOMAIN\name). It must be a local administrator and, before Exchange
+        2013, an Exchange Full Administrator. The session's own network logon cannot access Active Directory.
+      - By default C(mailops_exchange_setup_user), or else the connection account, whose password can be entered at the
+        prompt (C(-k)).
     type: str
   password:
     description:
-      - Password of O(account). Since Windows Server 2012 R2 it is sent in an encrypted message. On Server 2003 it is on
-        the command line of C(schtasks), which administrators of the host can see while it runs.
+      - Password of O(account). On Windows Server 2012 R2 and later, it is sent in an encrypted message. On Windows
+        Server 2003, it is passed on the C(schtasks) command line, which administrators of the host can see while the
+        command runs.
       - By default C(mailops_exchange_setup_password).
     type: str
   pages:
     description:
-      - Whether the task ends if the server does not respond for some minutes, so that the next one can page somebody.
-        The installer continues. RV(call) is returned then, and the same task without this option waits again.
+      - Whether the task returns RV(call) and ends if the server does not respond for several minutes, so that the next
+        task can page someone. The installer keeps running. To resume waiting, run the same task without this option.
     type: bool
     default: false
   peers:
     description:
-      - For a node of an Exchange 5.5 cluster, the current state of each other node (C(node) of O(state=observed)).
-      - Nothing is started while another node is installing something, or if that is unknown. A service pack is started
-        only if the node that owns the group of Exchange already has it, or is this one. A hotfix is started only if
-        this node owns the group, and Exchange's resources are offline.
+      - The current state of every other node in an Exchange 5.5 cluster (C(node) from O(state=observed)).
+      - Nothing is started if another node is installing something, or if that is unknown. A service pack is started
+        only if this node owns the Exchange group, or the owner already has the service pack. A hotfix is started only
+        if this node owns the group and the Exchange resources are offline.
     type: list
     elements: dict
     default: []
   proof:
     description:
-      - C(proof) of O(state=proved). If the package has not changed since, it is not read back again.
+      - The C(proof) from O(state=proved). If the package has not changed since, it is not read back again.
     type: dict
   timeout:
     description:
-      - Seconds to wait for the end of setup.
+      - Seconds to wait for Setup to finish.
       - By default C(mailops_exchange_install_timeout).
     type: int
     default: 7200
   database_timeout:
     description:
-      - Seconds to wait while services of Exchange are starting, for example a store that upgrades its databases, which
-        can take hours.
+      - Seconds to wait while Exchange services are starting. An Information Store that is upgrading its databases can
+        take hours.
       - By default C(mailops_exchange_database_timeout).
     type: int
     default: 14400
@@ -143,7 +142,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Install the security update of a server with Subscription Edition
+- name: Install a security update on Exchange Server Subscription Edition
   mailops.exchange.update_install:
     update: exchangese-rtm-kb5128895
     catalogue:
@@ -162,7 +161,7 @@ EXAMPLES = r"""
     timeout: 5400
   register: installed
 
-- name: Restart only if setup asked for it
+- name: Restart only if Setup requires it
   mailops.exchange.host_restart:
     reason: Exchange 2003 service pack 2
     required: "{{ installed.restart_required }}"
@@ -176,28 +175,28 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Exchange Server 2003 Service Pack 2 is installed. A restart is needed.
 restart_required:
   description:
-    - Whether a restart is still needed, because setup or C(restart) of the catalogue requires it, or because an
-      operator ran the setup of a service pack outside of the console session on a server that is not clustered.
-    - Null in check mode if only setup can decide this.
-  returned: success or failure of the installation
+    - Whether a restart is still needed. This is true if Setup or C(restart) in the catalogue requires one, or if an
+      operator ran service pack Setup outside the console session on a nonclustered server.
+    - In check mode, the value is null if it depends on Setup.
+  returned: when the installation succeeds or fails
   type: bool
   sample: true
 boot_time:
   description:
-    - Boot time before the installation, for M(mailops.exchange.host_restart). An installer that restarts the host
-      itself needs no second restart.
-  returned: success or failure of the installation
+    - Boot time before the installation, for M(mailops.exchange.host_restart). It prevents a second restart if the
+      installer restarts the host itself.
+  returned: when the installation succeeds or fails
   type: str
   sample: "20261122101500.500000+060"
 due:
   description: Manual checks, for the change record.
-  returned: where the setup of a service pack has left no log, or that of a cumulative update has replaced settings
+  returned: when a service pack left no log, or a cumulative update overwrote settings
   type: list
   elements: str
   sample:
@@ -205,20 +204,20 @@ due:
       mbx1: the setup of Exchange 5.5 Service Pack 4 has left no log (D:\Exchange Server Setup.log): that it succeeded
       rests on the version alone. Look for errors of it in the Application log.
 proof:
-  description: Value for O(proof); null if the host computes the hash itself right before the package runs.
+  description: Value to pass to O(proof). Null if the host computes the hash itself just before the package runs.
   returned: with O(state=proved)
   type: dict
   contains:
     path:
-      description: The package on the host.
+      description: Path of the package on the host.
       type: str
       returned: always
     sha256:
-      description: Its SHA-256.
+      description: SHA-256 of the package.
       type: str
       returned: always
     stamp:
-      description: Its size, and when it was last written.
+      description: Size and modification time of the package.
       type: str
       returned: always
   sample:
@@ -226,24 +225,24 @@ proof:
     sha256: 5f4dcc3b5aa765d61d8327deb882cf992b95990a9151374abd8ff8c5a7a0fe08
     stamp: 184549376 1027587600.0
 call:
-  description: The call for an operator; null if none is needed.
+  description: The call for an operator, or null if none is needed.
   returned: with O(call=only), or with O(pages=true) if the server does not respond
   type: dict
   contains:
     computer:
-      description: Computer name of the server at which the operator is needed.
+      description: Computer name of the server where the operator is needed.
       type: str
       returned: always
     task:
-      description: Task of the operator, as an infinitive.
+      description: What the operator has to do, as an infinitive phrase.
       type: str
       returned: always
     away:
-      description: What users cannot use until then; empty for nothing.
+      description: What is unavailable to users in the meantime. Empty if users are not affected.
       type: str
       returned: always
     steps:
-      description: Steps of the task.
+      description: The steps that the operator has to perform.
       type: list
       elements: str
       returned: always
@@ -257,16 +256,16 @@ call:
       type: dict
       returned: always
     until:
-      description: End of the wait.
+      description: When the wait ends.
       type: str
       returned: always
     text:
-      description: The whole call, line by line, as the terminal shows it.
+      description: The full text of the call, line by line, as shown on the terminal.
       type: list
       elements: str
       returned: always
     file:
-      description: The file on the host with the call.
+      description: The file on the host that contains the call.
       type: str
       returned: always
   sample:
@@ -275,24 +274,24 @@ call:
     away: There is no mail on EVS1 until this is done.
 exit_code:
   description:
-    - Exit code of setup; null if an operator ran it, or if the update was already installed. If a command failed, the
-      exit code of that command.
-  returned: success or failure of the installation
+    - Exit code of Setup, or null if an operator ran it or the update was already installed. If a command failed, this
+      is the exit code of that command.
+  returned: when the installation succeeds or fails
   type: int
   sample: 3010
 installation:
   description: Progress of the installer's job on the host.
-  returned: success or failure of the installation
+  returned: when the installation succeeds or fails
   type: dict
   contains:
     phase:
       description:
-        - V(none), V(prepared), V(armed), V(running), V(finished) or V(interrupted).
-        - An interrupted installer is never started again by itself.
+        - Phase of the installer, which is V(none), V(prepared), V(armed), V(running), V(finished) or V(interrupted).
+        - An interrupted installer is never restarted automatically.
       type: str
       returned: always
     exit_code:
-      description: Exit code of the installer; null until it has ended.
+      description: Exit code of the installer, or null until it has ended.
       type: int
       returned: always
     restart_pending:
@@ -304,25 +303,25 @@ installation:
     exit_code: 3010
     restart_pending: true
 method:
-  description: How setup was run, V(command) or V(operator).
-  returned: success or failure of the installation
+  description: How Setup was run, V(command) or V(operator).
+  returned: when the installation succeeds or fails
   type: str
   sample: command
 log_lines:
-  description: Last relevant lines of the log of setup.
-  returned: success or failure of the installation
+  description: The last relevant lines of the Setup log.
+  returned: when the installation succeeds or fails
   type: list
   elements: str
   sample:
     - "[21:44:12] Setup has completed successfully"
 problems:
-  description: Problems of the installation.
-  returned: success or failure of the installation
+  description: Problems that occurred during the installation.
+  returned: when the installation succeeds or fails
   type: list
   elements: dict
   contains:
     host:
-      description: The host.
+      description: Name of the host.
       type: str
       returned: always
     what:
@@ -335,12 +334,12 @@ problems:
       returned: always
   sample: []
 node:
-  description: Data of this node for the installation on another one.
+  description: The state of this node, for an installation on another node.
   returned: with O(state=observed)
   type: dict
   contains:
     node:
-      description: Its computer name.
+      description: Computer name of the node.
       type: str
       returned: always
     installing:
@@ -349,11 +348,11 @@ node:
       elements: str
       returned: always
     exchange:
-      description: Its C(product), C(service_pack), C(build) and C(hotfixes).
+      description: The node's C(product), C(service_pack), C(build) and C(hotfixes).
       type: dict
       returned: always
     cluster:
-      description: The cluster as it sees it, as M(mailops.exchange.cluster_info) returns it.
+      description: The cluster as seen from the node, in the format of M(mailops.exchange.cluster_info).
       type: dict
       returned: always
   sample:
@@ -368,22 +367,22 @@ node:
       service: running
 events:
   description:
-    - Times when the group of Exchange 5.5 went offline and came online, for the outages in the change record. Setup of
-      a service pack does both on the node that owns the group.
-  returned: when something happened
+    - When the Exchange 5.5 group went offline and came online, from which the change record calculates downtime.
+      Service pack Setup does both on the node that owns the group.
+  returned: when there were events
   type: list
   elements: dict
   contains:
     virtual_server:
-      description: The group.
+      description: Name of the cluster group.
       type: str
       returned: always
     event:
-      description: V(offline) or V(online).
+      description: Type of event, which is V(offline) or V(online).
       type: str
       returned: always
     at:
-      description: Time in seconds since 1970, by the clock of the session.
+      description: Time of the event in seconds since 1970, by the session's clock.
       type: float
       returned: always
   sample:
@@ -392,15 +391,15 @@ events:
       at: 1795381462.5
 exchange:
   description: Exchange on the host after the task, as M(mailops.exchange.exchange_info) returns it.
-  returned: success or failure of the installation
+  returned: when the installation succeeds or fails
   type: dict
   contains:
     computer_name:
-      description: Name of the computer, in capitals.
+      description: Name of the computer, in uppercase.
       type: str
       returned: always
     domain:
-      description: DNS domain of the computer, in small letters; null if it has none.
+      description: DNS domain of the computer, in lowercase, or null if it has none.
       type: str
       returned: always
     installed:
@@ -408,47 +407,47 @@ exchange:
       type: bool
       returned: always
     product:
-      description: V(5.5), V(2000) or V(2003); null without Exchange.
+      description: The Exchange product, such as V(5.5), V(2000) or V(2003), or null without Exchange.
       type: str
       returned: always
     version:
-      description: V(5.5), V(6.0) or V(6.5); null without Exchange.
+      description: The Exchange version, such as V(5.5), V(6.0) or V(6.5), or null without Exchange.
       type: str
       returned: always
     build:
-      description: Build of Exchange, since Exchange 2013 all four parts; null without Exchange.
+      description: Exchange build, with all four parts for Exchange 2013 and later, or null without Exchange.
       type: raw
       returned: always
     service_pack:
-      description: Service pack of Exchange, 0 for none; null without Exchange.
+      description: Exchange service pack, 0 for none, or null without Exchange.
       type: int
       returned: always
     hotfixes:
-      description: Hotfixes of Exchange for this service pack, and of Windows, as C(KBnnnnnn).
+      description: Exchange hotfixes for this service pack, and Windows hotfixes, as C(KBnnnnnn).
       type: list
       elements: str
       returned: always
     store_version:
-      description: File version of C(store.exe); null without Exchange, or if the host does not return it.
+      description: File version of C(store.exe). Null without Exchange, or if the host does not return it.
       type: str
       returned: always
     earlier_hotfixes:
-      description: Hotfixes for an earlier service pack, which do not count for this one.
+      description: Hotfixes for an earlier service pack, which do not apply to this one.
       type: list
       elements: str
       returned: always
     edition:
-      description: V(small_business), V(conferencing) or null.
+      description: The Exchange edition, which is V(small_business), V(conferencing) or null.
       type: str
       returned: always
     suite_service_pack:
-      description: Service pack of Small Business Server, 0 for none; null if the registry does not have it.
+      description: Small Business Server service pack, 0 for none, or null if it is not in the registry.
       type: int
       returned: always
     os:
       description:
-        - Windows with C(name) (V(nt4), V(2000), V(server2003), to V(server2025); V(workstation) for a client version),
-          C(version), C(build) and C(service_pack).
+        - The Windows version, with C(name), C(version), C(build) and C(service_pack). The name is V(nt4), V(2000),
+          V(server2003) through V(server2025), or V(workstation) for a client version.
       type: dict
       returned: always
     clustered:
@@ -456,15 +455,15 @@ exchange:
       type: bool
       returned: always
     services:
-      description: The services of Exchange, and the Cluster service, each with C(state) and C(start_type).
+      description: The Exchange services and the Cluster service, each with C(state) and C(start_type).
       type: dict
       returned: always
     boot_time:
-      description: When Windows was started, as WMI writes it.
+      description: When Windows last started, in WMI format.
       type: str
       returned: always
     pending_restart:
-      description: Whether Windows, or files of Windows or Exchange, wait for a restart.
+      description: Whether a restart is pending for Windows, or for Windows or Exchange files.
       type: bool
       returned: always
   sample:
@@ -494,7 +493,7 @@ exchange:
     boot_time: "20261122101500.500000+060"
     pending_restart: false
 before:
-  description: The level before the task.
+  description: The version before the task.
   returned: success
   type: dict
   sample:
@@ -503,7 +502,7 @@ before:
     hotfixes:
       - KB831464
 after:
-  description: The level after the task; in check mode, the expected one.
+  description: The version after the task. In check mode, this is the predicted version.
   returned: success
   type: dict
   sample:
@@ -513,19 +512,19 @@ after:
       - KB831464
 output:
   description: Output of a command.
-  returned: on failure of a command
+  returned: when a command fails
   type: str
   sample: "ERROR: The parameter is incorrect."
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,47 +9,48 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: update_package
-short_description: Copy the package of an update to a host, complete and verified
+short_description: Copy an update package to a host and verify it
 version_added: 1.0.0
 description:
-  - Copies the package from a share to the folder of the update on the host, which is named after its key and is below
-    C(mailops) in the folder of Windows. It is copied under a temporary name, verified by size and hash, and then
+  - Copies the package from a share to the update's folder on the host. That folder is named after the update key, under
+    C(mailops) in the Windows folder. The file is copied under a temporary name, verified by size and hash, and then
     renamed.
-  - Nothing is copied if the right file exists. Nothing is installed, so this can run while the server is in service.
-  - The connection to the share is opened with O(share_user), because the session's logon is not valid for a second
-    host, and closed again. Windows Server 2012 R2 and later open it by WMI, with the password in an encrypted message.
-    On Windows Server 2003, or if that fails, C(net use) has it on its command line, which administrators of the host
-    can see while it runs.
+  - Nothing is copied if the correct file is already there. Nothing is installed, so you can run this while the server
+    is in service.
+  - The module connects to the share as O(share_user), because the session's logon is not valid for a second hop, and
+    disconnects afterward. Windows Server 2012 R2 and later connect through WMI, with the password in an encrypted
+    message. On Windows Server 2003, or if WMI fails, the password is passed on the C(net use) command line, which
+    administrators of the host can see while the command runs.
 options:
   source:
     description:
-      - The package, as a path of the host or as a UNC path. A path that ends in a backslash is the folder of the file
-        that the catalogue names.
-      - A path that begins with C(/) is a file of the control node, see O(via). An interrupted copy is resumed, and the
+      - Path of the package, either local to the host or a UNC path. A path that ends in a backslash is a folder, and
+        the file name is taken from the catalogue.
+      - A path that starts with C(/) is a file on the control node (see O(via)). An interrupted copy is resumed, and the
         whole file is read back to verify it.
-      - By default C(package.path) of the catalogue.
+      - Defaults to C(package.path) in the catalogue.
     type: str
   verify:
     description:
-      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue, V(size) only its size,
-        for hosts that cannot compute a hash.
-      - By default C(package.verify) of the catalogue.
+      - How the package is verified on the host. V(hash) compares its SHA-256 with the catalogue. V(size) compares only
+        its size, for hosts that cannot compute a hash.
+      - Defaults to C(package.verify) in the catalogue.
     type: str
     choices:
       - hash
       - size
   copy_medium:
     description:
-      - Whether the host gets its own copy of a cumulative update's medium, which takes 6 GB. Otherwise setup runs from
-        the original place of the medium. An Edge Transport server always gets a copy.
+      - Whether the installation media of a cumulative update (6 GB) is copied to the host. Otherwise Setup runs from
+        its original location. An Edge Transport server always gets a copy.
       - By default C(mailops_exchange_copy_medium).
     type: bool
     default: false
 
   share_user:
     description:
-      - Account that may read the share, C(DOMAIN\name). Without it the host's own access is used, and if that is not
-        enough the account of the connection.
+      - Account that can read the share, as C(DOMAIN\name). Without it, the host's own access is tried first, and then
+        the connection account.
       - By default C(mailops_exchange_share_user).
     type: str
   share_password:
@@ -59,12 +60,12 @@ options:
     type: str
   via:
     description:
-      - How a file of the control node is copied to the host. V(host) uses the connection itself if it can copy
-        (P(mailops.exchange.rpc#connection)), otherwise SMB. V(smb) always uses SMB, for hosts that are managed over
+      - How a file on the control node is copied to the host. V(host) uses the connection if it supports copying
+        (P(mailops.exchange.rpc#connection)), and SMB otherwise. V(smb) always uses SMB, for hosts that are managed over
         WinRM.
-      - A file on a share is copied by the host itself. If the share needs O(share_user) and the connection is
-        P(mailops.exchange.rpc#connection), the control node reads it instead, because the password would otherwise be
-        in a file on the host.
+      - The host copies a file from a share itself. If the share requires O(share_user) and the connection is
+        P(mailops.exchange.rpc#connection), the control node reads the file instead, to keep the password out of files
+        on the host.
     type: str
     choices:
       - host
@@ -72,7 +73,7 @@ options:
     default: host
   timeout:
     description:
-      - Seconds for the copy.
+      - Timeout for the copy, in seconds.
       - By default C(mailops_exchange_copy_timeout).
     type: int
     default: 7200
@@ -92,7 +93,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Copy the security update to a server with Subscription Edition, and verify it
+- name: Copy a security update for Exchange Server Subscription Edition and verify it
   mailops.exchange.update_package:
     update: exchangese-rtm-kb5128895
     catalogue:
@@ -111,7 +112,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: 'The package is C:\Windows\mailops\exchange2003-sp2\E3SP2ENG.EXE.'
@@ -121,27 +122,27 @@ package:
   type: dict
   contains:
     needed:
-      description: Whether it must be copied to the host.
+      description: Whether the package must be copied to the host.
       type: bool
       returned: always
     staged:
-      description: Whether it is at C(path), complete and verified.
+      description: Whether the package is at C(path), complete and verified.
       type: bool
       returned: always
     path:
-      description: Its current or future path; null if the catalogue names no package.
+      description: Current or future path of the package, or null if the catalogue specifies no package.
       type: str
       returned: always
     size:
-      description: Its size in bytes; null if there is no file.
+      description: Size of the package in bytes, or null if there is no file.
       type: int
       returned: always
     sha256:
-      description: Its hash; null if none was computed.
+      description: Hash of the package, or null if none was computed.
       type: str
       returned: always
     problem:
-      description: Reason why it is not staged, C(what) and C(remedy); or null.
+      description: Why the package is not staged, with C(what) and C(remedy), or null.
       type: dict
       returned: always
   sample:
@@ -158,31 +159,31 @@ before:
   sample:
     staged: false
 after:
-  description: The package after the task; in check mode, the expected state.
+  description: The package after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
     staged: true
 exit_code:
   description: Exit code of the command that failed.
-  returned: on failure of a command
+  returned: when a command fails
   type: int
   sample: 5015
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,14 +9,14 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: update_tasks
-short_description: "Internal: Keep track of an update that is a task file"
+short_description: "Internal: Track an update that is installed by a task file"
 version_added: 1.1.0
 description:
-  - The role C(mailops.exchange.update_tasks) calls it with O(step) before the tasks of an update, and with O(after)
-    each time that they have run.
-  - It saves the progress in the state file of the server, so that a rerun repeats interrupted tasks, and no others.
-  - It fails if the tasks ask to run again for the sixth time, or after they have installed nothing but the same KB
-    articles again.
+  - The C(mailops.exchange.update_tasks) role calls this module with O(step) before the update's tasks, and with
+    O(after) each time they have run.
+  - The module saves the progress in the server's state file, so that a rerun repeats only interrupted tasks.
+  - The module fails if the tasks ask to run again for the sixth time, or after they have only reinstalled the same KB
+    articles.
 options:
   after:
     description:
@@ -29,7 +29,7 @@ options:
     default: true
   again:
     description:
-      - Whether the tasks have to run again, after that restart.
+      - Whether the tasks have to run again, after any restart that they need.
     type: bool
     default: false
   articles:
@@ -55,13 +55,13 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Save that the tasks begin
+- name: Record that the tasks are starting
   mailops.exchange.update_tasks:
     update: site-tool
     step: "{{ exchange_roll_step }}"
   register: begun
 
-- name: Save that they have ended, and need no restart
+- name: Record that the tasks have finished and need no restart
   mailops.exchange.update_tasks:
     update: site-tool
     after: "{{ begun.next }}"
@@ -71,7 +71,7 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: The tasks of windows-updates have ended. A restart is needed.
@@ -90,17 +90,17 @@ articles:
   sample:
     - {kb: KB5066782, title: 2025-10 Cumulative Update for Microsoft server operating system version 21H2}
 restart_required:
-  description: Whether a restart has to follow. It is V(null) in check mode.
+  description: Whether a restart is required. The value is V(null) in check mode.
   returned: when the installation has ended
   type: bool
   sample: true
 boot_time:
-  description: The value for the option of M(mailops.exchange.host_restart).
+  description: The boot time to pass to M(mailops.exchange.host_restart).
   returned: when the installation has ended
   type: str
   sample: "20261122101500.500000+060"
 due:
-  description: Follow-up tasks, if an installed article is known to harm Exchange.
+  description: Follow-up tasks, if an installed KB article is known to cause problems for Exchange.
   returned: when the installation has ended
   type: list
   elements: str
@@ -112,7 +112,7 @@ before:
   sample:
     articles: []
 after:
-  description: The state after it, with the number of restarts between the repetitions of the tasks.
+  description: The state after the step, with the number of restarts between repetitions of the tasks.
   returned: when the step has ended
   type: dict
   sample:

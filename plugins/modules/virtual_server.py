@@ -9,38 +9,38 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: virtual_server
-short_description: Upgrade an Exchange virtual server to the level of its node, or bring it online again
+short_description: Upgrade an Exchange virtual server to the version of its node, or bring it back online
 version_added: 1.0.0
 description:
-  - After a service pack on the nodes of a cluster, each virtual server must be upgraded, too, with a menu entry of
-    Cluster Administrator that has no documented command line. An operator does it while the module waits, or a custom
-    command line.
-  - The proof is the version in the directory. Without O(directory) nothing is upgraded. It is empty for an update that
-    upgrades no virtual servers.
-  - All conditions of Microsoft's article 328839 are checked before. The virtual server is on this host, the host is
-    updated, the resources of the group are offline except IP Address, Network Name and Physical Disk, and a Distributed
-    Transaction Coordinator is online. Each unmet condition is reported with its remedy.
-  - Failures that the article describes (error c1037b44, event 1025 of a node that was evicted and added again) are
-    recognised and explained.
-  - Exchange 2000 has no such entry. Its virtual servers upgrade themselves as they come online on an updated node, and
-    O(state=verified) checks that.
-  - With O(state=serving) it brings a virtual server online that a failed turn has left offline, on a node that can run
-    its version.
+  - After a service pack is installed on the cluster nodes, each virtual server must also be upgraded. This takes a menu
+    command in Cluster Administrator that has no documented command line. Either an operator runs it while the module
+    waits, or the module runs your custom command line.
+  - The upgrade is verified by the version in Active Directory, so nothing is upgraded without O(directory). That option
+    is empty for an update that upgrades no virtual servers.
+  - The module first checks all prerequisites in KB 328839. The virtual server must be on this host, the host must be
+    updated, all resources of the group except IP Address, Network Name and Physical Disk must be offline, and a
+    Distributed Transaction Coordinator must be online. Each unmet prerequisite is reported with its remedy.
+  - The module recognizes and explains the failures in that KB article (error c1037b44, and event 1025 on a node that
+    was evicted and added again).
+  - Exchange 2000 has no such menu command. Its virtual servers upgrade themselves when they come online on an updated
+    node, and O(state=verified) checks that they did.
+  - With O(state=serving), the module brings a virtual server that a failed update left offline back online, on a node
+    that can run its version.
 options:
   group:
     description:
-      - Group of the virtual server.
+      - Cluster group of the virtual server.
     type: str
     required: true
   state:
     description:
-      - V(upgraded) upgrades the virtual server to the level of the update.
-      - V(serving) brings it online if necessary. If its version does not fit the node of the task, it first moves to
-        O(fallback_node), or to this node if both are updated.
+      - V(upgraded) upgrades the virtual server to the version of the update.
+      - V(serving) brings the virtual server online if necessary. If its version does not match the task's node, it is
+        first moved to O(fallback_node), or to this node if both are updated.
       - V(verified) changes nothing. It checks that the virtual server is online and, if the update upgrades virtual
-        servers, waits until O(directory) shows its level.
-      - After a service pack, the group of Exchange 5.5 comes online on its current node. After a hotfix, it moves back
-        to O(fallback_node) first, while it is offline.
+        servers, waits until O(directory) shows its new version.
+      - After a service pack, the Exchange 5.5 group comes online on its current node. After a hotfix, it is first moved
+        back to O(fallback_node) while it is offline.
     type: str
     choices:
       - upgraded
@@ -59,19 +59,19 @@ options:
   command:
     description:
       - Custom command line that upgrades a virtual server, for O(method=command).
-      - C({group}), C({network_name}) and C({node}) are replaced. Write a literal brace twice.
+      - The placeholders C({group}), C({network_name}) and C({node}) are replaced. Double a brace to use it literally.
     type: str
   account:
     description:
-      - Account of the job on the host, C(DOMAIN\name). It must be a local administrator and Exchange Full
-        Administrator. The network logon of the session cannot reach Active Directory.
-      - By default C(mailops_exchange_setup_user), without it that of the connection, whose password may be typed
-        (C(-k)).
+      - Account that runs the job on the host, as C(DOMAIN\name). It must be a local administrator and an Exchange Full
+        Administrator. The session's own network logon cannot access Active Directory.
+      - By default C(mailops_exchange_setup_user), or else the connection account, whose password can be entered at the
+        prompt (C(-k)).
     type: str
   password:
     description:
-      - Password of O(account). It is on the command line of C(schtasks), which administrators of the host can see while
-        it runs.
+      - Password of O(account). It is passed on the C(schtasks) command line, which administrators of the host can see
+        while the command runs.
       - By default C(mailops_exchange_setup_password).
     type: str
   fallback_node:
@@ -108,7 +108,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Upgrade the virtual server by an operator
+- name: Have an operator upgrade the virtual server
   mailops.exchange.virtual_server:
     group: EVS1
     update: exchange2003-sp2
@@ -118,7 +118,7 @@ EXAMPLES = r"""
       password: "{{ vault_reader_password }}"
     timeout: 7200
 
-- name: Upgrade it with a custom tool
+- name: Upgrade the virtual server with a custom tool
   mailops.exchange.virtual_server:
     group: EVS1
     update: exchange2003-sp2
@@ -128,7 +128,7 @@ EXAMPLES = r"""
     account: 'CONTOSO\exsetup'
     password: "{{ vault_exsetup_password }}"
 
-- name: Bring it online after a failed turn
+- name: Bring the virtual server online after a failed update
   mailops.exchange.virtual_server:
     group: EVS1
     state: serving
@@ -136,7 +136,7 @@ EXAMPLES = r"""
     directory: "{{ directory }}"
     fallback_node: N1
 
-- name: Check that a virtual server of Exchange 2000 has upgraded itself
+- name: Check that an Exchange 2000 virtual server has upgraded itself
   mailops.exchange.virtual_server:
     group: EVS1
     state: verified
@@ -149,14 +149,14 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: 'The directory shows EVS1 with Version 6.5 (Build 7638.2: Service Pack 2).'
 before:
   description:
-    - The version of the virtual server before the task. With O(state=serving) and O(state=verified), owner and state of
-      its group.
+    - The version of the virtual server before the task. With O(state=serving) and O(state=verified), this is the owner
+      and state of its group.
   returned: success
   type: dict
   sample:
@@ -165,7 +165,7 @@ before:
       build: 7226
 after:
   description:
-    - The same after the task; in check mode, the expected one.
+    - The state after the task. In check mode, this is the predicted state.
   returned: success
   type: dict
   sample:
@@ -173,7 +173,7 @@ after:
       service_pack: 2
       build: 7638
 server:
-  description: Data of the virtual server in the directory after the task.
+  description: The virtual server's entry in Active Directory after the task.
   returned: with O(state=upgraded)
   type: dict
   sample:
@@ -184,7 +184,7 @@ server:
     build: 7638
     front_end: false
 version_shown:
-  description: The version in the directory, in the words of Exchange System Manager.
+  description: The version in Active Directory, as Exchange System Manager shows it.
   returned: with O(state=upgraded), and with O(state=verified) after a service pack
   type: str
   sample: "Version 6.5 (build 7638.2: Service Pack 2)"
@@ -196,21 +196,21 @@ instructions:
   sample:
     - "Upgrade the virtual server EVS1 now:"
 events:
-  description: Events of virtual servers, for the outages in the change record.
-  returned: when something happened
+  description: Virtual server events, from which the change record calculates downtime.
+  returned: when there were events
   type: list
   elements: dict
   contains:
     virtual_server:
-      description: Its group.
+      description: Cluster group of the virtual server.
       type: str
       returned: always
     event:
-      description: V(offline), V(online) or V(moved).
+      description: Type of event, which is V(offline), V(online) or V(moved).
       type: str
       returned: always
     at:
-      description: Time in seconds since 1970, by the clock of the session.
+      description: Time of the event in seconds since 1970, by the session's clock.
       type: float
       returned: always
   sample:
@@ -219,9 +219,8 @@ events:
       at: 1795381462.5
 trouble:
   description:
-    - Known problem that caused the failure, recognised by the event log of the node, exit codes and the output of
-      programs.
-  returned: on failure, where one was recognised
+    - The known error that caused the failure, identified from the node's event log, exit codes and program output.
+  returned: on failure, if a known error was identified
   type: dict
   contains:
     id:
@@ -237,11 +236,11 @@ trouble:
       type: str
       returned: always
     source:
-      description: Source of explanation and remedy, and how certain they are.
+      description: Source of the explanation and the remedy, and how reliable they are.
       type: str
       returned: always
     evidence:
-      description: Evidence for it.
+      description: Evidence for the diagnosis.
       type: list
       elements: str
       returned: always
@@ -253,24 +252,24 @@ trouble:
     evidence:
       - "event 1025 of MSExchangeCluster: Failed to bring the resource online."
 call:
-  description: The call for an operator; null if none is needed.
+  description: The call for an operator, or null if none is needed.
   returned: with O(call=only)
   type: dict
   contains:
     computer:
-      description: Computer name of the server at which the operator is needed.
+      description: Computer name of the server where the operator is needed.
       type: str
       returned: always
     task:
-      description: Task of the operator, as an infinitive.
+      description: What the operator has to do, as an infinitive phrase.
       type: str
       returned: always
     away:
-      description: What users cannot use until then; empty for nothing.
+      description: What is unavailable to users in the meantime. Empty if users are not affected.
       type: str
       returned: always
     steps:
-      description: Steps of the task.
+      description: The steps that the operator has to perform.
       type: list
       elements: str
       returned: always
@@ -284,16 +283,16 @@ call:
       type: dict
       returned: always
     until:
-      description: End of the wait.
+      description: When the wait ends.
       type: str
       returned: always
     text:
-      description: The whole call, line by line, as the terminal shows it.
+      description: The full text of the call, line by line, as shown on the terminal.
       type: list
       elements: str
       returned: always
     file:
-      description: The file on the host with the call.
+      description: The file on the host that contains the call.
       type: str
       returned: always
   sample:
@@ -301,25 +300,25 @@ call:
     task: upgrade the virtual server EVS1
     away: There is no mail on EVS1 until this is done.
 exit_code:
-  description: Exit code of the command; null if there was none.
+  description: Exit code of the command, or null if there was none.
   returned: with O(state=upgraded)
   type: int
   sample: 0
 output:
-  description: Output of that command.
-  returned: on failure of a command
+  description: Output of the failed command.
+  returned: when a command fails
   type: str
   sample: System error 5015 has occurred.
 progress:
-  description: Progress messages of the task until it failed.
-  returned: on failure after a change had begun
+  description: Progress messages up to the failure.
+  returned: on failure, if a change had already started
   type: list
   elements: str
   sample:
     - "waiting for the group EVS1 to be online: 30 s of at most 15 min"
 step:
   description: Keys of O(step) for the change record.
-  returned: when O(step) was given
+  returned: when O(step) is specified
   type: dict
   sample:
     index: 4

@@ -9,25 +9,27 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: web_test
-short_description: Test whether clients reach a server over the web
+short_description: Test client access to a server over the web
 version_added: 1.0.0
 description:
-  - Reads the health page of each client protocol from a server of Exchange 2013 or later, from the control node, as
-    load balancers do. This needs no logon, and the certificate is not checked.
-  - With the result of an earlier task, it waits until all pages that were healthy then are healthy again.
+  - Requests the health check page of each client protocol from a server with Exchange 2013 or later, as a load balancer
+    does. The requests come from the control node and need no logon. The certificate is not validated.
+  - With the result of an earlier task as a baseline, the module waits until all pages that were healthy then are
+    healthy again.
 options:
   port:
     description:
-      - Port on which the server accepts clients by TLS.
+      - TLS port for client connections.
     type: int
     default: 443
   before:
     description:
-      - RV(pages) of an earlier task. Pages that were not healthy then are not waited for.
+      - The baseline, which is RV(pages) from an earlier task. The module does not wait for pages that were already
+        unhealthy.
     type: dict
   failure:
     description:
-      - Whether the task fails if clients do not reach the same pages as before, or only warns.
+      - Whether the task fails or only warns if clients cannot reach the same pages as before.
     type: str
     choices:
       - stop
@@ -35,7 +37,7 @@ options:
     default: stop
   timeout:
     description:
-      - Seconds until everything must be healthy again.
+      - Seconds to wait for the server to become healthy again.
     type: int
     default: 900
 extends_documentation_fragment:
@@ -50,11 +52,11 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Test what clients reach
+- name: Test client access
   mailops.exchange.web_test:
   register: before
 
-- name: Check that clients reach it again
+- name: Check that client access works again
   mailops.exchange.web_test:
     before: "{{ before.pages }}"
 """
@@ -62,14 +64,14 @@ EXAMPLES = r"""
 RETURN = r"""
 ---
 pages:
-  description: Folder of each page, with its problem, or an empty text if it is healthy.
+  description: The problem of each page, by virtual directory. The value is an empty string for a healthy page.
   returned: success
   type: dict
   sample:
     owa: ''
     ews: 503 Service Unavailable
 msg:
-  description: The result, in a sentence.
+  description: A one-sentence summary of the result.
   returned: always
   type: str
   sample: Clients reach Outlook on the web, Autodiscover on ex1, as before.
