@@ -4,7 +4,8 @@
 """Update the rows of settings in the guides from the argument specs of the role exchange_roll.
 
 Run it from the root of the checkout after the specs have changed: ``.venv/bin/python tests/utils/settings_table.py``.
-The pages decide in which table a setting is, and at which position.
+The pages decide where a setting is listed. A table row is generated whole. In a list item, the default and the scope
+are generated, and the summary after them is the page's own.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ ROOT = Path(__file__).resolve().parents[2]
 SPECS = ROOT / "roles" / "exchange_roll" / "meta" / "argument_specs.yml"
 # Pages for settings of all versions, and for those of Exchange 5.5, 2000 and 2003 only.
 GUIDES = (ROOT / "docs" / "reference.md", ROOT / "docs" / "exchange-2003" / "reference.md")
-ROW = re.compile(r"^\| `(mailops_exchange_\w+)` \|.*\|$", re.MULTILINE)
+ROW = re.compile(r"^[|*] `(mailops_exchange_\w+)` [|(].*$", re.MULTILINE)
 
 
 def options() -> dict[str, dict[str, Any]]:
@@ -46,14 +47,17 @@ def scope(name: str) -> str:
     )
 
 
-def row(name: str, option: dict[str, Any]) -> str:
-    """Return the row of a setting: name, default, scope, description and other choices."""
+def row(line: str, name: str, option: dict[str, Any]) -> str:
+    """Return the line of a setting anew: name, default, scope, and its summary or its description and other choices."""
     default = option.get("default")
     shown = "none" if default is None else f"`{str(default).lower() if isinstance(default, bool) else default}`"
     text = re.sub(r"[CMV]\(([^)]*)\)", r"`\1`", option["description"])
     others = [f"`{choice}`" for choice in option.get("choices", ()) if choice != default and f"`{choice}`" not in text]
     if others:
         text += f" Also {' or '.join(filter(None, [', '.join(others[:-1]), others[-1]]))}."
+    if line.startswith("*"):
+        facts = scope(name) if default in (None, []) else f"{shown}, {scope(name)}"
+        return f"* `{name}` ({facts}): {line.partition('): ')[2] or text}"
     return f"| `{name}` | {shown} | {scope(name)} | {text} |"
 
 
@@ -73,10 +77,11 @@ def renewed(guides: list[str]) -> list[str]:
     for name in known:
         if name in without_row():
             continue
-        if not any(f"| `{name}` |" in guide for guide in guides):
-            guides = [re.sub(rf"(^\| `{before}` \|.*\n)", rf"\1| `{name}` | |\n", each, flags=re.M) for each in guides]
+        if not any(name in ROW.findall(guide) for guide in guides):
+            place = re.compile(rf"^([|*]) `{before}` ([|(]).*\n", re.MULTILINE)
+            guides = [place.sub(rf"\g<0>\1 `{name}` \2\n", each) for each in guides]
         before = name
-    return [ROW.sub(lambda found: row(found[1], known[found[1]]) if found[1] in known else "", each) for each in guides]
+    return [ROW.sub(lambda at: row(at[0], at[1], known[at[1]]) if at[1] in known else "", each) for each in guides]
 
 
 if __name__ == "__main__":

@@ -260,7 +260,7 @@ def test_a_setup_log_with_many_different_warnings_is_parsed_quickly() -> None:
 
 def test_the_manual_has_each_limit() -> None:
     page = (Path(__file__).parents[3] / "docs/security.md").read_text(encoding="utf-8")
-    table = page.partition("## How large may a file be?")[2].partition("\n## ")[0]
+    table = page.partition("## File size limits")[2].partition("\n## ")[0]
     sizes = [each.size for each in vars(limits).values() if isinstance(each, limits.Limit)] + [note_files.LARGEST]
     of_lab = [each for each in vars(lab_limits).values() if isinstance(each, lab_limits.Limit)]
     sizes += [each.megabytes * limits.MB for each in of_lab]

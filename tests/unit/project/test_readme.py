@@ -71,7 +71,7 @@ def test_without_the_vault_the_first_command_names_what_is_missing(files: dict[s
 
 
 def test_the_first_command_of_the_readme_has_no_random_weather() -> None:
-    estate = re.findall(
-        r"^make rehearse ESTATE=(\S+)$", (ROOT / "README.md").read_text(encoding="utf-8"), re.MULTILINE
-    )[0]
+    estate = re.findall(r"^make rehearse ESTATE=(\S+)", (ROOT / "README.md").read_text(encoding="utf-8"), re.MULTILINE)[
+        0
+    ]
     assert chosen(load_estate(ROOT / estate)) is None
