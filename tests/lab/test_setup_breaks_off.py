@@ -153,6 +153,6 @@ def test_an_installation_that_broke_off_is_for_a_person(tmp_path: Path) -> None:
         lab.world.hosts["ex1"].exchange_upgrade = "Install"
         refused = lab.run()
         (problem,) = refused.record["problems"]
-        assert refused.outcome == "refused" and "graphical setup" in problem["what"]
-        assert "Run Setup.exe of the same medium on the server by hand" in problem["remedy"]
+        assert refused.outcome == "refused" and "Setup wizard" in problem["what"]
+        assert "Run Setup.exe from the same installation media manually on the server" in problem["remedy"]
         assert not any(call["changes"] for call in refused.calls)

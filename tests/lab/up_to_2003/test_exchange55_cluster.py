@@ -168,7 +168,7 @@ def test_a_failure_leaves_mail_online_and_the_next_run_ends_done(tmp_path: Path,
 def test_a_node_that_goes_down_in_its_service_pack_is_looked_at_by_a_person_first(tmp_path: Path, host: str) -> None:
     first, second, lab = failed(tmp_path, PACK, fault(host, "crash"))
     assert (first.outcome, second.outcome) == ("stopped", "refused")
-    assert any("was cut off" in problem["what"] and problem["remedy"] for problem in second.record["problems"])
+    assert any("was interrupted" in problem["what"] and problem["remedy"] for problem in second.record["problems"])
     assert group(lab)[1] == "online"
     assert lab.world.referee.report()["installations"] == ({"n1": 1} if host == "n1" else {"n1": 1, "n2": 1})
 

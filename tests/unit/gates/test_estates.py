@@ -105,17 +105,17 @@ CLOSED = {
         "",
     ),
     "the clock of NT 4.0": (NT4 % ", clock_skew: 900", ("clock", "mbx1"), "seconds ahead of", "net time"),
-    "no room on NT 4.0": (NT4 % ", free_mb: 100", ("disk_space", "mbx1"), "C: has 10", "Make room"),
+    "no room on NT 4.0": (NT4 % ", free_mb: 100", ("disk_space", "mbx1"), "C: has 10", "Free up space"),
     "no right to the setup on NT 4.0": (
         NT4 % "" + "accounts: {exsetup: {not_given: true}}\n",
         ("setup_account", "mbx1"),
-        "no account is given",
+        "no setup account is specified",
         "",
     ),
     "the account of the setup is locked out": (
         "speed: 0\nupdate: exchange2003-sp2\nhosts: {mbx1: {}}\naccounts: {exsetup: {locked: true}}\n",
         ("setup_account", "mbx1"),
-        "the domain does not let CONTOSO\\exsetup in: it is locked out",
+        "the domain rejects the logon of CONTOSO\\exsetup: it is locked out",
         "unlock",
     ),
     "the password of the setup's account has expired": (
@@ -228,4 +228,4 @@ def test_no_gate_for_what_an_old_version_does_not_have(tmp_path: Path) -> None:
         result = judged(lab, tmp_path)
     assert failing(result) == set()
     assert not {"msdtc", "iis_fix", "connector"} & {each["id"] for each in result["gates"]}
-    assert "has a directory of its own" in row(result, "directory")["observed"]
+    assert "has its own directory" in row(result, "directory")["observed"]

@@ -189,7 +189,7 @@ def test_no_host_at_all() -> None:
     ("values", "texts"),
     [
         ({"installed": False}, ("not installed",)),
-        ({"product": "2000"}, ("runs Exchange 2000", "exchange2003-sp2", "Take it out of this run or add its update")),
+        ({"product": "2000"}, ("runs Exchange 2000", "exchange2003-sp2", "Remove it from this run or add its update")),
         ({"service_pack": 3}, ("beyond",)),
     ],
 )
@@ -334,9 +334,9 @@ def test_restart_pending_with_the_virtual_server_down() -> None:
         ({**SP2, "kind": "patch"}, "unknown kind"),
         ({**SP2, "kind": "windows_hotfix"}, "of the kind windows_hotfix"),
         ({**IIS_FIX, "kind": "hotfix"}, "of the kind hotfix"),
-        ([], "No update was named"),
-        ([SP2, SP2], "named twice"),
-        ([SP2, SP1], "exchange2003-sp1 is named after exchange2003-sp2"),
+        ([], "No update was specified"),
+        ([SP2, SP2], "specified twice"),
+        ([SP2, SP1], "exchange2003-sp1 is specified after exchange2003-sp2"),
         ({**SP2, "product": "2007"}, "only updates of Exchange se, 2019"),
         ({**SP2, "result": {}}, "does not say"),
         ({**SP2, "from": [{"moon": "full"}]}, "moon"),
@@ -355,8 +355,8 @@ def test_updates_that_are_not_understood(update: dict[str, Any], text: str) -> N
         ({"colour": "red"}, "colour"),
         ({"max_virtual_servers": -1}, "-1"),
         ({"max_virtual_servers": "many"}, "many"),
-        ({"front_ends_done": "fe1"}, "Give a list"),
-        ({"dead_members": "fe1"}, "Give a list"),
+        ({"front_ends_done": "fe1"}, "Specify a list"),
+        ({"dead_members": "fe1"}, "Specify a list"),
     ],
 )
 def test_options_that_are_not_understood(options: dict[str, Any], text: str) -> None:

@@ -366,7 +366,7 @@ def test_what_people_read() -> None:
     assert "| mbx2 | no mail: the Exchange services are stopped | 2 | 53 min" in made["plan.md"]
     words_back = " ".join(rollback_words(plan["entries"]))
     assert "Active Directory" not in words_back
-    assert "may be of no use on a server that has it" in words_back
+    assert "may be unusable on a server that has it" in words_back
     done = [{**step, "status": "ok"} for step in plan["steps"]]
     assert [text for text in backups_due(plan, done) if "may no longer be usable" in text and "mbx1" in text]
 
