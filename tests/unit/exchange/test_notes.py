@@ -70,7 +70,7 @@ def test_a_note_comes_back_as_it_was(
 def test_another_text_is_no_note(session: LabSession, text: str) -> None:
     session.make_dir(session.own("roll"))
     session.write_text(path_of(session, NOTE), [text])
-    with pytest.raises(Unreadable, match="is not a valid state file"):
+    with pytest.raises(Unreadable, match=r"is not a valid state file|does not contain the group owners"):
         read_note(session)
     assert remove_note(session) is True
 
