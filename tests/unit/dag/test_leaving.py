@@ -163,7 +163,7 @@ def test_a_member_that_never_comes_back_holds_nobody_up() -> None:
     ("members", "copies", "reason"),
     [
         (4, "13", "DB01 would keep no copy that can be activated"),
-        (4, "123", "DB01 would keep 1 of the 2 copies"),
+        (4, "123", "DB01 would keep 1 of the 2 required copies"),
         (3, "12", "loses quorum"),
     ],
 )

@@ -245,7 +245,7 @@ class Server:
 )
 def test_a_state_file_that_no_run_has_written_is_refused(entries: str) -> None:
     server: Any = Server(f'{{"format": 2, {entries}}}')
-    with pytest.raises(Unreadable, match=r"server\.json on mbx1 is not a valid state file entry"):
+    with pytest.raises(Unreadable, match=r"server\.json on mbx1 is not a valid state file"):
         server_record.read_record(server)
 
 

@@ -109,7 +109,7 @@ CLOSED = {
     "no right to the setup on NT 4.0": (
         NT4 % "" + "accounts: {exsetup: {not_given: true}}\n",
         ("setup_account", "mbx1"),
-        "no setup account is specified",
+        "no account is specified",
         "",
     ),
     "the account of the setup is locked out": (

@@ -40,7 +40,7 @@ def behind(shown: list[Any], groups: list[int] | None = None, site: str = "Rome"
         ([NEW, NEW], [], "Rome", "run", "passed", "prepared for"),
         ([OLD, OLD], [519], "Rome", "run", "information", "the run does it first, on ex1 as"),
         ([OLD, OLD], [518], "Rome", "run", "failed", "not a member of Enterprise Admins"),
-        ([OLD, OLD], None, "Rome", "run", "warning", "is not known"),
+        ([OLD, OLD], None, "Rome", "run", "warning", "is unknown"),
         ([OLD, OLD], [519], "Milan", "run", "failed", "no server in this run can do that"),
         ([OLD, OLD], [], "Milan", "person", "information", "the run first asks you to do it"),
         ([NEW, OLD], [], "Milan", "run", "information", f"waits first until dc2.{HOME} shows it"),
@@ -97,7 +97,7 @@ def test_numbers_that_may_not_be_read_are_not_known(servers: dict[str, Any]) -> 
     }
     result = judged(given, STATEMENTS)
     seen = row(result, "directory_prepared")
-    assert seen["result"] == "failed" and "is not known: " in seen["observed"]
+    assert seen["result"] == "failed" and "it is unknown whether Active Directory is prepared" in seen["observed"]
     assert "not prepared" not in seen["observed"] and "right to read" in seen["remedy"]
     assert row(result, "directory")["result"] == ("passed" if servers else "failed")
 

@@ -58,7 +58,7 @@ def test_what_is_asked_for_depends_on_product_and_role() -> None:
 
 
 def test_net_framework_is_neither_too_old_nor_too_new() -> None:
-    assert "4.7.2, and Exchange 2019 CU15 asks for 4.8" in said(estate(*CU15, framework=OLD))
+    assert "4.7.2, and Exchange 2019 CU15 requires 4.8" in said(estate(*CU15, framework=OLD))
     assert "no .NET Framework that is new enough" in said(estate(*CU15, framework=None))
     # A custom entry, for an upgrade in several steps.
     old = estate(*CU15)
@@ -70,7 +70,7 @@ def test_net_framework_is_neither_too_old_nor_too_new() -> None:
 
 def test_exchange_2013_runs_with_two_versions_of_net_framework() -> None:
     assert closed(estate("exchange2013-cu23", "15.0.1395.4", "server2012r2", framework=OLD)) == set()
-    assert "asks for 4.7.2" in said(estate("exchange2013-cu23", "15.0.1395.4", "server2012r2", framework=461308))
+    assert "requires 4.7.2" in said(estate("exchange2013-cu23", "15.0.1395.4", "server2012r2", framework=461308))
 
 
 def remedy(given: dict[str, Any], gate: str = "prerequisites") -> str:
@@ -115,7 +115,7 @@ def test_what_an_edge_transport_server_does_without() -> None:
     ("seen", "words"),
     [
         ({"script_policy": True}, "Group Policy"),
-        ({"event_log_closed": True}, "Application log"),
+        ({"event_log_closed": True}, "Application event log"),
         ({"deleted_services": ["MSExchangeRPC"]}, "MSExchangeRPC is marked for deletion"),
     ],
 )
@@ -144,7 +144,8 @@ def test_transport_agents_of_other_makers_are_named() -> None:
 
 @pytest.mark.parametrize("update", [None, CU15[0]])
 @pytest.mark.parametrize(
-    ("lost", "words"), [("lost_packages", "FixInstallerCache.ps1 and the media"), ("lost_patches", ".msp file")]
+    ("lost", "words"),
+    [("lost_packages", "FixInstallerCache.ps1 and the installation media"), ("lost_patches", ".msp file")],
 )
 def test_any_update_needs_the_packages_of_what_is_installed(update: str | None, lost: str, words: str) -> None:
     """A security update (None) patches installed products, which Windows can only do if it still has their packages."""
@@ -202,7 +203,7 @@ def test_the_second_cumulative_update_of_subscription_edition_wants_nothing_olde
     assert "coexistence" not in closed(given)
     given["updates"][0] |= {"id": "exchangese-cu2", "result": {"build": "15.2.3311.5"}}
     assert "coexistence" in closed(given)
-    assert "beside OLD1 (Exchange 2019), as Microsoft has announced" in said(given, "coexistence", "")
+    assert "coexistence with OLD1 (Exchange 2019), as Microsoft has announced" in said(given, "coexistence", "")
 
 
 def test_a_mailbox_of_exchange_without_a_database() -> None:

@@ -186,7 +186,7 @@ MISTAKES: list[tuple[str, str, Change, str]] = [
         lambda given: given["organization"].update(lacking=["Set-MailboxServer"]),
         "lacks permission for Set-M",
     ),
-    ("supported", "ex1", old_and_named, "CU13 no longer receives security updates"),
+    ("supported", "ex1", old_and_named, "CU13 no longer gets security updates"),
     ("version_path", "ex1", leaves(product="2019", build="15.2.1544.4", cumulative_update="CU14"), "has CU14"),
     ("version_path", "ex1", leaves(build="15.2.2562.57"), "which is newer than exchangese-rtm-kb5128895"),
 ]

@@ -265,7 +265,7 @@ def test_what_is_in_the_way_is_named_with_what_opens_it() -> None:
     (problem, *others) = refused(world)
     told = [problem, *others]
     assert any("EX3 is out of service: its cluster node is down" in each["what"] for each in told)
-    assert any("DB02 would keep 1 of the 2 copies" in each["what"] for each in told)
+    assert any("DB02 would keep 1 of the 2 required copies" in each["what"] for each in told)
     assert {each["rule"] for each in told} == {"one-away", "quorum", "last-copy"}
 
     world = small({"DB01": "12"}, 2, witness_works=False)
@@ -312,7 +312,7 @@ def test_sites_that_are_reached_from_the_internet_go_first() -> None:
         world.hosts[name]["internet_facing"] = True
     plan = world.plan()
     assert plan["waves"] == [["bb", "ex2"], ["ex1"], ["aa"], ["cc"]]
-    assert any(notice.startswith("bb, ex1, ex2: first") for notice in plan["notices"])
+    assert any(notice.startswith("bb, ex1, ex2: updated first") for notice in plan["notices"])
     carried_out(world, plan)
 
 

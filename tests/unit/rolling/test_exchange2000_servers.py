@@ -131,7 +131,7 @@ def test_b2_members_of_a_set_go_one_after_the_other() -> None:
         "note_backup_due",
         "join_rotation",
     ]
-    assert "the other members of web serve meanwhile" in turn["steps"][0]["reason"]
+    assert "the other members of web stay in service" in turn["steps"][0]["reason"]
     assert "Wave 4 of 7, one member of the load-balanced pool web: web1" in runbook(plan)
     assert plan["notices"] == []
 

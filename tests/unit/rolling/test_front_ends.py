@@ -154,7 +154,7 @@ def test_a_back_end_in_a_set_is_refused() -> None:
     world.hosts["n1"]["rotation"] = {"set": "web", "method": "nlb", "state": "in"}
     balanced(world, "web2", "web", "dancing")
     found = problems(world.estate(), [SP2])
-    assert "no front-end" in found["web1"][0]
+    assert "not a front-end" in found["web1"][0]
     assert "mailops_exchange_load_balanced" in found["n1"][1]
     assert "dancing" in found["web2"][0]
 
@@ -309,7 +309,7 @@ def parted(**row: Any) -> Any:
 def test_a_part_of_a_set_is_not_updated() -> None:
     found = problems(parted(), [SP2])
     assert list(found) == ["web2"]
-    assert "web2 is in the load-balanced pool web as web1 does" in found["web2"][0]
+    assert "web2 is in the load-balanced pool web with web1" in found["web2"][0]
     assert "--limit" in found["web2"][1] and "mailops_exchange_front_ends_done: [web2]" in found["web2"][1]
     assert problems(parted(set="mobile"), [SP2]) == {}
     assert problems(parted(), [SP2], front_ends_done=["web2"]) == {}

@@ -190,7 +190,7 @@ def test_no_host_at_all() -> None:
     [
         ({"installed": False}, ("not installed",)),
         ({"product": "2000"}, ("runs Exchange 2000", "exchange2003-sp2", "Remove it from this run or add its update")),
-        ({"service_pack": 3}, ("beyond",)),
+        ({"service_pack": 3}, ("newer than",)),
     ],
 )
 def test_server_that_is_not_meant(values: dict[str, Any], texts: tuple[str, ...]) -> None:
@@ -218,7 +218,7 @@ def test_interrupted_installation_says_how_to_go_on() -> None:
     world = two_nodes()
     world.hosts["n2"]["installations"]["exchange2003-sp2"]["phase"] = "interrupted"
     folder = r"C:\Windows\mailops\exchange2003-sp2"
-    has(refused(world), "n2", "cut off", r"C:\Exchange Server Setup Progress.log", folder)
+    has(refused(world), "n2", "was interrupted", r"C:\Exchange Server Setup Progress.log", folder)
 
 
 def test_the_log_of_an_interrupted_installation_is_named_as_it_is_on_the_host() -> None:

@@ -23,11 +23,11 @@ INVENTORY = f"{GROUP}:\n  hosts:\n    ex1: {{ansible_host: 192.0.2.1}}\n"
         (INVENTORY.replace("    ex1", "\tex1").encode(), ["all"], "line 3, is indented with a tab"),
         (INVENTORY.encode("utf-16"), ["all"], "UTF-16, which Ansible does not read. Save the file as UTF-8"),
         (INVENTORY.replace("}}", "").replace("}", "").encode(), ["all"], "line "),
-        (f"{INVENTORY}  vars: {{a: 2026-13-01}}\n".encode(), ["all"], "line 4: 2026-13-01 is no date"),
+        (f"{INVENTORY}  vars: {{a: 2026-13-01}}\n".encode(), ["all"], "line 4: 2026-13-01 is not a date"),
         (
             INVENTORY.encode(),
             ["all", "Exchange_Servers"],
-            "It has the group Exchange_Servers: call it exchange_servers",
+            "It has the group Exchange_Servers: rename it to exchange_servers",
         ),
         (INVENTORY.encode(), ["all", "ungrouped", "web"], ""),
         (f"{INVENTORY}  vars: {{a: !unsafe 'x{{{{', b: !vault x}}\n".encode(), ["all"], ""),

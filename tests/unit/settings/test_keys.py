@@ -79,4 +79,4 @@ def test_nobody_is_offered_another_month(written: str, meant: str) -> None:
 def test_a_product_is_called_as_people_call_it() -> None:
     with pytest.raises(Refused, match="no update exchange-se-x") as caught:
         update_key("exchange-se-x", catalogue.load())
-    assert "For Exchange SE it knows exchangese-" in caught.value.remedy
+    assert "For Exchange SE it has exchangese-" in caught.value.remedy

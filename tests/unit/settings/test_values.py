@@ -81,7 +81,7 @@ def test_text_stands_for_what_is_meant(name: str, value: Any, expected: Any) -> 
     ("name", "value", "what", "remedy"),
     [
         ("home", "west", "_home is 'west'", "It must be preferred, as_found, or stay."),
-        ("connector", False, "_connector is false (YAML's reading of an unquoted no or off, too)", "upgrade or leave"),
+        ("connector", False, "_connector is false (YAML's reading of an unquoted no or off)", "upgrade or leave"),
         ("members_at_once", 0, "_members_at_once is 0", "a whole number from 1, or most"),
         ("group_timeout", "soon", "_group_timeout is 'soon'", "a whole number"),
         ("group_timeout", -1, "_group_timeout is -1", "a whole number"),

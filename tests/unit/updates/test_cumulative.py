@@ -63,7 +63,7 @@ def test_the_way_to_the_newest_one(product: str, build: str, keys: list[str], ch
 @pytest.mark.parametrize(
     ("product", "build", "keys", "words"),
     [
-        ("2019", "15.2.1258.28", ["exchangese-rtm"], "asks for 15.2.1544.0 or later"),
+        ("2019", "15.2.1258.28", ["exchangese-rtm"], "requires 15.2.1544.0 or later"),
         ("2019", "15.2.1258.28", ["exchangese-rtm", "exchangese-cu1"], "Also specify the newest cumulative update"),
     ],
 )
@@ -85,7 +85,7 @@ def test_who_cannot_get_it_keeps_it_from_nobody(product: str, build: str, key: s
     """The plan has the remedy, see test_behind.py. If Exchange is out of service there, the other servers wait."""
     assert needs(product, build, key) == ((), [])
     (said,) = needs(product, build, key, unfinished_setup="upgrade")[1]
-    assert "has broken off" in said
+    assert "was interrupted" in said
 
 
 def test_management_tools_are_gone_on_with_whoever_has_begun() -> None:
