@@ -1,10 +1,11 @@
 ---
-# For maintenance of one server with Exchange 2013 or later, without an update: puts it into maintenance, restarts it,
+# For maintenance of one server with Exchange 2013 or later, without an update: puts it into maintenance mode, restarts
+# it,
 # and returns it to service.
 #   ansible-playbook mailops.exchange.maintenance --limit ex1
-# With -e maintenance=entered it stays out of service until -e maintenance=left.
+# With -e maintenance=entered it stays in maintenance mode until -e maintenance=left.
 
-- name: Check that the inventory names Exchange servers
+- name: Check that the inventory has Exchange servers
   hosts: "{{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
@@ -15,14 +16,14 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Check that the inventory names Exchange servers
+    - name: Check that the inventory has Exchange servers
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: check_inventory
         rolespec_validate: false
 
-# The other servers are asked, too, so the password would be tried on all of them. No other mistake keeps a server out
-# of service.
+# The other servers are read, too, so a wrong password would be tried on all of them. No other invalid setting blocks
+# maintenance=left.
 - name: Check the settings
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
@@ -44,16 +45,16 @@
         exchange_roll_settings_of: "{{ [] if exchange_maintenance_state | default(maintenance | default('')) == 'left' else ansible_play_hosts_all }}"
         exchange_roll_accounts_of: "{{ ansible_play_hosts_all + exchange_roll_absent }}"
 
-    - name: Check that mailops_exchange_rehearsal is not taken for check mode
+    - name: Check that mailops_exchange_rehearsal is not mistaken for check mode
       ansible.builtin.assert:
         that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
         quiet: true
         fail_msg: >-
-          mailops_exchange_rehearsal is true, and this playbook has check mode only with --check. Nothing was changed. Add --check,
+          mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add --check,
           or -e mailops_exchange_rehearsal=false to change the server.
 
 # One after the other, until the first failure.
-- name: Work on the server while others serve
+- name: Perform maintenance on one server at a time
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
   serial: 1
   strategy: ansible.builtin.linear
@@ -65,7 +66,7 @@
   no_log: false
   timeout: 0
   tasks:
-    - name: Work on the server
+    - name: Perform maintenance on the server
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_maintenance
         rolespec_validate: false

@@ -52,7 +52,7 @@
 
     # Also with a limit. The update carries out only the approved plan. After an interruption, a relaunched job compares
     # with the plan itself, because the change record of the job that made it no longer exists.
-    - name: Pass the plan on to the next jobs of a workflow in AWX
+    - name: Pass the plan on to the next jobs of an AWX workflow
       ansible.builtin.set_stats:
         data:
           approved_plan: "{{ exchange_roll_planned.digest }}"

@@ -36,7 +36,7 @@
         tasks_from: settings
         rolespec_validate: false
 
-    - name: Check the maintenance window of a workflow in AWX
+    - name: Check the maintenance window of an AWX workflow
       ansible.builtin.import_role:
         name: mailops.exchange.exchange_roll
         tasks_from: window_check

@@ -12,7 +12,7 @@
   force_handlers: false
   no_log: false
   timeout: 0
-  ignore_errors: true # A failure is an answer, too.
+  ignore_errors: true # Failures are recorded, too.
   tasks:
     # Imported, not included: for an include, Ansible would evaluate the connection's password, and show an invalid
     # template.
@@ -32,7 +32,7 @@
   no_log: false
   timeout: 0
   check_mode: true
-  ignore_errors: true # A failure is an answer, too.
+  ignore_errors: true # Failures are recorded, too.
   ignore_unreachable: true
   tasks:
     - name: Read the domain controller
@@ -52,7 +52,7 @@
   no_log: false
   timeout: 0
   check_mode: true
-  ignore_errors: true # A failure is an answer, too.
+  ignore_errors: true # Failures are recorded, too.
   ignore_unreachable: true
   tasks:
     - name: Read each server

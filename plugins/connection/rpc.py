@@ -12,24 +12,24 @@ version_added: 1.0.0
 author:
   - the mailops.exchange contributors (@mailops-exchange)
 description:
-  - Uses SMB 1 and the RPC interfaces behind it, as the administration tools for these versions of Windows do. Services,
-    registry, event log, files, clock and restart use interfaces that return numbers, so the language of the host does
-    not matter.
+  - Uses RPC over SMB 1, like the administration tools of these Windows versions. The interfaces for services, registry,
+    event log, files, clock and restarts return numeric codes, so the host's language does not matter.
   - A temporary service runs each command line. The service and its folder below C(C:\Windows\mailops\run) are removed
     afterwards. Nothing else stays on the host, which needs neither Python nor PowerShell.
-  - It works for the actions of this collection and for M(ansible.builtin.raw). Modules that run on the host, such as
+  - It supports this collection's modules and M(ansible.builtin.raw). Modules that run on the host, such as
     M(ansible.builtin.command), M(ansible.builtin.copy) and M(ansible.builtin.setup), are refused.
-  - SMB 1 does not encrypt. If the host supports signing, messages are signed and checked in both directions. The
-    password is never sent, but others on the network can read the data. C(docs/exchange-2003/reference.md) has
-    countermeasures.
+  - SMB 1 does not encrypt. If the host supports signing, messages are signed and verified in both directions. The
+    password is never sent, but others on the network can read the data. C(docs/exchange-2003/reference.md) describes
+    mitigations.
 requirements:
   - impacket on the control node
 notes:
   - Set C(gather_facts) to V(false) for plays on these hosts.
-  - The account must be an administrator of the host. The actions ignore C(become), M(ansible.builtin.raw) refuses it.
-  - In check mode the session changes nothing. Command lines that only read, such as those for the state of a cluster,
-    still run in a temporary service.
-  - On Windows 2000 and Server 2003 the service Remote Registry must be running.
+  - The account must be an administrator of the host. This collection's modules ignore C(become); M(ansible.builtin.raw)
+    refuses it.
+  - In check mode the session changes nothing. Read-only commands, such as cluster status queries, still run in a
+    temporary service.
+  - On Windows 2000 and Server 2003 the Remote Registry service must be running.
 options:
   remote_addr:
     description: Name or address of the host.
@@ -47,7 +47,7 @@ options:
       - name: inventory_hostname
   port:
     description:
-      - Port of the host's Server service. By default 445, or 139 if nothing listens there, as on NT 4.0.
+      - Port of the host's Server service. Defaults to 445, or 139 if nothing listens there, as on NT 4.0.
       - Port 139 uses a NetBIOS session, any other port plain SMB, unless O(netbios_name) is set.
     type: int
     vars:
@@ -57,13 +57,13 @@ options:
       - name: port
   netbios_name:
     description:
-      - NetBIOS name of the host, for port 139. By default the first part of O(host_name).
+      - NetBIOS name of the host, for port 139. Defaults to the first part of O(host_name).
       - If it is set, every port but 445 uses a NetBIOS session, for example a port that is forwarded to 139.
     type: str
     vars:
       - name: mailops_exchange_netbios_name
   remote_user:
-    description: Account, as V(DOMAIN\\name) or V(name). The latter is an account of O(domain) or of the host.
+    description: Account, as V(DOMAIN\\name) or V(name). The latter is an account in O(domain), or a local account.
     type: str
     vars:
       - name: ansible_user
@@ -86,8 +86,7 @@ options:
       - name: mailops_exchange_password
   signing:
     description:
-      - With V(when_possible) messages are signed if the host supports it. With V(required) a host that does not is
-        refused.
+      - V(when_possible) signs messages if the host supports SMB signing. V(required) refuses a host that does not.
       - NT 4.0 supports signing since Service Pack 3, if it is enabled there (C(EnableSecuritySignature)).
     type: str
     choices: [when_possible, required]
@@ -101,8 +100,8 @@ options:
         key: signing
   ntlm:
     description:
-      - Oldest version of NTLM for the logon. V(v1) is only for an NT 4.0 before Service Pack 4, or one that refuses
-        V(v2). Anybody who records such a logon can find out the password. Windows 2000 and later always get V(v2).
+      - The oldest NTLM version to use. V(v1) is only for NT 4.0 hosts that predate Service Pack 4 or refuse V(v2).
+        Anyone who captures such a logon can recover the password. Windows 2000 and later always use V(v2).
     type: str
     choices: [v2, v1]
     default: v2
@@ -116,14 +115,14 @@ options:
     vars:
       - name: mailops_exchange_share_address
   share_port:
-    description: Port of that file server. By default as for O(port).
+    description: Port of the file server with the packages. The default is chosen as for O(port).
     type: int
     vars:
       - name: mailops_exchange_share_port
   connection_timeout:
     description:
-      - Seconds until a host that does not respond counts as unreachable. By default 30, and 10 for the first attempt on
-        a host that no run has changed recently.
+      - Seconds until an unresponsive host counts as unreachable. Defaults to 30, or 10 for the first attempt on a host
+        that no run has changed recently.
     type: int
     vars:
       - name: mailops_exchange_connection_timeout
@@ -139,7 +138,7 @@ options:
     vars:
       - name: mailops_exchange_read_timeout
   command_timeout:
-    description: Seconds that a command line of M(ansible.builtin.raw) may take.
+    description: Seconds allowed for an M(ansible.builtin.raw) command.
     type: int
     default: 3600
     vars:
@@ -153,9 +152,8 @@ options:
       - name: mailops_exchange_codepage
   poll_interval:
     description:
-      - Seconds between two checks while the task waits for a state. What users wait for, such as the start of a
-        service, is checked more often at first. Long work, such as a setup, is checked less often, but at least every
-        30 seconds.
+      - Seconds between polls while a task waits. Operations that affect users, such as a service start, are polled more
+        often at first. Long operations, such as Setup, are polled less often, but at least every 30 seconds.
     type: float
     default: 10
     vars:
@@ -167,8 +165,8 @@ options:
         key: poll_interval
   time_scale:
     description:
-      - Seconds that pass on the host in one real second. Always V(1), except in rehearsals on a simulated estate.
-      - With V(0) time only passes there while a task waits, and waiting takes no time here.
+      - Simulated seconds per real second. Always V(1), except for rehearsals in the lab.
+      - With V(0), simulated time passes only while a task waits, and waiting takes no real time.
     type: float
     default: 1
     vars:
@@ -187,7 +185,7 @@ EXAMPLES = r"""
       ansible_user: CONTOSO\exadmin
       ansible_password: "{{ vault_exadmin_password }}"
 
-- name: What the host calls itself
+- name: Show the Windows version
   ansible.builtin.raw: ver
   changed_when: false
 """

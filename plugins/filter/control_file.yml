@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: control_file
-  short_description: "Internal: Full path of a file on the control node that a setting names"
+  short_description: "Internal: Full path of a control node file specified in a setting"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
@@ -24,7 +24,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Run the operator's own tasks
+  - name: Run custom tasks
     ansible.builtin.include_tasks: "{{ 'hooks/mail_test.yml' | mailops.exchange.control_file('mailops_exchange_hooks') }}"
 
 RETURN:

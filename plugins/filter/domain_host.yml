@@ -9,13 +9,13 @@ DOCUMENTATION:
   author:
     - the mailops.exchange contributors
   description:
-    - Returns the first host that is not an Edge Transport server. Edge Transport servers are in no domain and have
+    - Returns the first host that is not an Edge Transport server. Edge Transport servers are not domain-joined and have
       their own accounts. Data that is needed once for all servers is read with the account of the returned host.
     - Computers with only the management tools come last, because they may have their own accounts, too.
   positional: _input, default
   options:
     _input:
-      description: Host and its data, as C(found) of M(mailops.exchange.host_look).
+      description: The facts of each host, as C(found) of M(mailops.exchange.host_look).
       type: dict
       required: true
     default:

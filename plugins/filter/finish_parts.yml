@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: finish_parts
-  short_description: "Internal: The task files that finish a cluster or an availability group"
+  short_description: "Internal: The task files for the failback in a cluster or DAG"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
@@ -14,7 +14,7 @@ DOCUMENTATION:
     alternative: Import the task file C(failback) of the role P(mailops.exchange.exchange_roll#role).
   description:
     - Returns the final steps in their order, each with the task file of the role P(mailops.exchange.exchange_roll#role)
-      that carries it out.
+      that runs it.
   positional: _input, host, own
   options:
     _input:
@@ -23,11 +23,11 @@ DOCUMENTATION:
       elements: dict
       required: true
     host:
-      description: The server that carries them out. The other members of an availability group remove their own notes.
+      description: The server that runs them. The other DAG members remove their own state files.
       type: str
       required: true
     own:
-      description: Custom task files by keyword of the step.
+      description: Custom task files by step name.
       type: dict
       required: true
 

@@ -9,9 +9,9 @@ DOCUMENTATION:
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
-    - Ansible skips an inventory file that it cannot read (saved in UTF-16, indented with tabs, no YAML), and continues
-      with a warning. This filter returns the wrong line. Otherwise it names a group with a similar name, such as one in
-      capitals.
+    - Ansible skips an inventory file that it cannot read (saved in UTF-16, indented with tabs, invalid YAML), and
+      continues with a warning. This filter points to the faulty line, or to a group with a similar name, such as an
+      uppercase one.
   positional: groups
   options:
     _input:
@@ -31,5 +31,5 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: Problem and remedy in sentences, or empty if none was found.
+    description: The problem and its remedy, or empty if none was found.
     type: str

@@ -4,18 +4,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: mend_first
-  short_description: "Internal: Repairs by hand that a run needs before it can continue"
+  short_description: "Internal: Manual repairs that a run needs before it can continue"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors
   description:
-    - Lists database copies that have not been healthy since the update of their member, with the remedy, such as a
-      service that they wait for. Until then, the gate C(dag_copies) does not allow the maintenance of another member,
-      and reports the same.
+    - Lists database copies that have been unhealthy since their DAG member was updated, with the remedy, such as a
+      service to start. Until they are repaired, the preflight check C(dag_copies) reports them and blocks other
+      members.
   options:
     _input:
-      description: C(hosts), host and what was found of it as by M(mailops.exchange.host_look), and C(dags), the availability
-        groups as by M(mailops.exchange.dag_info).
+      description: C(hosts), the facts of each host from M(mailops.exchange.host_look), and C(dags), the DAGs from
+        M(mailops.exchange.dag_info).
       type: dict
       required: true
 

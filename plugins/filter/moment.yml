@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: moment
-  short_description: "Internal: Epoch seconds of a written time"
+  short_description: "Internal: Converts a date and time to epoch seconds"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

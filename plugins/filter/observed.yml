@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: observed
-  short_description: "Internal: Data of several servers, for the gates"
+  short_description: "Internal: Facts of several servers, for the preflight checks"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
@@ -18,17 +18,17 @@ DOCUMENTATION:
       elements: str
       required: true
     variables:
-      description: Host and its variables, as C(hostvars).
+      description: The variables of each host, as C(hostvars).
       type: dict
       required: true
 
 EXAMPLES: |
-  - name: Judge the gates
+  - name: Run the preflight checks
     mailops.exchange.preflight:
       updates: exchange2003-sp2
       hosts: "{{ ansible_play_hosts_all | mailops.exchange.observed(hostvars) }}"
 
 RETURN:
   _value:
-    description: Host and its data; empty for a host that was not read.
+    description: The facts of each host; empty for a host that was not read.
     type: dict

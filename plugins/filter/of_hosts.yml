@@ -18,7 +18,7 @@ DOCUMENTATION:
       elements: str
       required: true
     variables:
-      description: Host and its variables, as C(hostvars).
+      description: The variables of each host, as C(hostvars).
       type: dict
       required: true
     name:
@@ -36,5 +36,5 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: Host and value.
+    description: The value for each host.
     type: dict

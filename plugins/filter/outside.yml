@@ -4,13 +4,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: outside
-  short_description: "Internal: The inventory's data of servers that are not in the run"
+  short_description: "Internal: Inventory data for servers that are not in the run"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
     - Returns the operator's settings for these servers, and which of them are front-ends.
-    - Front-ends are updated before all other servers, so the plan needs those outside of the run, too.
+    - Front-ends are updated before all other servers, so the plan needs those outside the run, too.
   positional: _input, variables, servers
   options:
     _input:
@@ -19,7 +19,7 @@ DOCUMENTATION:
       elements: str
       required: true
     variables:
-      description: Host and its variables, as C(hostvars).
+      description: The variables of each host, as C(hostvars).
       type: dict
       required: true
     servers:
@@ -28,7 +28,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Show the front-ends outside of the run
+  - name: Show the front-ends outside the run
     ansible.builtin.debug:
       msg: "{{ (groups.exchange_servers | difference(ansible_play_hosts_all) | mailops.exchange.outside(hostvars, {})).wanted }}"
 

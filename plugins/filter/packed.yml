@@ -4,13 +4,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: packed
-  short_description: "Internal: A plan as one text"
+  short_description: "Internal: A plan as one string"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
-    - Converts a plan to a text for the option O(mailops.exchange.rolling_plan#module:approved_packed). With it, a
-      workflow of AWX passes the approved plan from job to job.
+    - Converts a plan to a string for the option O(mailops.exchange.rolling_plan#module:approved_packed). An AWX
+      workflow uses it to pass the approved plan from job to job.
   options:
     _input:
       description: RV(mailops.exchange.rolling_plan#module:plan).
@@ -25,5 +25,5 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: The text, which has only letters, digits and a few punctuation marks.
+    description: The string, which has only letters, digits and a few punctuation marks.
     type: str

@@ -14,7 +14,7 @@ DOCUMENTATION:
     alternative: Import the task file C(prepare) of the role P(mailops.exchange.exchange_roll#role).
   description:
     - Returns the preparations of the plan in their order, each with the task file of the role
-      P(mailops.exchange.exchange_roll#role) that carries it out. All servers carry them out together.
+      P(mailops.exchange.exchange_roll#role) that runs it. All servers run them in parallel.
   positional: _input, own, pages
   options:
     _input:
@@ -22,11 +22,11 @@ DOCUMENTATION:
       type: dict
       required: true
     own:
-      description: Custom task files by keyword of the step.
+      description: Custom task files by step name.
       type: dict
       required: true
     pages:
-      description: Whether custom tasks page an operator who is called.
+      description: Whether custom tasks page the operator when one is needed.
       type: bool
       required: true
 

@@ -22,7 +22,7 @@ DOCUMENTATION:
       type: str
       required: true
     variables:
-      description: Host and its variables, as C(hostvars).
+      description: The variables of each host, as C(hostvars).
       type: dict
       required: true
     play:
@@ -47,8 +47,8 @@ RETURN:
       - Lists of hosts; C(unprepared), C(incomplete) (of those before this one), C(unfinished), C(failing), C(stopping),
         C(dropped), C(left) for another maintenance window, C(open_finish) (with a cluster to finish), C(broken) (what
         failed or is missing before the wave), C(blockers) (all hosts that keep this one from starting) and C(open).
-      - C(mail_closed), servers that did not accept mail for the test address before the first turn.
+      - C(mail_closed), servers that did not accept mail for the test address before the first update.
       - Whether the run has C(begun); C(wave_first), the first host of the wave, and C(wave_pending), whether others
         wait for it.
-      - Of the load-balanced set C(set_left), C(set_under_way) and C(set_failing).
+      - For the load balancer pool, C(set_left), C(set_under_way) and C(set_failing).
     type: dict

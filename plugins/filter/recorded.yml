@@ -4,14 +4,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: recorded
-  short_description: "Internal: Starts to record the responses of servers"
+  short_description: "Internal: Starts recording the servers' responses"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
     - From the play whose C(hosts) pass through this filter, every read request of this collection is recorded with its
       response, until M(mailops.exchange.capture) writes them to a file without names and secrets.
-    - Until then they are in a temporary file without a name, which disappears with the run.
+    - Until then they are kept in an anonymous temporary file, which is deleted when the run ends.
   options:
     _input:
       description: The hosts of the play.
@@ -23,7 +23,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Check that the inventory names Exchange servers
+  - name: Check that the inventory has Exchange servers
     hosts: "{{ 'localhost' | mailops.exchange.recorded('exchange.capture') }}"
 
 RETURN:

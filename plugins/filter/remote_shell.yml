@@ -11,15 +11,15 @@ DOCUMENTATION:
   description:
     - Returns the options of modules that use the cmdlets, such as M(mailops.exchange.server_maintenance), for
       C(module_defaults).
-    - The servers themselves are used, as the user of the connection. The operator's setting C(mailops_exchange_shell)
-      has priority.
-    - The newest server comes first, because older ones do not know all parameters.
+    - It connects to the servers themselves, as the connection user. The setting C(mailops_exchange_shell) takes
+      precedence.
+    - The newest server comes first, because older ones do not support all parameters.
   positional: _input, said, user, password, away
   options:
     _input:
       description: C(exchange) of each server from M(mailops.exchange.exchange_info). Servers with an older Exchange,
         Edge Transport servers and computers with only the management tools have no remote shell and are left out. The
-        C(servers) that this filter has returned before are possible, too.
+        C(servers) from an earlier result of this filter are also accepted.
       type: list
       elements: raw
       required: true
@@ -33,18 +33,18 @@ DOCUMENTATION:
       description: Password of the account.
       type: str
     away:
-      description: Full names of servers that are updated meanwhile, and therefore asked last.
+      description: FQDNs of servers that are being updated, and are therefore tried last.
       type: list
       elements: str
       default: []
     host:
       description: The C(hostvars) of the server whose account it is. Variables of its connection, such as
-        C(ansible_psrp_user), have priority over O(user) and O(password).
+        C(ansible_psrp_user), take precedence over O(user) and O(password).
       type: dict
       version_added: 1.1.0
 
 EXAMPLES: |
-  - name: Take the server out of service
+  - name: Put the server into maintenance mode
     mailops.exchange.server_maintenance:
       state: entered
     module_defaults:

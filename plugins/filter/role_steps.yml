@@ -4,7 +4,7 @@
 ---
 DOCUMENTATION:
   name: role_steps
-  short_description: "Internal: the steps of a server by name, for the role of its topology"
+  short_description: "Internal: The steps of a server by name, for the role of its topology"
   version_added: 1.1.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
@@ -13,12 +13,12 @@ DOCUMENTATION:
   positional: _input, custom, found, stage
   options:
     _input:
-      description: What the plan has for the server, or for each front-end that is updated in parallel.
+      description: The plan's entry for the server, or for each front-end that is updated in parallel.
       type: list
       elements: dict
       required: true
     custom:
-      description: Custom task files by name of the step.
+      description: Custom task files by step name.
       type: dict
       required: true
     found:

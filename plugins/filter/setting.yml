@@ -13,7 +13,7 @@ DOCUMENTATION:
       mapping if necessary, because surveys return text.
     - A blank value counts as not set. Then it returns the default from the argument specs of the role
       C(mailops.exchange.exchange_roll), an empty list or mapping if the type is one, or else V(none).
-    - It fails for an invalid value, with a sentence that names the variable.
+    - It fails for an invalid value, with a message that names the variable.
   positional: _input, name
   options:
     _input:
@@ -26,7 +26,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Show the final places of the groups
+  - name: Show where the cluster groups end up
     ansible.builtin.debug:
       msg: "{{ mailops_exchange_home | default(none) | mailops.exchange.setting('home') }}"
 

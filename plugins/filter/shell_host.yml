@@ -14,11 +14,11 @@ DOCUMENTATION:
   positional: _input, default
   options:
     _input:
-      description: Host and its data, as C(found) of M(mailops.exchange.host_look).
+      description: The facts of each host, as C(found) of M(mailops.exchange.host_look).
       type: dict
       required: true
     default:
-      description: The host to return where there is none.
+      description: The host to return if there is none.
       type: str
       required: true
 

@@ -4,16 +4,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: standing_in
-  short_description: "Internal: Servers, and those that replace them while they are away"
+  short_description: "Internal: Servers, and those that cover for them during maintenance"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
-    - Returns these servers with the members of their availability groups, clusters and load-balanced sets, and the other
-      Edge Transport servers.
+    - Returns these servers with the members of their DAGs, clusters and load balancer pools, and the other Edge
+      Transport servers.
     - The other Mailbox servers of their Active Directory sites are included if otherwise none of them might remain in
       service.
-    - They are in the order of their computer names, which is the same in every run.
+    - They are sorted by computer name, so the order is the same in every run.
   positional: _input, estate
   options:
     _input:
@@ -27,7 +27,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Show the servers that a run claims
+  - name: Show the servers that a run locks
     ansible.builtin.debug:
       msg: "{{ ['ex1'] | mailops.exchange.standing_in(estate) }}"
 

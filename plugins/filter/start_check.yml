@@ -25,7 +25,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Check that the inventory names Exchange servers
+  - name: Check that the inventory has Exchange servers
     hosts: "{{ 'localhost' | mailops.exchange.start_check }}"
 
 RETURN:

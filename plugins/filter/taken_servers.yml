@@ -4,14 +4,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: taken_servers
-  short_description: "Internal: Servers that a run has to claim"
+  short_description: "Internal: Servers that a run has to lock"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
-    - Returns the servers that a plan changes, and those that replace them while they are away, such as the other
-      members of an availability group.
-    - They are in the order of their computer names, which is the same in every run.
+    - Returns the servers that a plan changes, and those that cover for them during maintenance, such as the other
+      members of their DAG.
+    - They are sorted by computer name, so the order is the same in every run.
   positional: _input, estate
   options:
     _input:
@@ -24,7 +24,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  - name: Show the servers that a run claims
+  - name: Show the servers that a run locks
     ansible.builtin.debug:
       msg: "{{ plan | mailops.exchange.taken_servers(estate) }}"
 

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: turn_parts
-  short_description: "Internal: The task files that carry out the turn of a server"
+  short_description: "Internal: The task files that update a server"
   version_added: 1.0.0
   author:
     - the mailops.exchange contributors (@mailops-exchange)

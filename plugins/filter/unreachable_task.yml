@@ -25,5 +25,5 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: The reason, an empty text if no task was unreachable, or null without the callback.
+    description: The reason, an empty string if no task was unreachable, or null without the callback.
     type: str

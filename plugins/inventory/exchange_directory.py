@@ -12,29 +12,29 @@ version_added: 1.0.0
 author:
   - the mailops.exchange contributors (@mailops-exchange)
 description:
-  - Reads the Exchange servers of a forest from a domain controller, by LDAP over TLS, and makes inventory hosts of
-    them. Nothing is written there.
+  - Reads a forest's Exchange servers from a domain controller over encrypted LDAP, and adds them to the inventory. It
+    never writes to Active Directory.
   - The name of its configuration file must end with C(exchange_directory.yml) or C(exchange_directory.yaml).
-  - All hosts are in the group C(exchange_servers), and according to the directory in C(exchange_5_5), C(exchange_2000)
-    or C(exchange_2003); in one group for each service pack of these, such as C(exchange_2003_sp1) (C(_rtm) without a
-    service pack); in C(exchange_front_ends) or C(exchange_back_ends); in C(exchange_organization_NAME) and
-    C(exchange_administrative_group_NAME).
+  - All hosts are in the group C(exchange_servers). They are also grouped by C(exchange_organization_NAME) and
+    C(exchange_administrative_group_NAME), and into C(exchange_front_ends) or C(exchange_back_ends). Older versions are
+    in C(exchange_5_5), C(exchange_2000) or C(exchange_2003), and in a group for their service pack, such as
+    C(exchange_2003_sp1) or C(exchange_2003_rtm).
   - Later versions are in C(exchange_2013), C(exchange_2016), C(exchange_2019) or C(exchange_se), and in a group for
-    their cumulative update, such as C(exchange_2019_cu15); there are no front-ends among them. The directory does not
-    know security updates.
-  - By their role, these are in C(exchange_mailbox_servers), in C(exchange_client_access_servers) (servers with only
-    that role, which Exchange 2013 has) or in C(exchange_edge_servers); the first two also in C(exchange_site_NAME),
-    their site of Active Directory, and members of a database availability group in C(exchange_dag_NAME).
-  - Edge Transport servers are in the directory if they are subscribed to a site, which gives them the group
-    C(exchange_edge_servers_NAME). Their version is that of the subscription.
-  - Names of groups are in small letters, and characters that Ansible does not allow in them become C(_).
+    their cumulative update, such as C(exchange_2019_cu15); none of them is a front-end. Active Directory does not
+    record security updates.
+  - Depending on their role, they are in C(exchange_mailbox_servers), C(exchange_client_access_servers) (Exchange 2013
+    servers with only that role) or C(exchange_edge_servers). Mailbox and Client Access servers are also in
+    C(exchange_site_NAME) for their Active Directory site. DAG members are in C(exchange_dag_NAME).
+  - Edge Transport servers are only listed if they are subscribed to a site. They are in C(exchange_edge_servers_NAME)
+    for that site, and have the version recorded in the Edge Subscription.
+  - Group names are lowercase, and characters that Ansible does not allow in them become C(_).
   - Each host gets the variables C(exchange_name), C(exchange_fqdn), C(exchange_product), C(exchange_service_pack),
     C(exchange_build), C(exchange_serial_number), C(exchange_front_end), C(exchange_organization),
     C(exchange_administrative_group), C(exchange_role) (V(mailbox), V(client_access) or V(edge)), C(exchange_site) and
     C(exchange_dag). Unknown values are null.
-  - B(Clusters.) The directory lists a clustered server by the network name of its virtual server. That is no host for a
-    logon, and nothing in the directory distinguishes it from a single server. The nodes are not listed. Name the
-    virtual servers in O(virtual_servers), and add the nodes from another inventory source.
+  - B(Clusters.) Active Directory lists a clustered server by the network name of its virtual server, and does not list
+    the nodes. A virtual server looks like a standalone server there, but is not a host to log on to. List the virtual
+    servers in O(virtual_servers), and add the nodes from another inventory source.
   - Exchange 5.5 servers are only in Active Directory if Active Directory Connector or the Site Replication Service
     copies their directory there.
 requirements:
@@ -52,9 +52,9 @@ options:
       - mailops.exchange.exchange_directory
   uri:
     description:
-      - Address of a domain controller. C(ldap://) is encrypted by the logon (Kerberos, or else NTLM), or by StartTLS if
-        there is a O(ca_file). C(ldaps://) is encrypted by TLS.
-      - NTLM is not tried if Kerberos is chosen (C(mailops_exchange_transport), C(ansible_psrp_auth),
+      - Address of a domain controller. C(ldap://) is encrypted with Kerberos (falling back to NTLM), or with StartTLS
+        if O(ca_file) is set. C(ldaps://) uses TLS.
+      - NTLM is not tried if Kerberos is specified (C(mailops_exchange_transport), C(ansible_psrp_auth),
         C(ansible_winrm_transport)) in O(vars), for any group in an earlier source or in the C(group_vars) beside this
         file, as an extra variable, in the environment or in C(ansible.cfg).
       - This option and O(user), O(password) and O(ca_file) may be templates.
@@ -77,15 +77,15 @@ options:
       - name: MAILOPS_EXCHANGE_DIRECTORY_PASSWORD
   ca_file:
     description:
-      - File with the certificates to trust. By default those of the system.
+      - File with the trusted CA certificates. Defaults to the system's trust store.
     type: path
   validate_certs:
-    description: Whether the certificate of the domain controller is checked.
+    description: Whether to validate the domain controller's certificate.
     type: bool
     default: true
   tls_minimum:
     description:
-      - Lowest version of TLS. Server 2003 supports nothing newer than V(1.0).
+      - Minimum TLS version. Server 2003 supports nothing newer than V(1.0).
     type: str
     choices:
       - '1.0'
@@ -94,19 +94,19 @@ options:
       - '1.3'
     default: '1.2'
   timeout:
-    description: Seconds for each operation.
+    description: Seconds allowed for each operation.
     type: int
     default: 30
   hostnames:
     description:
-      - Sources of a host's name. The first one that the directory has is used. Names are in small letters.
-      - V(name) is the computer's name, V(fqdn) its name in DNS.
+      - Sources of the inventory host name, in order of preference. Names are lowercase.
+      - V(name) is the computer name, V(fqdn) the DNS name.
       - If a host is named after its computer name and the DNS name is known, C(ansible_host) is set to the latter.
-      - A DNS name is used if it is in a domain of the forest, or if a computer of the domain has it. Otherwise there is
-        a warning, because anybody who can write the name into the directory could make each run log on to another
-        machine. Edge Transport servers and those with Exchange 5.5 may be anywhere.
-      - A name that is not valid in DNS or NetBIOS is no host's name either. The other name is used then. Without one,
-        the server is left out with a warning.
+      - A DNS name is only used if it is in one of the forest's domains, or belongs to a computer account in the domain.
+        Any other name causes a warning, because anyone who can write it to Active Directory could redirect the logon to
+        another machine. Edge Transport and Exchange 5.5 servers are exempt.
+      - An invalid DNS or NetBIOS name is ignored, and the other name is used. If there is none, the server is skipped
+        with a warning.
     type: list
     elements: str
     choices:
@@ -116,15 +116,15 @@ options:
       - name
   virtual_servers:
     description:
-      - Virtual servers of clusters, which do not become hosts, by their names in the directory. C(*) stands for any
-        characters, C(?) for one. Upper and lower case are the same.
+      - Names of cluster virtual servers to exclude from the inventory. They are case-insensitive, and may contain the
+        wildcards C(*) and C(?).
     type: list
     elements: str
     default: []
   vars:
     description:
-      - Variables of all hosts, as those of the group C(exchange_servers). Their values may be templates.
-      - Settings for the playbooks can be here, too, so that this file is the whole inventory.
+      - Group variables for C(exchange_servers), which contains all hosts. Their values may be templates.
+      - You can put the playbooks' settings here, too, so that this file is the whole inventory.
     type: dict
     default: {}
 """
@@ -137,27 +137,27 @@ uri: ldap://dc1.contoso.example
 user: reader@contoso.example
 password: "{{ lookup('ansible.builtin.env', 'DIRECTORY_PASSWORD') }}"
 
-# what the playbooks need of every host
+# variables for all hosts
 vars:
   ansible_connection: mailops.exchange.winrm
   mailops_exchange_update: exchange2003-sp2
 
-# the virtual servers of the cluster, whose nodes stand in another source
+# the virtual servers of the cluster, whose nodes come from another source
 virtual_servers:
   - EVS*
 
-# what differs from host to host
+# variables that differ by host
 compose:
   mailops_exchange_load_balanced: "'web' if exchange_front_end else none"
 
-# groups of one's own
+# custom groups
 groups:
   needs_service_pack_2: exchange_product == '2003' and exchange_service_pack < 2
 keyed_groups:
   - key: exchange_build | string
     prefix: exchange_build
 
-# an answer of the directory is good for an hour
+# cache the result for an hour
 cache: true
 cache_plugin: ansible.builtin.jsonfile
 cache_connection: ~/.cache/exchange_directory

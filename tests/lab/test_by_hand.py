@@ -99,7 +99,7 @@ def test_a_page_that_fails_stops_nothing(tmp_path: Path) -> None:
     with two_nodes(tmp_path, hook=hook) as lab:
         run = lab.run()
         assert (run.outcome, run.record["problems"]) == ("done", [])
-        assert any("waits for the person all the same" in line for line in run.said)
+        assert any("still waits for the operator" in line for line in run.said)
 
 
 def test_a_node_that_is_lost_keeps_no_virtual_server_away(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

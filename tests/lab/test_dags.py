@@ -118,7 +118,7 @@ def test_maintenance_does_not_take_the_setting_rehearsal_for_check_mode(tmp_path
     extra = {"ansible_limit": "ex1", "maintenance": "restarted", "mailops_exchange_rehearsal": True}
     with bench(complete({**ESTATE, "update": []}), tmp_path, extra=extra) as lab:
         run = lab.run("maintenance", limit=["ex1"])
-    assert "has check mode only with --check" in problems(run)
+    assert "needs --check for check mode" in problems(run)
     assert not any(call["changes"] for call in run.calls)
 
 

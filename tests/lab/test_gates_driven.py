@@ -171,7 +171,7 @@ def test_services_that_a_killed_run_has_left_stopped_run_again_though_a_gate_is_
         assert "install_update" in [step for _host, step, *_rest in check.steps]
         held = lab.run()
         assert (held.outcome, server.service_pack, server.services["SNMP"].state) == ("stopped", 1, "running")
-        assert "gates are closed for it: release_notes" in held.record["problems"][0]["what"]
+        assert "it failed these preflight checks: release_notes" in held.record["problems"][0]["what"]
         assert "SNMP" not in str(held.record["due"])
         del said["mailops_exchange_statements"]
         done = lab.run()

@@ -104,7 +104,7 @@ def test_a_closed_gate_of_another_server_keeps_nobody_out_of_service(
         assert lab.world.referee.report()["violations"] == []
         assert (run.outcome, run.record["out_of_service"]) == ("stopped", {})
         (problem,) = run.record["problems"]
-        assert problem["host"] == "s2" and "gates are closed for it: " in problem["what"] and gate in problem["what"]
+        assert problem["host"] == "s2" and "these preflight checks: " in problem["what"] and gate in problem["what"]
         # The package for the other server is not copied either.
         assert {step["host"] for step in run.record["steps"]} == {"s1"}
 

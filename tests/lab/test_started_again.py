@@ -67,7 +67,7 @@ def test_what_is_said_of_a_server_that_has_the_update_and_is_not_well(tmp_path: 
         assert run.outcome == "stopped" and "less healthy than before" in told(run), told(run)
         first = standing_lines(run.record["standing"])[0]
         assert first.endswith("Mail is available. CLIENT ACCESS IS IMPAIRED: ex1."), first
-        assert any("Not done yet: ex2. Updated, and not well: ex1." in line for line in run.said), run.said
+        assert any("Not done yet: ex2. Updated, but unhealthy: ex1." in line for line in run.said), run.said
         # The next run updates the other server, but still reports this one, and so does "verify".
         for playbook in ("apply", "verify"):
             run = lab.run(playbook)

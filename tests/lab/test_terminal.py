@@ -40,7 +40,7 @@ TURN = [
         "block": [{"name": "Install", **say(result=FAILED), "loop": [1]}],
         "rescue": [{"name": "Give back", **say(result={"changed": True})}],
     },
-    {"name": "Stop", "ansible.builtin.fail": {"msg": f"The turn of n1 failed: {FAILED['msg']}"}},
+    {"name": "Stop", "ansible.builtin.fail": {"msg": f"The update of n1 failed: {FAILED['msg']}"}},
 ]
 
 

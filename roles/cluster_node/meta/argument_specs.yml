@@ -7,7 +7,7 @@ argument_specs:
         the settings.
     options: &turn
       exchange_roll_turn: &one
-        description: What the plan has for this server. By default its entry in C(turns) of the plan.
+        description: The plan's steps for this server. Defaults to its entry in the plan's C(turns).
         type: dict
   update:
     short_description: Install the updates on an empty node, and start its Cluster service
@@ -19,5 +19,5 @@ argument_specs:
     options:
       exchange_roll_turn: *one
       cluster_node_online_timeout:
-        description: Seconds for a virtual server to come online. The default depends on the version of Exchange.
+        description: Seconds allowed for a virtual server to come online. The default depends on the Exchange version.
         type: int

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Update the node of a cluster whose virtual servers are elsewhere
+  description: Update a cluster node after its virtual servers have moved off
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

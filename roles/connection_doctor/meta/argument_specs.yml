@@ -12,5 +12,5 @@ argument_specs:
         type: list
         elements: str
       connection_doctor_share:
-        description: Path on the share to read. By default that of the first package.
+        description: The path on the share to test. Defaults to the first package.
         type: str

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Looks step by step whether a server can be worked with
+  description: Check step by step whether the collection can manage a server
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Plays the night of an update on a model of the very servers
+  description: Rehearse an update on a model of your own servers
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

@@ -100,7 +100,7 @@
   when: exchange_roll_todo.start_services is defined
 
 # Backups from before a service pack cannot be restored after it.
-- name: Save that a full backup is due
+- name: Record that a full backup is due
   mailops.exchange.backup_due:
     state: noted
     update: "{{ exchange_roll_todo.note_backup_due.after.backup_due }}"
@@ -108,7 +108,7 @@
     step: "{{ exchange_roll_todo.note_backup_due }}"
   when: exchange_roll_todo.note_backup_due is defined
 
-# Only if a playbook of yours calls this role: exchange_roll then calls it again, with the steps of the plan.
+# Only if your own playbook calls this role: exchange_roll then calls it again, with the steps of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

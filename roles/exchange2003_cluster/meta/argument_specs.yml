@@ -3,11 +3,11 @@ argument_specs:
   main:
     short_description: Update one node of an Exchange 2003 cluster
     description:
-      - Updates the node, moves virtual servers to it, and has them upgraded there.
+      - Updates the node, moves virtual servers to it, and upgrades them there.
       - The file C(tasks/main.yml) is the procedure. The plan decides which of its tasks a server needs.
-      - The playbook C(mailops.exchange.apply) makes the plan and calls this role. So can a playbook of yours, see
-        C(docs/own-playbooks.md). The role C(mailops.exchange.exchange_roll) describes the settings.
+      - The playbook C(mailops.exchange.apply) makes the plan and calls this role. To call it from your own playbook,
+        see C(docs/own-playbooks.md). The role C(mailops.exchange.exchange_roll) describes the settings.
     options:
       exchange_roll_turn:
-        description: What the plan has for this server. By default its entry in C(turns) of the plan.
+        description: The plan's steps for this server. Defaults to its entry in the plan's C(turns).
         type: dict

@@ -19,5 +19,5 @@
     - name: Stop the run with the reason
       ansible.builtin.fail:
         msg: >-
-          {{ exchange2003_frontend_failure | default('The set ' ~ exchange_roll_turn.set ~ ' is not updated in this run, because '
-          ~ exchange2003_frontend_staying | join(', ') ~ ' cannot leave the rotation. Mend that and start the run again.') }}
+          {{ exchange2003_frontend_failure | default('The pool ' ~ exchange_roll_turn.set ~ ' is not updated in this run, because '
+          ~ exchange2003_frontend_staying | join(', ') ~ ' cannot be taken out of it. Fix that, then rerun.') }}

@@ -61,19 +61,20 @@
         msg: "{{ exchange2003_frontend_failure }}{{ exchange2003_frontend_status if exchange_roll_turn.set else '' }}"
       vars:
         exchange2003_frontend_status: >-
-          {{ ' It stays out of the rotation of the set ' ~ exchange_roll_turn.set
-          ~ (', whose other members serve' if exchange_roll_current.load_balanced[exchange_roll_turn.set] | length > exchange_roll_turn.mates | length else '')
-          ~ '. Mend it and start the run again.' }}
+          {{ ' It stays out of the pool ' ~ exchange_roll_turn.set
+          ~ (', whose other members are in service'
+          if exchange_roll_current.load_balanced[exchange_roll_turn.set] | length > exchange_roll_turn.mates | length else '')
+          ~ '. Fix it, then rerun.' }}
       when: exchange2003_frontend_updated is undefined
 
     - name: Keep the updated ones out, too, unless mailops_exchange_set_failure allows them in
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }} is updated, and stays out of the rotation of the set {{ exchange_roll_turn.set }} because of
-          {{ exchange2003_frontend_behind | join(', ') }} (mailops_exchange_set_failure: hold). Out of the rotation, and updated:
-          {{ exchange_roll_turn.mates | difference(exchange2003_frontend_behind) | join(', ') }}. Mend
-          {{ exchange2003_frontend_behind | join(', ') }} and start the run
-          again; with mailops_exchange_set_failure: serve_with_updated those that are updated take users meanwhile.
+          {{ inventory_hostname }} is updated, but stays out of the pool {{ exchange_roll_turn.set }} because of
+          {{ exchange2003_frontend_behind | join(', ') }} (mailops_exchange_set_failure: hold). Updated, but out of the pool:
+          {{ exchange_roll_turn.mates | difference(exchange2003_frontend_behind) | join(', ') }}. Fix
+          {{ exchange2003_frontend_behind | join(', ') }} and rerun. With mailops_exchange_set_failure: serve_with_updated, the updated members accept
+          clients in the meantime.
       when: exchange2003_frontend_behind | length > 0 and exchange_roll_set_failure != 'serve_with_updated'
 
     - name: Put all front-ends back into the pool (nlb_node, or custom tasks)
@@ -85,7 +86,7 @@
         exchange_roll_steps: "{{ exchange_roll_turn.after | selectattr('step', 'eq', 'join_rotation') | list }}"
       when: exchange_roll_steps | length > 0
 
-# Only if a playbook of yours calls this role: exchange_roll then calls it again.
+# Only if your own playbook calls this role: exchange_roll then calls it again.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

@@ -98,7 +98,7 @@
     step: "{{ exchange_roll_todo.start_services }}"
   when: exchange_roll_todo.start_services is defined
 
-- name: Save that a full backup is due
+- name: Record that a full backup is due
   mailops.exchange.backup_due:
     state: noted
     update: "{{ exchange_roll_todo.note_backup_due.after.backup_due }}"
@@ -106,7 +106,7 @@
     step: "{{ exchange_roll_todo.note_backup_due }}"
   when: exchange_roll_todo.note_backup_due is defined
 
-# Only if a playbook of yours calls this role: exchange_roll then calls it again, with the steps of the plan.
+# Only if your own playbook calls this role: exchange_roll then calls it again, with the steps of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

@@ -17,8 +17,8 @@
 - name: Report that an installer is still running
   ansible.builtin.debug:
     msg: >-
-      {{ exchange55_cluster_own.node.installing | join(', ') }} runs on {{ inventory_hostname }}: the group of Exchange is
-      left as it is. Look at the host; when the installer has ended, start the run again.
+      {{ exchange55_cluster_own.node.installing | join(', ') }} is running on {{ inventory_hostname }}, so the Exchange cluster group is left as it
+      is. Check the host, and rerun when the installer has ended.
   when: exchange55_cluster_own.node.installing | length > 0
 
 - name: Start the Cluster service again

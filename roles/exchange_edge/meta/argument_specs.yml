@@ -3,15 +3,15 @@ argument_specs:
   main:
     short_description: Update an Edge Transport server of Exchange 2013 or later
     description:
-      - Installs security and cumulative updates on a server of the perimeter network, which is in no domain.
+      - Installs security and cumulative updates on a server in the perimeter network, which is not domain-joined.
       - The file C(tasks/main.yml) is the procedure. The plan decides which of its tasks a server needs.
-      - The playbook C(mailops.exchange.apply) makes the plan and calls this role. So can a playbook of yours, see
-        C(docs/own-playbooks.md). The role C(mailops.exchange.exchange_roll) describes the settings.
+      - The playbook C(mailops.exchange.apply) makes the plan and calls this role. To call it from your own playbook,
+        see C(docs/own-playbooks.md). The role C(mailops.exchange.exchange_roll) describes the settings.
     examples: |
       # The playbook makes the plan and calls this role.
       # In the inventory, for the server: ansible_user: EDGE1\Administrator, and its ansible_password
       # ansible-playbook -J -i inventory.yml mailops.exchange.apply
     options:
       exchange_roll_turn:
-        description: What the plan has for this server. By default its entry in C(turns) of the plan.
+        description: The plan's steps for this server. Defaults to its entry in the plan's C(turns).
         type: dict

@@ -91,7 +91,7 @@
     exchange_roll_steps: "{{ exchange_roll_todo.join_rotation }}"
   when: exchange_roll_todo.join_rotation is defined
 
-# Only if a playbook of yours calls this role: exchange_roll then calls it again, with the steps of the plan.
+# Only if your own playbook calls this role: exchange_roll then calls it again, with the steps of the plan.
 - name: Add the lock, the health checks and the rescue
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll

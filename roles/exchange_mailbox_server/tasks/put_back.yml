@@ -46,7 +46,7 @@
       rescue:
         - name: Report that the restart is still pending
           ansible.builtin.debug:
-            msg: "{{ inventory_hostname }} still needs a restart, which the next run makes: {{ exchange_roll_failure }}"
+            msg: "{{ inventory_hostname }} still needs a restart, which the rerun will perform: {{ exchange_roll_failure }}"
 
     # After an interrupted upgrade, the server stays in maintenance mode until that is complete. The next run checks whether
     # the member becomes healthy, because no other member leaves the DAG in this run.

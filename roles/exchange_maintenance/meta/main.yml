@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: the mailops.exchange contributors
-  description: Take an Exchange server into maintenance, restart it, and have it serve again
+  description: Put an Exchange server into maintenance mode, restart it, and return it to service
   license: GPL-3.0-or-later
   min_ansible_version: "2.18"
   platforms:

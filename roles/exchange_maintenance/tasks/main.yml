@@ -1,10 +1,10 @@
 ---
-- name: Check that the command names a server
+- name: Check that a server is specified
   ansible.builtin.assert:
     that: ansible_limit is defined or exchange_maintenance_named | length > 0
     quiet: true
     fail_msg: >-
-      Name the server that is worked on {{ 'in the survey (maintenance_server)' if awx_job_id is defined else 'with --limit' }},
+      Specify the server for the maintenance {{ 'in the survey (maintenance_server)' if awx_job_id is defined else 'with --limit' }},
       for example {{ '' if awx_job_id is defined else '--limit ' }}{{ inventory_hostname }}.
 
 - name: Check the names of the servers
@@ -16,7 +16,7 @@
       {{ ansible_play_hosts_all | join(', ') }}. Nothing was changed.
   when: exchange_maintenance_named | length > 0
 
-- name: Leave the other servers alone
+- name: Skip the other servers
   ansible.builtin.meta: end_host
   when:
     - exchange_maintenance_named | length > 0
@@ -35,7 +35,7 @@
       - not exchange_maintenance_stop or now().timestamp() < exchange_maintenance_stop | mailops.exchange.moment
     quiet: true
     fail_msg: >-
-      This is outside the maintenance window ({{ exchange_maintenance_start or 'any time' }} to
+      The current time is outside the maintenance window ({{ exchange_maintenance_start or 'any time' }} to
       {{ exchange_maintenance_stop or 'any time' }}). Nothing was changed. Rerun in the window, or add
       -e mailops_exchange_start_after= -e mailops_exchange_stop_after= to ignore it. maintenance=left works at any time.
   vars:
@@ -53,8 +53,8 @@
   ignore_errors: true
   ignore_unreachable: true
 
-# The members of its availability group replace it, and must not be put into maintenance now.
-- name: Read the availability groups
+# The other members of its DAG cover for it, and must not enter maintenance mode now.
+- name: Read the DAGs
   mailops.exchange.dag_info:
   module_defaults:
     mailops.exchange.dag_info: "{{ exchange_maintenance_shell }}"
@@ -64,7 +64,7 @@
     - exchange_maintenance_exchange.member | default(false)
     - exchange_maintenance_shell.servers | length > 0
 
-- name: Release the claims of this server's maintenance
+- name: Release the locks of this server's maintenance
   mailops.exchange.server_claim:
     state: released
     maintenance: "{{ inventory_hostname }}"
@@ -77,9 +77,9 @@
     - exchange_maintenance_state == 'left'
     - not ansible_check_mode
 
-# A run sends heartbeats only to the servers on which it is working. So its claims on the others count as long as one of
+# A run sends heartbeats only to the servers on which it is working. So its locks on the others count as long as one of
 # them has a heartbeat.
-- name: Read which runs are at work
+- name: Check for other active runs
   mailops.exchange.server_claim:
     state: observed
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
@@ -93,13 +93,13 @@
     - exchange_maintenance_state != 'left'
     - not ansible_check_mode
 
-- name: Claim the servers
+- name: Lock the servers
   mailops.exchange.server_claim:
     maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
     # Custom tasks send no heartbeat.
     silent: "{{ exchange_maintenance_state != 'left' and exchange_maintenance_customised }}"
     reach_timeout: 0
-  # Ending maintenance takes no server away, so that work on the others does not prevent it.
+  # Leaving maintenance mode takes no server down, so locks on the others do not block it.
   loop: "{{ [inventory_hostname] if exchange_maintenance_state == 'left' else exchange_maintenance_taken }}"
   delegate_to: "{{ item }}"
   register: exchange_maintenance_claims
@@ -109,16 +109,16 @@
     - not ansible_check_mode
     - exchange_maintenance_living | length == 0
 
-- name: Work on the server
+- name: Perform maintenance on the server
   module_defaults:
     mailops.exchange.server_maintenance: "{{ exchange_maintenance_shell }}"
   block:
-    - name: Stop if another run is at work
+    - name: Stop if another run is active
       ansible.builtin.fail:
         msg: "{{ exchange_maintenance_others_at_work | first }} Nothing was changed."
       when: exchange_maintenance_others_at_work | length > 0
 
-    - name: Check that another Mailbox server serves the site
+    - name: Check that another Mailbox server of the site is in service
       ansible.builtin.include_tasks: site.yml
       when: exchange_maintenance_state != 'left' and exchange_maintenance_exchange.role | default('') == 'mailbox'
 
@@ -126,7 +126,7 @@
       ansible.builtin.include_tasks: before.yml
       when: exchange_maintenance_state != 'left' and exchange_maintenance_customised
 
-    - name: Take the server out of service
+    - name: Put the server into maintenance mode
       mailops.exchange.server_maintenance:
         state: entered
       register: exchange_maintenance_entered
@@ -137,7 +137,7 @@
         reason: maintenance
       when: exchange_maintenance_state == 'restarted'
 
-    - name: Return the server to service, and wait until it is healthy
+    - name: Take the server out of maintenance mode, and wait until it is healthy
       mailops.exchange.server_maintenance:
         state: left
       when: exchange_maintenance_state != 'entered'
@@ -154,14 +154,14 @@
         exchange_maintenance_places: [after_turn, after_wave, after_run]
       when: exchange_maintenance_state != 'entered' and exchange_maintenance_hooks | length > 0
 
-    - name: Report how the server stands
+    - name: Report the status of the server
       ansible.builtin.debug:
         msg: >-
           {{ inventory_hostname }} {{ {'restarted': 'was restarted, and is back in service', 'left': 'is back in service',
-          'entered': 'is out of service, until this is started with the answer "left"'}[exchange_maintenance_state] }}.
+          'entered': 'stays in maintenance mode until you rerun with maintenance=left'}[exchange_maintenance_state] }}.
       when: not ansible_check_mode
 
-    - name: Record that all went well
+    - name: Record that the maintenance succeeded
       ansible.builtin.set_fact:
         exchange_maintenance_done: true
 
@@ -179,7 +179,7 @@
     # checked next.
     - name: Stop with the reason
       block:
-        - name: Return the server to service
+        - name: Take the server out of maintenance mode
           mailops.exchange.server_maintenance:
             state: left
             wait: false
@@ -199,21 +199,21 @@
             msg: "{{ exchange_maintenance_failure }}"
 
   always:
-    # If a server stays out of service, its claim stays, too.
-    - name: Release the servers
+    # A server that stays in maintenance mode keeps its lock.
+    - name: Release the locks
       mailops.exchange.server_claim:
         state: released
       loop: "{{ exchange_maintenance_taken }}"
       delegate_to: "{{ item }}"
       register: exchange_maintenance_released
-      ignore_errors: true # The maintenance itself is complete. A remaining claim names its owner.
+      ignore_errors: true # The maintenance itself is complete. A remaining lock names its owner.
       ignore_unreachable: true
       when:
         - not ansible_check_mode
         - exchange_maintenance_done is undefined or exchange_maintenance_state != 'entered'
 
     # From maintenance=entered to maintenance=left counts as one run.
-    - name: Run the hook always
+    - name: Run the always hook
       ansible.builtin.include_tasks: hooks.yml
       vars:
         exchange_maintenance_places: [always]

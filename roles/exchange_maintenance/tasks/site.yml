@@ -36,8 +36,8 @@
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} is the last Mailbox server in service in the site {{ exchange_maintenance_site }}. The others
-          ({{ exchange_maintenance_peers | join(', ') }}) are in maintenance mode, or do not answer. Nothing was changed. Return one of them to service
-          first, or list those that will not return in mailops_exchange_dead_members.
+          ({{ exchange_maintenance_peers | join(', ') }}) are in maintenance mode, or do not respond. Nothing was changed.
+          Return one of them to service first, or list those that will not return in mailops_exchange_dead_members.
       vars:
         exchange_maintenance_serving: >-
           {{ exchange_maintenance_site_servers.organization.servers | dict2items | selectattr('value.components', 'mapping')
@@ -50,6 +50,6 @@
     - name: Report that the site has no other Mailbox server
       ansible.builtin.debug:
         msg: >-
-          {{ inventory_hostname }} is the only Mailbox server of the site {{ exchange_maintenance_site }}. While it is in maintenance
-          mode, none serves there.
+          {{ inventory_hostname }} is the only Mailbox server of the site {{ exchange_maintenance_site }}. While it is in maintenance mode, the site
+          has none in service.
       when: exchange_maintenance_site | length > 0 and exchange_maintenance_peers | length == 0

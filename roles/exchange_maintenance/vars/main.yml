@@ -7,7 +7,7 @@ exchange_maintenance_unknown: "{{ exchange_maintenance_named | difference(ansibl
 exchange_maintenance_group: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
 exchange_maintenance_others: "{{ groups[exchange_maintenance_group] | default([]) | difference([inventory_hostname]) }}"
 
-# Data of the server itself, and the servers that replace it while it is away
+# Data of the server itself, and the servers that cover for it during maintenance
 exchange_maintenance_exchange: "{{ (exchange_maintenance_read.results | last).exchange | default({}) }}"
 exchange_maintenance_estate:
   hosts: "{{ dict(exchange_maintenance_read.results | map(attribute='item') | zip(exchange_maintenance_read.results)) }}"
@@ -17,7 +17,7 @@ exchange_maintenance_taken: "{{ [inventory_hostname] | mailops.exchange.standing
 exchange_maintenance_others_at_work: >-
   {{ exchange_maintenance_living or exchange_maintenance_claims.results | default([]) | selectattr('other', 'defined')
   | selectattr('other') | map(attribute='msg') | list }}
-# What other runs are doing that have claimed one of the servers, and are alive on any server
+# Other runs that have locked one of the servers, and are alive on any server
 exchange_maintenance_claimed: >-
   {{ exchange_maintenance_seen.results | default([]) | selectattr('other', 'defined') | selectattr('other') | list }}
 exchange_maintenance_alive: "{{ exchange_maintenance_claimed | rejectattr('other.over') | map(attribute='other.run') | list }}"

@@ -4,9 +4,9 @@
 ---
 # The hook always, once in a run. If it fails, that is reported with the other problems.
 
-- name: Run the hook always
+- name: Run the always hook
   block:
-    - name: Record that the hook always has begun
+    - name: Record that the always hook has started
       ansible.builtin.set_fact:
         exchange_roll_always_due: false
       delegate_to: localhost

@@ -13,8 +13,7 @@
 - name: Stop if another server has failed
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_failed_hosts | join(', ') }}. Mend
-      that and start the run again: it goes on from here.
+      {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_failed_hosts | join(', ') }}. Fix that, then rerun to continue.
   vars:
     exchange_roll_failed_hosts: "{{ (exchange_roll_progress.failing + exchange_roll_progress.dropped) | unique }}"
   when:
@@ -31,13 +30,13 @@
 - name: Stop if the previous update has failed on another member of the pool
   ansible.builtin.fail:
     msg: >-
-      {{ exchange_roll_one.install_update.object }} is not begun on {{ inventory_hostname }}, because of
-      {{ exchange_roll_progress.set_failing | join(', ') }}. Mend that and start the run again: it goes on from here.
+      {{ exchange_roll_one.install_update.object }} was not started on {{ inventory_hostname }}, because of
+      {{ exchange_roll_progress.set_failing | join(', ') }}. Fix that, then rerun to continue.
   when:
     - exchange_roll_one.install_update is defined and exchange_roll_turn.mates | length > 1 and not exchange_roll_under_way
     - exchange_roll_progress.set_failing | length > 0
 
-- name: Save that a hook has to follow the installation, also after an interruption
+- name: Save the pending after_installation hook, in case of an interruption
   mailops.exchange.hook_state:
     pending: ["after_installation {{ exchange_roll_one.install_update.object }}"]
   when: exchange_roll_one.install_update is defined and 'after_installation' in exchange_roll_hooks and not exchange_roll_rehearsal

@@ -51,12 +51,12 @@
 
     - name: Stop if something failed before the wave
       ansible.builtin.fail:
-        msg: "{{ inventory_hostname }} is left as it is: what runs before the wave failed on {{ exchange_roll_progress.wave_first }}."
+        msg: "{{ inventory_hostname }} is skipped: a hook before its wave failed on {{ exchange_roll_progress.wave_first }}."
       when:
         - hostvars[exchange_roll_progress.wave_first].exchange_roll_wave_begun is undefined
         - not exchange_roll_only_finishes
 
-- name: Save that hooks have to follow this server, also after an interruption
+- name: Save the hooks that follow this server, in case of an interruption
   mailops.exchange.hook_state:
     pending: "{{ exchange_roll_following }}"
   vars:

@@ -19,11 +19,11 @@
     - name: Stop if a server with Exchange 2003 or earlier has no mail
       ansible.builtin.fail:
         msg: >-
-          An interrupted run has left it without mail. Finish that first: run mailops.exchange.apply without
-          mailops_exchange_start_after, and with a mailops_exchange_stop_after that has passed, so that nothing else is begun.
+          An interrupted run has left it without mail. Finish that update first: run mailops.exchange.apply without
+          mailops_exchange_start_after, and with mailops_exchange_stop_after in the past, so that nothing else starts.
       when: exchange_roll_without_mail and exchange_roll_found.exchange.build is not string
 
-    - name: Return to service what an interrupted run has left without mail
+    - name: Restore mail service after an interrupted run
       ansible.builtin.include_tasks: return_to_service.yml
       when: exchange_roll_without_mail
 
@@ -32,7 +32,7 @@
       ansible.builtin.set_fact:
         exchange_roll_not_ready: "{{ inventory_hostname }}: {{ exchange_roll_failure }} {{ exchange_roll_failed_result.remedy | default('') }}"
 
-- name: Stop now instead of at the beginning of the maintenance window
+- name: Stop now instead of at the start of the maintenance window
   ansible.builtin.fail:
     msg: "{{ exchange_roll_unready | join(' ') }}"
   vars:

@@ -7,12 +7,12 @@
 
 - name: Leave all state files in place, because the run is not complete
   ansible.builtin.debug:
-    msg: "What this run has noted stays on the servers: the next one goes on from it.{{ exchange_roll_open }}{{ exchange_roll_updated }}"
+    msg: "The state files stay on the servers, so that a rerun can continue.{{ exchange_roll_open }}{{ exchange_roll_updated }}"
   vars:
     exchange_roll_not_done: "{{ exchange_roll_blocked_by | difference(exchange_roll_progress.updated) | join(', ') }}"
     exchange_roll_open: "{{ ' Not done yet: ' ~ exchange_roll_not_done ~ '.' if exchange_roll_not_done != '' else '' }}"
     exchange_roll_unhealthy: "{{ exchange_roll_progress.updated | join(', ') }}"
-    exchange_roll_updated: "{{ ' Updated, and not well: ' ~ exchange_roll_unhealthy ~ '.' if exchange_roll_unhealthy != '' else '' }}"
+    exchange_roll_updated: "{{ ' Updated, but unhealthy: ' ~ exchange_roll_unhealthy ~ '.' if exchange_roll_unhealthy != '' else '' }}"
   when: exchange_roll_blocked_by | length > 0
   run_once: true
 
@@ -52,7 +52,7 @@
     - exchange_roll_progress.held == ''
     - exchange_roll_finish_done is undefined
   block:
-    - name: Remove the state file with the original places of the databases
+    - name: Remove the state file with the original database layout
       mailops.exchange.dag_hold:
         state: released
         dag: "{{ item.object }}"

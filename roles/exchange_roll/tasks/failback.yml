@@ -2,7 +2,7 @@
 # Fails back in a DAG or cluster, on the host that the plan names in `finish` (`by`). Normally its last server has done
 # that already. This file is for those that an earlier run has left, and for those that had to wait.
 
-- name: Fail back where that is still open
+- name: Run any pending failback
   when:
     - exchange_roll_finish_done is undefined
     - exchange_roll_finish_failed is undefined
@@ -15,14 +15,13 @@
     - name: Skip, because of a failure
       ansible.builtin.debug:
         msg: >-
-          Nothing moves home yet. Not done: {{ exchange_roll_blocked_by | join(', ') }}. Start the run again when what has failed is
-          mended: it goes on from here.
+          The failback is postponed. Not done: {{ exchange_roll_blocked_by | join(', ') }}. Fix what failed, then rerun to continue.
       when: exchange_roll_blocked_by | length > 0
 
     - name: Skip, because the maintenance window has ended
       ansible.builtin.debug:
         msg: >-
-          Nothing moves home yet: the maintenance window ended at {{ exchange_roll_stop_after }}. The next run goes on from here.
+          The failback is postponed: the maintenance window ended at {{ exchange_roll_stop_after }}. Rerun to continue.
       when:
         - exchange_roll_left_out
         - exchange_roll_blocked_by | length == 0

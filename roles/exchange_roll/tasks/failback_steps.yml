@@ -28,7 +28,7 @@
     # The databases are available where they are. Other DAGs continue, and the run retries this at its end.
     - name: Leave the databases where they are for now
       ansible.builtin.debug:
-        msg: "{{ exchange_roll_dag }} is not finished: {{ exchange_roll_failure }} That is tried again when the other servers are done."
+        msg: "{{ exchange_roll_dag }} is not finished: {{ exchange_roll_failure }} The run retries this when the other servers are done."
       when: exchange_roll_retry_later | default(false)
 
     # A virtual server that does not come online is an outage, so nothing new begins anywhere.

@@ -33,7 +33,7 @@
     - exchange_roll_shell_once.servers | length > 0
     - not exchange_roll_rehearsal
 
-- name: Run the hook always
+- name: Run the always hook
   ansible.builtin.include_tasks: always.yml
   run_once: true
   when: hostvars['localhost']['exchange_roll_always_due'] | default(false)
@@ -42,7 +42,7 @@
   ansible.builtin.fail:
     msg: >-
       {{ exchange_roll_silent_servers | map(attribute='host') | join(', ') }} could not be read, so this run has only finished
-      what an interrupted one had begun. {{ exchange_roll_silent_servers | map(attribute='remedy') | join(' ') }}
+      the work of an interrupted run. {{ exchange_roll_silent_servers | map(attribute='remedy') | join(' ') }}
   vars:
     exchange_roll_silent_servers: "{{ exchange_roll_gates | selectattr('leaves_out', 'defined') | selectattr('id', 'eq', 'channel') | list }}"
   when: exchange_roll_current.set_aside is defined
@@ -56,9 +56,8 @@
 - name: List the servers left for the next maintenance window
   ansible.builtin.fail:
     msg: >-
-      The maintenance window ended at {{ exchange_roll_stop_after }}, and the roll is not complete. Left:
-      {{ (exchange_roll_progress.left + exchange_roll_progress.open_finish) | unique | join(', ') }}. Start the same run again in the next
-      window: it goes on from what it finds.
+      The maintenance window ended at {{ exchange_roll_stop_after }}, and the update is not complete. Remaining:
+      {{ (exchange_roll_progress.left + exchange_roll_progress.open_finish) | unique | join(', ') }}. Rerun in the next window to continue.
   when:
     - exchange_roll_progress.left | length > 0 or (exchange_roll_window_closed and exchange_roll_progress.open_finish | length > 0)
   run_once: true

@@ -36,7 +36,7 @@
   ansible.builtin.import_tasks: lock_check.yml
 
 # exchange_roll_saved_on: the servers whose state files list this hook as pending.
-- name: Save that the hook has finished
+- name: Record that the hook has finished
   mailops.exchange.hook_state:
     finished: ["{{ exchange_roll_saved_as | default(exchange_roll_hook) }}"]
   loop: "{{ [] if exchange_roll_rehearsal or exchange_roll_saved_on is undefined else exchange_roll_saved_on | unique }}"

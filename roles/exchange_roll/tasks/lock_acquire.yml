@@ -6,7 +6,7 @@
 # The preflight checks have reported other runs on the servers of this one. A run sends its heartbeats only to the server on
 # which it is working, so all others are read before one is locked.
 
-- name: Read the servers outside of the run that replace those of the run
+- name: Read the servers outside of the run that cover for those in it
   mailops.exchange.server_claim:
     state: observed
     reach_timeout: "{{ exchange_roll_elsewhere_timeout }}"
@@ -19,7 +19,7 @@
   ignore_unreachable: true
   run_once: true
 
-- name: Leave the servers to the run that is at work on others
+- name: Stop if another run is active on other servers
   ansible.builtin.fail:
     msg: "{{ exchange_roll_other.item }}: {{ exchange_roll_other.msg }} Nothing was changed."
   vars:
@@ -31,9 +31,8 @@
 - name: Check that the servers outside of the run are in service
   ansible.builtin.fail:
     msg: >-
-      {{ exchange_roll_out | join(', ') }} is out of service since an interrupted run, and {{ ansible_play_hosts_all | join(', ') }}
-      has to serve meanwhile. Nothing was changed. Start the run without --limit, or name {{ exchange_roll_out | join(', ') }} there,
-      too: it is finished first.
+      {{ exchange_roll_out | join(', ') }} is out of service after an interrupted run, so {{ ansible_play_hosts_all | join(', ') }} must stay in
+      service. Nothing was changed. Rerun without --limit, or add {{ exchange_roll_out | join(', ') }} to it, so that it is finished first.
   vars:
     exchange_roll_out: >-
       {{ exchange_roll_replacing.results | selectattr('maintenance', 'defined') | selectattr('maintenance')
@@ -73,7 +72,7 @@
       ignore_unreachable: true
       run_once: true
 
-    - name: Report which run is at work
+    - name: Report the other active run
       ansible.builtin.fail:
         msg: "{{ exchange_roll_other.item }}: {{ exchange_roll_other.msg }} Nothing was changed."
       vars:

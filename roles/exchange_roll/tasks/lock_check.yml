@@ -28,5 +28,5 @@
 
 - name: Leave the server to the run that has the lock
   ansible.builtin.fail:
-    msg: "{{ inventory_hostname }} is left as it is: {{ exchange_roll_lock.msg }}"
+    msg: "{{ inventory_hostname }} is skipped: {{ exchange_roll_lock.msg }}"
   when: exchange_roll_taken_over

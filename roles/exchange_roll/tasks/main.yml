@@ -25,7 +25,7 @@
   ansible.builtin.set_fact:
     exchange_roll_turn_failed: true
     exchange_roll_in_turn: true
-    exchange_roll_stopped: "{{ inventory_hostname }} is left as it is: {{ exchange_roll_lock.msg }}"
+    exchange_roll_stopped: "{{ inventory_hostname }} is skipped: {{ exchange_roll_lock.msg }}"
   when: exchange_roll_taken_over
 
 # Ansible's own failure settings do not stop a rolling update reliably (unreachable hosts, blocks, batches).
@@ -59,7 +59,7 @@
       ansible.builtin.set_fact:
         exchange_roll_turn_failed: true
         exchange_roll_in_turn: true
-        exchange_roll_stopped: "The turn of {{ inventory_hostname }} failed: {{ exchange_roll_failure }}"
+        exchange_roll_stopped: "The update of {{ inventory_hostname }} failed: {{ exchange_roll_failure }}"
         # Databases may fail back to a member that lacks something else.
         exchange_roll_turn_healthy: "{{ exchange_roll_failed_result.details.databases | default(false) }}"
 
@@ -85,7 +85,7 @@
       rescue:
         - name: Report that not everything is restored
           ansible.builtin.debug:
-            msg: "Not everything that was stopped on {{ inventory_hostname }} is back: {{ exchange_roll_failure }}"
+            msg: "Not everything that was stopped on {{ inventory_hostname }} could be restored: {{ exchange_roll_failure }}"
 
     - name: Fail back, if nothing else is left to do in the DAG or cluster
       ansible.builtin.include_tasks: failback_steps.yml

@@ -28,9 +28,9 @@
     - name: Check that this run still has the lock
       ansible.builtin.import_tasks: lock_check.yml
 
-    - name: Continue without the page
+    - name: Continue although paging failed
       ansible.builtin.debug:
-        msg: "The tasks of the hook attention failed on {{ inventory_hostname }}. The run waits for the person all the same."
+        msg: "The attention hook failed on {{ inventory_hostname }}. The run still waits for the operator."
 
 - name: Continue to wait for the installer
   ansible.builtin.include_tasks: steps/install_update.yml

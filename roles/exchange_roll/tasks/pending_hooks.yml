@@ -5,14 +5,14 @@
 # A state file on a server lists the hooks that are pending there (the module hook_state). Those of a server that is in
 # this plan run at their usual place. The plan keeps an update as long as its hook after_installation is pending.
 
-- name: Save that hooks have to end this run, also after an interruption
+- name: Save the hooks that end this run, in case of an interruption
   mailops.exchange.hook_state:
     pending: "{{ ['after_run', 'always'] | select('in', exchange_roll_hooks) | list }}"
   when:
     - inventory_hostname in exchange_roll_first_server and not exchange_roll_rehearsal
     - "'after_run' in exchange_roll_hooks or 'always' in exchange_roll_hooks"
 
-- name: Record that the hook always is due
+- name: Record that the always hook is due
   ansible.builtin.set_fact:
     exchange_roll_always_due: true
   delegate_to: localhost

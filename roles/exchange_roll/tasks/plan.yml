@@ -75,8 +75,8 @@
     that: item.value.hosts | length <= ansible_forks
     quiet: true
     fail_msg: >-
-      The {{ item.value.hosts | length }} members of the load-balanced set {{ item.key }} are updated at the same time, and
-      Ansible works on {{ ansible_forks }} hosts at a time. Start the run with --forks {{ item.value.hosts | length }} or more.
+      The {{ item.value.hosts | length }} members of the pool {{ item.key }} are updated at the same time, but Ansible works on {{ ansible_forks }}
+      hosts at a time. Rerun with --forks {{ item.value.hosts | length }} or more.
   loop: "{{ exchange_roll_planned.plan.sets | dict2items | rejectattr('value.wave', 'none') }}"
   loop_control:
     label: "{{ item.key }}"
@@ -88,8 +88,8 @@
     that: exchange_roll_largest | int <= ansible_forks
     quiet: true
     fail_msg: >-
-      {{ exchange_roll_largest }} servers are updated at the same time, and Ansible works on {{ ansible_forks }} hosts at a time:
-      some would wait out of service. Start the run with --forks {{ exchange_roll_largest }} or more, or have fewer updated at once
+      {{ exchange_roll_largest }} servers are updated at the same time, but Ansible works on {{ ansible_forks }} hosts at a time, so some would wait
+      in maintenance mode. Rerun with --forks {{ exchange_roll_largest }} or more, or update fewer at once
       (mailops_exchange_members_at_once, mailops_exchange_sites_at_once).
   vars:
     exchange_roll_largest: "{{ exchange_roll_planned.plan.waves | map('length') | max | default(0) }}"

@@ -24,7 +24,7 @@
     - not exchange_roll_window_closed
   run_once: true
 
-- name: Restore what did not return after an earlier update
+- name: Restore what did not recover after an earlier update
   ansible.builtin.include_tasks: recover_unhealthy.yml
   when:
     - exchange_roll_found.unwell | default(none) is mapping

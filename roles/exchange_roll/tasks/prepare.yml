@@ -74,7 +74,7 @@
       ansible.builtin.include_tasks: lock_release.yml
       when: exchange_roll_prepared is undefined
 
-    - name: Run the hook always, because the run ends here
+    - name: Run the always hook, because the run ends here
       ansible.builtin.include_tasks: always.yml
       run_once: true
       when:

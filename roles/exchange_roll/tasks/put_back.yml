@@ -23,7 +23,7 @@
 
     # The databases of a virtual server are upgraded with it, not with the node. Then the state file stays unfinished,
     # and the next run completes it.
-    - name: Save that a full backup is due, if the service pack was installed
+    - name: Record that a full backup is due, if the service pack was installed
       mailops.exchange.backup_due:
         state: noted
         update: "{{ item.after.backup_due }}"

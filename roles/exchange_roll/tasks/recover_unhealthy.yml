@@ -20,8 +20,8 @@
     - name: Leave the server to the other run
       ansible.builtin.fail:
         msg: >-
-          {{ inventory_hostname }} has its update, and not all has come back since. {{ exchange_roll_repair_lock.msg }}
-          Start the run again when that is over.
+          {{ inventory_hostname }} is updated, but has not fully recovered. {{ exchange_roll_repair_lock.msg }}
+          Rerun when that has finished.
       when: (exchange_roll_repair_lock.other | default(none)) is mapping
 
     - name: Start services and mount databases that did not return after an earlier update
@@ -50,9 +50,8 @@
         that: not ((ansible_check_mode or exchange_roll_read_only | default(false)) and exchange_roll_repaired.changed)
         quiet: true
         fail_msg: >-
-          {{ inventory_hostname }} has its update, and this has not come back since:
-          {{ (exchange_roll_found.unwell.services + exchange_roll_found.unwell.databases) | join(', ') }}. Start mailops.exchange.apply,
-          which tries it again.
+          {{ inventory_hostname }} is updated, but these have not recovered:
+          {{ (exchange_roll_found.unwell.services + exchange_roll_found.unwell.databases) | join(', ') }}. Run mailops.exchange.apply to retry.
 
   rescue:
     - name: Record what went wrong

@@ -17,7 +17,7 @@
     exchange_roll_broken: "{{ exchange_roll_found.exchange.unfinished_setup | length > 0 }}"
   block:
     # Exchange does not work until a cumulative update that has broken off is complete.
-    - name: Wait for the installer that is running, or resume the setup that has broken off
+    - name: Wait for the installer that is running, or resume an interrupted Setup
       mailops.exchange.update_install:
         update: "{{ item }}"
         verify: "{{ exchange_roll_verify_package }}"

@@ -31,8 +31,8 @@
 - name: Record the preflight checks that have to pass first
   ansible.builtin.set_fact:
     exchange_roll_stopped: >-
-      {{ inventory_hostname }} is not updated in this run, because gates are closed for it: {{ exchange_roll_failed_checks | join(', ') }}. The
-      table of the gates says what to do. Then start the run again: it goes on from here.
+      {{ inventory_hostname }} is not updated in this run, because it failed these preflight checks: {{ exchange_roll_failed_checks | join(', ') }}.
+      Follow the remedies in the preflight table, then rerun to continue.
   when:
     - exchange_roll_failed_checks | length > 0
     - exchange_roll_blocked_by | length == 0
@@ -40,7 +40,6 @@
 - name: Report why the server is skipped
   ansible.builtin.debug:
     msg: >-
-      {{ inventory_hostname }} is left {{
-      'as it is, because of ' ~ exchange_roll_blocked_by | join(', ') ~ '. Mend that and start the run again: it goes on from here.'
-      if exchange_roll_blocked_by | length > 0 else 'as it is, because a gate is closed.' if exchange_roll_failed_checks | length > 0 else
-      'for another night: the maintenance window ended at ' ~ exchange_roll_stop_after ~ '. The next run goes on from here.' }}
+      {{ inventory_hostname }} is {{ 'skipped because of ' ~ exchange_roll_blocked_by | join(', ') ~ '. Fix that, then rerun to continue.'
+      if exchange_roll_blocked_by | length > 0 else 'skipped because a preflight check failed.' if exchange_roll_failed_checks | length > 0 else
+      'postponed: the maintenance window ended at ' ~ exchange_roll_stop_after ~ '. Rerun to continue.' }}

@@ -28,7 +28,7 @@
         - exchange_roll_found.leftovers | default(none) is mapping and not exchange_roll_rehearsal
         - not exchange_roll_window_closed or exchange_roll_locked | length > 0
 
-    - name: Do what comes before the first change
+    - name: Run the tasks before the first change
       ansible.builtin.import_tasks: pre_run.yml
       when: inventory_hostname not in exchange_roll_current.set_aside | default([])
 
@@ -44,7 +44,7 @@
         - exchange_roll_locked | length > 0
 
     # If any server is left, it runs the hook at the end of the playbook.
-    - name: Run the hook always, because the run ends here
+    - name: Run the always hook, because the run ends here
       ansible.builtin.include_tasks: always.yml
       run_once: true
       when:

@@ -11,7 +11,7 @@
   ansible.builtin.import_tasks: organization.yml
 
 # Otherwise the result would recommend a run that the preflight checks refuse.
-- name: Check that no copy of a database has been unhealthy since the update of its member
+- name: Check that no database copy has been unhealthy since its DAG member was updated
   ansible.builtin.assert:
     that: exchange_roll_repairs_due == ''
     quiet: true
@@ -34,9 +34,9 @@
       and (not exchange_roll_current.changes
       or (exchange_roll_current.turns != {} and inventory_hostname not in exchange_roll_current.turns))
     success_msg: "{{ inventory_hostname }} {{ (exchange_roll_patches.servers | selectattr('host', 'eq', inventory_hostname) | first).words }}"
-    fail_msg: "{{ exchange_roll_updates | join(', ') }} is not complete: {{ exchange_roll_planned.msg }} Start mailops.exchange.apply."
+    fail_msg: "{{ exchange_roll_updates | join(', ') }} is not complete: {{ exchange_roll_planned.msg }} Run mailops.exchange.apply."
 
-- name: Check that the services of Exchange run
+- name: Check that the Exchange services are running
   mailops.exchange.exchange_info:
     expect: "{{ exchange_roll_current.predicted.hosts[inventory_hostname] }}"
     timeout: 60
@@ -48,7 +48,7 @@
 - name: Check that everything has come back after the update
   when: exchange_roll_found.unwell | default(none) is mapping
   block:
-    - name: Check whether services and databases run by now
+    - name: Check whether services and databases have recovered
       ansible.builtin.include_tasks: recover_unhealthy.yml
       vars:
         exchange_roll_read_only: true

@@ -8,18 +8,18 @@
       or exchange_roll_looked.lacking | default([]) | length > 0) and exchange_roll_found.at_work.over | default(true) }}
   when: exchange_roll_wait | float > 0
 
-- name: Wait for the beginning of the maintenance window
+- name: Wait for the maintenance window to start
   when: exchange_roll_wait | float > 0
   run_once: true
   block:
     - name: Check that the update can start in its maintenance window
       ansible.builtin.import_tasks: window_check.yml
 
-    - name: Report until when nothing happens
+    - name: Report when the maintenance window starts
       ansible.builtin.debug:
         msg: >-
-          The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then: no update is
-          begun before. To call it off, stop this run.
+          The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then, and starts no
+          update earlier. To cancel, stop this run.
 
     - name: Report what this job blocks in AWX
       ansible.builtin.debug:
@@ -34,7 +34,7 @@
 
     # Each item is an event of the job, because AWX loses jobs in some clusters of Kubernetes that report nothing for
     # five minutes (https://github.com/ansible/awx/issues/12530).
-    - name: Wait for the beginning of the maintenance window
+    - name: Wait for the maintenance window to start
       ansible.builtin.wait_for:
         timeout: "{{ [[exchange_roll_wait | float | round(0, 'ceil') | int, 0] | max, 180] | min }}"
       loop: "{{ range(0, exchange_roll_wait | float | round(0, 'ceil') | int, 180) | list }}"

@@ -1,42 +1,43 @@
 ---
 argument_specs:
   look:
-    short_description: Read whether a front-end is in its load-balanced set
+    short_description: Read whether a server is in its load balancer pool
     description:
       - Runs your task file C(mailops_exchange_rotation_state_tasks), which sets the fact
         C(mailops_exchange_rotation_state) to C(in), C(out) or C(draining). The state in Network Load Balancing is read by
         M(mailops.exchange.nlb_info).
     options: {}
   leave:
-    short_description: Take a front-end out of its load-balanced set
+    short_description: Take a server out of its load balancer pool
     description:
-      - With Network Load Balancing on the host, or with your task files. The setting C(mailops_exchange_rotation) of the
-        role C(mailops.exchange.exchange_roll) decides.
+      - Uses Network Load Balancing or your custom tasks, depending on the setting C(mailops_exchange_rotation) of the
+        role C(mailops.exchange.exchange_roll).
     options: &steps
       load_balancing_found:
-        description: State of the front-end before, from C(rotation) of M(mailops.exchange.host_look).
+        description: The server's original state, from C(rotation) of M(mailops.exchange.host_look).
         type: dict
         required: true
       load_balancing_steps:
-        description: The steps of the plan to carry out. Without steps nothing is done.
+        description: The steps of the plan to run. Without steps nothing is done.
         type: list
         elements: dict
         required: true
       load_balancing_rehearsal:
-        description: Whether the run only shows what it would do.
+        description: Whether the run is in check mode.
         type: bool
         required: true
       load_balancing_restarts:
-        description: Whether the server may restart afterwards. Then it is kept out even if it was not in the set before.
+        description: Whether the server may restart afterward. If so, a server that was already out of the pool is kept
+          out as well.
         type: bool
         default: false
   join:
-    short_description: Return a front-end to its load-balanced set
+    short_description: Return a server to its load balancer pool
     description:
-      - Uses the same method as for leaving it, and waits until the other members have accepted the front-end.
+      - Uses the same method as V(leave), and waits until the other members have accepted the server.
     options: *steps
   still_out:
-    short_description: Keep a front-end out of its set after a restart
+    short_description: Keep a server out of its pool after a restart
     description:
-      - Network Load Balancing may have returned it to the set when Windows started.
+      - Network Load Balancing may have returned it to the pool when Windows started.
     options: *steps

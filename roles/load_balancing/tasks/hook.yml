@@ -28,6 +28,6 @@
     that: mailops_exchange_rotation_state | default('') in ['in', 'out', 'draining']
     quiet: true
     fail_msg: >-
-      {{ load_balancing_files.state }} left {{ mailops_exchange_rotation_state | default('nothing') }} in
-      mailops_exchange_rotation_state; it must be in, out or draining.
+      {{ load_balancing_files.state }} set mailops_exchange_rotation_state to {{ mailops_exchange_rotation_state | default('nothing') }}; it must be
+      in, out or draining.
   when: load_balancing_hook == 'state'

@@ -12,5 +12,5 @@
   vars:
     load_balancing_hook: state
 
-- name: Put the server back into the load-balanced set
+- name: Put the server back into the pool
   ansible.builtin.include_tasks: switch_in.yml

@@ -1,8 +1,9 @@
 ---
-# If a server was out of the set before, the run keeps it out. Otherwise a restart could return one that an operator, or
+# If a server was out of the pool before, the run keeps it out. Otherwise a restart could return one that an operator,
+# or
 # an interrupted run, has taken out.
 
-- name: Take the server out of the set
+- name: Take the server out of the pool
   ansible.builtin.include_tasks:
     file: >-
       {{ 'still_out.yml' if load_balancing_steps | length == 0 and load_balancing_restarts else

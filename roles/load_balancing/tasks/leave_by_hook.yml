@@ -12,5 +12,5 @@
   vars:
     load_balancing_hook: state
 
-- name: Take the server out of the set when its connections have ended
+- name: Take the server out of the pool after its connections have drained
   ansible.builtin.include_tasks: switch_out.yml

@@ -1,5 +1,5 @@
 ---
-- name: Check that the server is out of the set
+- name: Check that the server is out of the pool
   mailops.exchange.nlb_node:
     state: out
     timeout: "{{ load_balancing_drain_timeout }}"

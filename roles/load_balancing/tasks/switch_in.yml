@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Put the server back into the load-balanced set
+- name: Put the server back into the pool
   mailops.exchange.nlb_node:
     state: in
     method: "{{ load_balancing_way }}"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Take the server out of the set when its connections have ended
+- name: Take the server out of the pool after its connections have drained
   mailops.exchange.nlb_node:
     state: out
     method: "{{ load_balancing_way }}"

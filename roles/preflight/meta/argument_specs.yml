@@ -8,7 +8,7 @@ argument_specs:
       - These variables override the settings of the role C(mailops.exchange.exchange_roll).
     options:
       preflight_updates:
-        description: Keys of the updates in the catalogue, in their order.
+        description: Catalogue keys of the updates, in installation order.
         type: list
         elements: str
       preflight_statements:

@@ -1,5 +1,5 @@
 ---
-# Read-only. An unreachable domain controller proves nothing, so the gate asks for a statement.
+# Read-only. An unreachable domain controller proves nothing, so the check asks for a confirmation.
 
 - name: Read the backups of the domain controller
   mailops.exchange.preflight_facts:

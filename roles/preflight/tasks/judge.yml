@@ -1,5 +1,5 @@
 ---
-# All gates are judged and shown as a table, followed by one verdict.
+# All preflight checks are evaluated and shown as a table, followed by the overall result.
 
 - name: Read Active Directory and the DAGs
   ansible.builtin.import_role:
@@ -12,7 +12,7 @@
 - name: Read the domain controllers that --limit excludes
   ansible.builtin.import_tasks: controllers_elsewhere.yml
 
-- name: Read the Exchange organisation
+- name: Read the Exchange organization
   ansible.builtin.import_tasks: organization.yml
 
 - name: Test the setup account and the packages

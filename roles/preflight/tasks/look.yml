@@ -1,6 +1,7 @@
 ---
-# Read-only. Reads the server once for the roll and for the gates. The play sets ignore_unreachable, so that unreachable
-# servers stay in it, and the gates report them.
+# Read-only. Reads the server once, for the update and for the preflight checks. The play sets ignore_unreachable, so
+# that unreachable
+# servers stay in it, and the checks report them.
 
 - name: Read the server
   ansible.builtin.import_role:

@@ -1,11 +1,11 @@
 ---
-# Read-only. The gates report errors. Exchange 2003 and earlier have none of these cmdlets.
+# Read-only. The preflight checks report errors. Exchange 2003 and earlier have none of these cmdlets.
 
 - name: Read components, certificates and backups of Exchange 2013 and later
   module_defaults:
     mailops.exchange.organization_info: "{{ preflight_shell }}"
   block:
-    - name: Query the Exchange organisation
+    - name: Query the Exchange organization
       mailops.exchange.organization_info:
         only: "{{ preflight_today_names }}"
         aspects:

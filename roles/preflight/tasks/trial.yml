@@ -1,6 +1,6 @@
 ---
 # A scheduled task on each server tests the logon of the setup account, and the share is connected. Both are removed
-# afterwards. Check mode does neither, and the gates report that.
+# afterwards. Check mode does neither, and the preflight checks report that.
 
 - name: Test the logon of the setup account, and read the packages from each server
   mailops.exchange.setup_trial:
@@ -11,7 +11,7 @@
     try_account: "{{ (preflight_directory_read.directory | default({}, true)).account.accepted | default(none) is not false }}"
     connector_by_job: "{{ preflight_connector_by_job }}"
   register: preflight_trial
-  ignore_errors: true # The gates report what was not tested, and why.
+  ignore_errors: true # The preflight checks report what was not tested, and why.
   ignore_unreachable: true
   when:
     - preflight_setup_trial

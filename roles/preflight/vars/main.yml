@@ -43,5 +43,5 @@ preflight_today: >-
 # The first of them with cmdlets. It is asked once for all servers, with its account
 preflight_speaker: "{{ preflight_observed | mailops.exchange.shell_host(inventory_hostname) }}"
 preflight_today_names: "{{ preflight_today | map(attribute='computer_name') | list }}"
-# Reason why the database availability groups could not be read
+# Reason why the DAGs could not be read
 preflight_dags_told: "{{ (exchange_roll_dags_read is defined) | ternary({}, exchange_roll_dags_told | default({})) }}"

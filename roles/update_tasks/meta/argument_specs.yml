@@ -1,7 +1,7 @@
 ---
 argument_specs:
   main:
-    short_description: "Internal: Carry out a step of an update that is a task file"
+    short_description: "Internal: Run a step of an update that is a task file"
     version_added: 1.1.0
     description: &used
       - The role C(mailops.exchange.exchange_roll) calls it, and describes the settings.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Forget the answer of another update
+- name: Clear the result of the previous update's check
   ansible.builtin.set_fact:
     update_tasks_needed: ""
     update_tasks_articles: []
@@ -30,7 +30,7 @@
       ansible.builtin.set_fact:
         update_tasks_problem: "{{ update_tasks_failure }}"
 
-- name: Add the answer to the facts of the server # noqa: var-naming[no-role-prefix]
+- name: Add the result to the facts of the server # noqa: var-naming[no-role-prefix]
   ansible.builtin.set_fact:
     exchange_roll_found: "{{ exchange_roll_found | combine({'update_tasks': {update_tasks_key: {'answer': update_tasks_answer}}}, recursive=true) }}"
   vars:

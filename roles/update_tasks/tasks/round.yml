@@ -4,7 +4,7 @@
 ---
 # Runs the task file once, and includes itself if the tasks ask for that. The module update_tasks limits how often.
 
-- name: Set what the tasks report unless they say otherwise
+- name: Set the default results of the tasks
   ansible.builtin.set_fact:
     update_tasks_restart: true
     update_tasks_again: false
@@ -38,7 +38,7 @@
       when: inventory_hostname | mailops.exchange.unreachable_task is ansible.builtin.truthy
 
   rescue:
-    - name: Record why they have failed
+    - name: Record why the tasks failed
       ansible.builtin.set_fact:
         update_tasks_problem: "{{ update_tasks_failure }}"
 

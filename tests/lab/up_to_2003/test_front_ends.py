@@ -99,7 +99,7 @@ def test_when_one_fails_the_others_come_to_their_end_and_nobody_serves(tmp_path:
     assert steps(run, "join_rotation") == {}
     assert "mbx1" not in steps(run, "install_update")
     held = [problem["what"] for problem in run.record["problems"] if problem["host"] == "fe1"]
-    assert "stays out of the rotation of the set web because of fe2" in held[0]
+    assert "stays out of the pool web because of fe2" in held[0]
     assert "serve_with_updated" in held[0]
 
 
@@ -109,7 +109,7 @@ def test_the_next_update_is_not_begun_when_one_has_failed_at_the_one_before(tmp_
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])
     assert run.referee["installations"] == {"fe1": 1, "fe2": 1}
     what = {problem["host"]: problem["what"] for problem in run.record["problems"]}
-    assert "exchange2003-kb912442 is not begun on fe1, because of fe2" in what["fe1"]
+    assert "exchange2003-kb912442 was not started on fe1, because of fe2" in what["fe1"]
 
 
 def test_after_the_window_a_set_is_not_begun_and_one_under_way_is_finished(tmp_path: Path) -> None:
@@ -152,7 +152,7 @@ def test_when_one_cannot_leave_nobody_is_updated_and_the_others_join_again(tmp_p
     assert ['"out"' in puts[0], '"in"' in puts[-1]] == [True, True]
     what = {problem["host"]: problem["what"] for problem in run.record["problems"]}
     assert "The balancer refused." in what["fe2"]
-    assert "because fe2 cannot leave the rotation" in what["fe1"]
+    assert "because fe2 cannot be taken out of it" in what["fe1"]
 
 
 @pytest.mark.parametrize("call", [85, 110, 150, 200])

@@ -310,7 +310,7 @@ def test_a_step_that_failed_is_not_taken() -> None:
 def test_problems_are_told_once() -> None:
     record = rolled(two_nodes(), steps=0)
     record.task_failed("n1", "It broke.")
-    record.task_failed("n1", "The turn of n1 failed: It broke.")
+    record.task_failed("n1", "The update of n1 failed: It broke.")
     record.task_failed("n2", "", problems=[{"host": "x", "what": "y", "remedy": "z"}])
     problems = record.to_dict()["problems"]
     assert [(problem["host"], problem["what"]) for problem in problems] == [("n1", "It broke."), ("x", "y")]

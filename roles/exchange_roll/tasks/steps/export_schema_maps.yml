@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Before anything is stopped, customised map files are copied to the server, and the schema maps of Active Directory
+# Before anything is stopped, customized map files are copied to the server, and the schema maps of Active Directory
 # Connector are saved next to the change record.
 
-- name: Copy the customised map files of Active Directory Connector to the server
+- name: Copy the customized map files of Active Directory Connector to the server
   mailops.exchange.adc_upgrade:
     state: staged
   when: exchange_roll_steps | length > 0 and exchange_roll_connector_maps | length > 0

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Save that a full backup is due
+- name: Record that a full backup is due
   mailops.exchange.backup_due:
     state: noted
     update: "{{ item.after.backup_due }}"

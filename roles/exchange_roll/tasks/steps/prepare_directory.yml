@@ -6,8 +6,8 @@
   ansible.builtin.include_tasks: notify_operator.yml
   when: exchange_roll_steps | length > 0 and exchange_roll_pages and exchange_roll_call != 'only'
 
-# A cumulative update needs a prepared schema, organisation and domains. One server of the run prepares them for all.
-- name: Prepare Active Directory, and wait until every domain controller shows it
+# A cumulative update needs a prepared schema, organization and domains. One server of the run prepares them for all.
+- name: Prepare Active Directory, and wait for replication to every domain controller
   mailops.exchange.directory_preparation:
     update: "{{ exchange_roll_step.object }}"
     addresses: "{{ exchange_roll_controllers | mailops.exchange.of_hosts(hostvars, 'ansible_host', '') }}"

@@ -20,7 +20,7 @@
     that: exchange_roll_lost | length == 0
     quiet: true
     fail_msg: >-
-      {{ exchange_roll_lost | map(attribute='item.host') | join(', ') }} cannot be reached, and its note of where the groups stood is
-      still there. Start the run again when it answers. {{ exchange_roll_lost | map(attribute='msg') | join(' ') }}
+      {{ exchange_roll_lost | map(attribute='item.host') | join(', ') }} is unreachable, so its state file with the saved group owners was not
+      removed. Rerun when it responds. {{ exchange_roll_lost | map(attribute='msg') | join(' ') }}
   vars:
     exchange_roll_lost: "{{ exchange_roll_forgotten.results | selectattr('unreachable', 'defined') | selectattr('unreachable') | list }}"
