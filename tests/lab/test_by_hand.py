@@ -66,7 +66,7 @@ def test_an_upgrade_that_fails_ends_the_outage_at_once(
     with two_nodes(tmp_path, *faults, **n2) as lab:
         run = lab.run()
         assert run.outcome == "stopped"
-        assert f"the person at N2 could not upgrade the virtual server EVS1: {said}" in problem(run)
+        assert f"the operator at N2 could not upgrade the virtual server EVS1: {said}" in problem(run)
         assert remedy in problem(run)
         report = lab.world.referee.report()
         assert report["final"]["mail"]["EVS1"] == ONLINE
@@ -109,7 +109,7 @@ def test_a_node_that_is_lost_keeps_no_virtual_server_away(tmp_path: Path, monkey
         run = lab.run()
         assert run.outcome == "stopped"
         assert lab.world.referee.report()["final"]["mail"]["EVS1"] == ONLINE
-        assert "N2 has not answered for 5 min" in problem(run)
+        assert "N2 has not responded for 5 min" in problem(run)
         back = [step for step in run.record["steps"] if step["phase"] == "put_back"]
         assert [(step["step"], step["object"], step["after"]["owner"]) for step in back] == [
             ("bring_online", "EVS1", "N1")

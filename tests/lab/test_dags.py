@@ -81,7 +81,7 @@ def test_databases_of_a_complete_group_go_home_though_another_group_has_stopped(
     stays = {"dag": "DAG1", "on": "move DB01", "do": "suppressed", "times": 1}
     with bench(complete(written), tmp_path, faults=[stays]) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "DB01 was not moved" in problems(run), problems(run)
+        assert run.outcome == "stopped" and "DB01 was not switched over" in problems(run), problems(run)
         assert {host for host, step, *unused in run.steps if step == "install_update"} == {"ex2", "ex3", "ex4", "ex5"}
         assert [each for unused, step, *each in run.steps if step == "move_database_home"] == [["DB03", True]]
         assert final(lab)["DAG2"]["databases"] == {"DB03": "ex3"}
@@ -95,7 +95,7 @@ def test_a_database_that_does_not_move_stops_the_turn_before_the_member_leaves(t
     stays = {"dag": "DAG1", "on": "move DB02", "do": "suppressed", "times": 1}
     with bench(complete(ESTATE), tmp_path, faults=[stays]) as lab:
         run = lab.run()
-        assert run.outcome == "stopped" and "DB02 was not moved" in problems(run), problems(run)
+        assert run.outcome == "stopped" and "DB02 was not switched over" in problems(run), problems(run)
         assert "SkipMoveSuppressionChecks" in problems(run)
         assert not any(step in ("begin_maintenance", "install_update") for unused_host, step, *unused in run.steps)
         final(lab)

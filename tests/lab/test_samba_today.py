@@ -200,7 +200,7 @@ def test_what_cannot_be_copied(server: Samba, package: Path) -> None:
     with pytest.raises(Unreachable) as caught:
         opened(server, password="wrong").put_file(str(package), REMOTE)
     assert caught.value.why == NOT_LET_IN
-    with pytest.raises(Unreachable, match="again and again"):
+    with pytest.raises(Unreachable, match="dropped repeatedly"):
         opened(server, port=1).put_file(str(package), REMOTE)
     with pytest.raises(CommandFailed, match="no such administrative share"):
         opened(server).put_file(str(package), "Q:\\x")

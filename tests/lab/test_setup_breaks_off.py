@@ -81,11 +81,11 @@ def test_the_next_run_completes_it(tmp_path: Path, member: bool, do: str, stage:
         assert (failed.outcome, ex1.exchange_build) == ("stopped", build)
         (problem,) = failed.record["problems"]
         if do == "crash":
-            assert "cut off" in problem["what"]
+            assert "interrupted" in problem["what"]
         elif stage == "prerequisites":
             assert "Setup has changed nothing" in problem["remedy"]
         else:
-            assert "continues where it failed" in problem["remedy"]
+            assert "resumes where it failed" in problem["remedy"]
         assert (violations(lab), asked_of_it(lab) == {}) == ([], serves)
         if member:
             assert ex1.service_running("ClusSvc") == serves
@@ -99,7 +99,7 @@ def test_another_installation_in_the_midst_is_waited_for(tmp_path: Path, capsys:
         done, ex1 = lab.run(), lab.world.hosts["ex1"]
         assert done.outcome == "done", done.record["problems"]
         assert (ex1.exchange_build, violations(lab)) == (NEW, [])
-        assert "another installation is running; Exchange 2019 CU15 is tried again" in capsys.readouterr().out
+        assert "another installation is running; Exchange 2019 CU15 will be retried" in capsys.readouterr().out
 
 
 def test_a_server_whose_setup_has_completed_has_to_be_given_back(tmp_path: Path) -> None:

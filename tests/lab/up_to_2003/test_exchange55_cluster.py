@@ -187,7 +187,7 @@ def test_an_installer_that_hangs_on_the_owner_is_left_and_said_to_keep_mail_offl
         assert any("Exchange is offline until" in problem["remedy"] for problem in run.record["problems"])
         assert run.record["virtual_servers"]["mail/Exchange"]["outages"][0]["to"] is None
         # The next run also waits, and starts no other installer.
-        assert any("in vain" in problem["what"] for problem in lab.run().record["problems"])
+        assert any("timed out after" in problem["what"] for problem in lab.run().record["problems"])
         assert lab.world.referee.report()["installations"] == {"n1": 1}
         # The operator ends the installer and has to bring the group online. The run after that reports the result of
         # setup.

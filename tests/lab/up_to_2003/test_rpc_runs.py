@@ -225,7 +225,7 @@ def test_a_job_from_start_to_end(tmp_path: Path, kind: str) -> None:
         assert session.read_text("C:\\runs.txt") == "run\n"
         assert session.read_text("C:\\who.txt") == "exsetup\n"
         assert job.log_lines(["fileinuse::"]) == ["FileInUse:: store.exe"]
-        with pytest.raises(Refused, match="started before"):
+        with pytest.raises(Refused, match="was already started"):
             start(lab, job)
         job.remove_task()
         assert leftovers(session) == []

@@ -90,7 +90,7 @@ def test_no_installer_starts_beside_a_running_setup(program: str) -> None:
     session = node("mbx1")
     with session.world.clock.lock:
         session.world.hosts["mbx1"].spawn(program, "SYSTEM")
-    refused(session, f"is not installed: {program} runs", install_on, {**SP2, "processes": []})
+    refused(session, f"was not installed: {program} is running", install_on, {**SP2, "processes": []})
 
 
 # ---- the Cluster service ----------------------------------------------------------------------------------------

@@ -180,7 +180,7 @@ def test_nobody_is_told_to_apply_what_somebody_else_can_have_written(
     path.chmod(0o666)
     assert "ldapmodify" not in way()
     policy[ONE] = before
-    assert "somebody else can have written" in act(options, "compared")["msg"]
+    assert "someone else may have written" in act(options, "compared")["msg"]
     assert act(options, "exported")["changed"] is True, "what others can have written is not safe"
     policy[ONE] = ["another"]
     assert "ldapmodify" in way()
@@ -211,11 +211,11 @@ def test_an_export_of_another_person_counts_once_the_setup_was_begun(
     policy[ONE] = ["another"]
     assert act(options, "exported", begun=True)["changed"] is False
     [due] = act(options, "compared")["due"]
-    assert "somebody else can have written it" in due and "ldapmodify" not in due
+    assert "someone else may have written it" in due and "ldapmodify" not in due
 
 
 def test_an_export_that_comes_too_late_is_told(options: dict[str, Any]) -> None:
-    assert "only after its setup had begun" in act(options, "exported", begun=True)["due"][0]
+    assert "only after Setup had started" in act(options, "exported", begun=True)["due"][0]
 
 
 def test_check_mode_writes_and_compares_nothing(options: dict[str, Any]) -> None:

@@ -82,7 +82,7 @@ def test_a_package_comes_without_the_shares_password(lab: Lab, data: bytes, monk
         assert (result["changed"], result["after"]["staged"]) == (True, True)
         assert session.file_hash(result["after"]["path"]) == update["package"]["sha256"]
         assert stage(session, update, None, folder, user, password)["changed"] is False
-        with pytest.raises(Refused, match="would lie in a file"):
+        with pytest.raises(Refused, match="would be stored in a file"):
             open_share(session, SHARE, user, password)
     everything = b"".join(sent)
     assert not any(password.encode(encoding) in everything for encoding in ("utf-8", "utf-16-le"))
@@ -100,7 +100,7 @@ def test_map_files_come_in_the_same_way(lab: Lab, data: bytes) -> None:
 @pytest.mark.parametrize(
     ("path", "password", "said", "remedy"),
     [
-        (f"{SHARE}\\none.exe", None, "is not there", "Check the path"),
+        (f"{SHARE}\\none.exe", None, "does not exist", "Check the path"),
         (
             f"{SHARE}\\E3SP2ENG.EXE",
             "wrong",
@@ -108,7 +108,7 @@ def test_map_files_come_in_the_same_way(lab: Lab, data: bytes) -> None:
             "share_user",
         ),
         (r"\\dc1\nothing\E3SP2ENG.EXE", None, "there is no such share", "DFS paths"),
-        (r"\\dc1\C$\E3SP2ENG.EXE", None, "access is denied", "its right to read the share"),
+        (r"\\dc1\C$\E3SP2ENG.EXE", None, "access is denied", "its read access to the share"),
     ],
 )
 def test_what_is_wrong_is_one_sentence(
