@@ -298,7 +298,7 @@ def test_nobody_answers(lab: Lab, ca_file: str) -> None:
         ({"uri": "ldaps://dc1:x"}, "not an LDAP address"),
         ({"user": ""}, "are needed"),
         ({"password": ""}, "are needed"),
-        ({"ca_file": "/nowhere/ca.pem"}, "is not there"),
+        ({"ca_file": "/nowhere/ca.pem"}, "does not exist"),
         ({"tls_minimum": "3"}, "not a TLS version"),
     ],
 )

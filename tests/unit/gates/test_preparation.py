@@ -113,7 +113,7 @@ def test_a_directory_that_could_not_be_read_says_why() -> None:
     ("hardened", "result", "words"),
     [
         (False, "warning", "not prepared against CVE-2022-21978"),
-        (None, "information", "is not known: contoso.example: it is silent"),
+        (None, "information", "is unknown: contoso.example: it is silent"),
         (True, None, ""),
     ],
 )

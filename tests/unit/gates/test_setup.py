@@ -65,7 +65,7 @@ def test_net_framework_is_neither_too_old_nor_too_new() -> None:
     own = {"title": "Exchange 2019 CU1", "result": {"build": "15.2.330.5"}, "upgrades": {"2019": "15.2.0.0"}}
     old["updates"] = [{**old["updates"][0], **own}]
     old["hosts"]["ex1"]["exchange"]["build"] = "15.2.221.12"
-    assert "runs with 4.7.2 at most" in said(old)
+    assert "supports 4.7.2 at most" in said(old)
 
 
 def test_exchange_2013_runs_with_two_versions_of_net_framework() -> None:
