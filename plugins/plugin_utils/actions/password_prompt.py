@@ -78,7 +78,7 @@ def find_foreign_passwords(
     return {
         "host": "",
         "what": f"the inventory specifies {others[wrong[0]]} for {_join_hosts(wrong)}, but AWX has the "
-        "password of {user}",
+        f"password of {user}",
         "remedy": f"Remove {variable} from the inventory, so that the user of the Machine credential applies.",
     }
 
