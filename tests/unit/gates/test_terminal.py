@@ -21,7 +21,7 @@ def test_the_full_table_has_failures_first_and_one_line_for_each_passed_check() 
     result = judged(given, overrides=[{"gate": "setup_running", "reason": "never used"}])
     lines = table(result["gates"], result["verdict"])
     assert lines[0].split() == ["RESULT", "CHECK", "HOST", "OBSERVED"]
-    assert lines[1].split() == ["failed", "clock", "mbx1"] and "the host's clock is 900 seconds" in lines[2]
+    assert lines[1].split()[:3] == ["failed", "clock", "mbx1"] and "the host's clock is 900 seconds" in lines[1]
     last = table(result["gates"], result["verdict"], passed_first=True)
     assert sorted(last) == sorted(lines) and last[1].startswith("passed") and "do: Set the clock" in "".join(last[-5:])
     text = "\n".join(lines)
