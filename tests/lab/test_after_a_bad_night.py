@@ -82,7 +82,7 @@ def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
         # From another control node, a run counts as alive as long as its heartbeat is recent.
         lab.processes.another_system()
         run = lab.run("plan")
-        assert "is at work" in run.plan["setup_at_work"][0]
+        assert "is working there" in run.plan["setup_at_work"][0]
         assert "wait for that run" in last_lines(run) and "mailops.exchange.apply" not in last_lines(run)
 
 

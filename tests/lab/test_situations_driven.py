@@ -73,7 +73,7 @@ SITUATIONS: dict[str, tuple[dict[str, Any], list[dict[str, Any]], str, str]] = {
         group(),
         [{"host": "ex2", "on": "restart", "do": "suspend_copy", "copy": "DB01/ex2"}],
         "stopped",
-        "EX1 must not leave DAG1 now: DB01 would keep no copy that can be activated",
+        "EX1 in DAG1 cannot enter maintenance mode now: DB01 would keep no copy that can be activated",
     ),
 }
 

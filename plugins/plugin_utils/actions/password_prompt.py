@@ -48,7 +48,7 @@ def find_missing_passwords(hosts: Mapping[str, Mapping[str, Any]], of_play: Mapp
         "what": f"no password is given for {_join_hosts(without)}{ticket}",
         "remedy": f"Add {OPTION}, which prompts for it. An unattended run needs ansible_password from a "
         "vault, and an AWX "
-        "job needs a machine credential.",
+        "job a machine credential.",
     }
 
 

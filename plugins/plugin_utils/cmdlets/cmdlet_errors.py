@@ -167,7 +167,7 @@ def _by_front_end(found: re.Match[str], server: str, may_have_run: bool) -> Host
     behind, said = found["behind"] or "another server", " ".join(found["said"].split())[:200]
     return kind(
         f"{server} proxies remote PowerShell to {behind}, which does not accept it: {said or found['category']}",
-        remedy=f"check that {behind} is up and IIS is running, or specify an additional Exchange server",
+        remedy=f"check that {behind} is up and IIS is running, or also specify another Exchange server",
     )
 
 
@@ -218,7 +218,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
     elif isinstance(error, ConnectionLost):
         error.remedy = "check that the server is up and IIS is running; the request may have been carried out"
     elif why != OTHER_SETTINGS:
-        error.remedy = "check that the server is up and IIS is running, or specify an additional Exchange server"
+        error.remedy = "check that the server is up and IIS is running, or also specify another Exchange server"
     elif PORTS in error.remedy:
         error.remedy = (
             "correct the port and scheme for remote PowerShell: Exchange listens on 80 with scheme: http, and on "

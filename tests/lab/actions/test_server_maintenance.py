@@ -205,7 +205,7 @@ def test_a_server_that_does_not_take_the_messages_stops_nobody(more: list[str], 
 def test_servers_that_do_not_answer_are_no_unreachable_host() -> None:
     with estate() as lab:
         result = perform(lab, "entered", port=1)
-        assert result["failed"] and "unreachable" not in result and "an additional Exchange server" in result["remedy"]
+        assert result["failed"] and "unreachable" not in result and "another Exchange server" in result["remedy"]
 
 
 @pytest.mark.parametrize("others", [[], ["ex2"]])

@@ -159,9 +159,7 @@ def test_unreachable_before_a_change_is_unreachable() -> None:
     result = run(Move, {"node": "N2"}, session)
     assert (result["unreachable"], result["failed"], result["changed"]) == (True, False, False)
     assert result["msg"] == "no answer."
-    assert (
-        result["remedy"].startswith("Check whether the host is up. ") and "mailops.exchange.doctor" in result["remedy"]
-    )
+    assert result["remedy"].startswith("Check that the host is up. ") and "mailops.exchange.doctor" in result["remedy"]
     assert session.closed == 1
 
 

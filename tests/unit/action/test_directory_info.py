@@ -130,7 +130,7 @@ def emptied(monkeypatch: pytest.MonkeyPatch) -> None:
     [
         (False, None, "its forest has no Exchange organization"),
         (True, ({"schema": 17003, "organization": None, "domain": 1}, ["organization"]), "may not read objectVersion"),
-        (True, (dict.fromkeys(["schema", "organization", "domain"]), []), "holds 0 servers."),
+        (True, (dict.fromkeys(["schema", "organization", "domain"]), []), "lists 0 servers."),
     ],
 )
 def test_what_a_directory_leaves_open_is_told(

@@ -185,7 +185,7 @@ def test_a_wrong_password(lab: Lab) -> None:
 def test_a_refused_logon_says_how_its_credentials_are_written(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(ActionModule, "hints", lambda action: ["In hosts.ini, line 3, the backslash is lost."])
     checks = examine(endpoint(lab, user="CONTOSOexadmin"))[0]
-    assert checks["logon"]["remedy"].endswith("full name). In hosts.ini, line 3, the backslash is lost.")
+    assert checks["logon"]["remedy"].endswith("FQDN). In hosts.ini, line 3, the backslash is lost.")
 
 
 @pytest.mark.parametrize(("krb5", "result"), [(None, "failed"), (ModuleType("krb5"), "ok")])

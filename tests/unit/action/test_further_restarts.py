@@ -84,7 +84,7 @@ def test_another_start_is_waited_for_and_told_once() -> None:
     restarts.note_restart("ex1", FIRST)
     assert not came_back(Host(FIRST)), "what has failed has failed for another reason"
     host = Host(None, None, SECOND)
-    assert came_back(host) and "by itself again" in host.said[0]
+    assert came_back(host) and "again on its own" in host.said[0]
     assert restarts.has_restarted("ex1", SECOND)
     assert not came_back(Host(SECOND))
 
@@ -106,7 +106,7 @@ def test_restarts_without_an_end_are_not_followed_for_ever() -> None:
     restarts.note_restart("ex1", FIRST)
     for hour in range(11, 11 + restarts.MOST):
         assert came_back(Host(f"20261122{hour}0000.000000+000"))
-    with pytest.raises(WaitTimeout, match="by itself") as caught:
+    with pytest.raises(WaitTimeout, match="on its own") as caught:
         came_back(Host("20261122230000.000000+000"))
     assert "1074" in caught.value.remedy
 

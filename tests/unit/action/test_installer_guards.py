@@ -50,7 +50,7 @@ def start(lab: Lab, program: str) -> None:
 @pytest.mark.parametrize("program", ["ExSetup.exe", "ExSetupUI.exe", "wusa.exe", "site-installer.exe"])
 def test_no_installer_starts_beside_a_running_setup(lab: Lab, program: str) -> None:
     start(lab, program)
-    refused(lab, f"is not installed: {program} runs", {**load()[SECURITY], "processes": ["Site-Installer.exe"]})
+    refused(lab, f"was not installed: {program} is running", {**load()[SECURITY], "processes": ["Site-Installer.exe"]})
 
 
 def test_no_installer_starts_without_a_command_line(lab: Lab) -> None:
@@ -69,7 +69,11 @@ def test_no_installer_starts_without_the_password_of_its_account(lab: Lab) -> No
 def test_active_directory_is_not_prepared_beside_a_running_setup(lab: Lab, program: str) -> None:
     start(lab, program)
     numbers = {"schema": 17003, "organization": 16762, "domain": 13243}
-    with session_to(lab) as session, unchanged(lab.world), pytest.raises(Refused, match=f"not started: {program} runs"):
+    with (
+        session_to(lab) as session,
+        unchanged(lab.world),
+        pytest.raises(Refused, match=f"not started: {program} is running"),
+    ):
         prepare(session, load()[CUMULATIVE], lambda: numbers, account=ACCOUNT, password=lab.password("exsetup"))
 
 
@@ -100,7 +104,7 @@ def test_a_running_job_is_neither_started_again_nor_removed(lab: Lab) -> None:
         job = Job(session, session.own("update"), "update")
         job.start(LINES, ACCOUNT, lab.password("exsetup"))
         with unchanged(lab.world):
-            with pytest.raises(Refused, match=r"has been started before \(running\)"):
+            with pytest.raises(Refused, match=r"was already started \(running\)"):
                 job.start(LINES, ACCOUNT, lab.password("exsetup"))
             with pytest.raises(Refused, match="is running"):
                 job.clear()
@@ -123,7 +127,7 @@ def test_a_run_whose_lock_was_taken_over_does_not_go_on(lab: Lab) -> None:
     with session_to(lab) as session:
         assert run_claim.take(session, run_claim.Run("new"), lambda claim: False) is None
         with unchanged(lab.world):
-            with pytest.raises(run_claim.ClaimLost, match="another run has taken over ex1"):
+            with pytest.raises(run_claim.ClaimLost, match="another run took over ex1"):
                 run_claim.take(session, run_claim.Run("old"), lambda claim: True, held=True)
-            with pytest.raises(run_claim.ClaimLost, match="another run has taken over ex1"):
+            with pytest.raises(run_claim.ClaimLost, match="another run took over ex1"):
                 run_claim.update_heartbeat(session, "old")

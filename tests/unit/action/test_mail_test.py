@@ -133,7 +133,7 @@ def test_mail_that_does_not_flow_is_a_failure_unless_the_site_wants_to_go_on(
 def test_what_took_no_mail_before_the_update_is_no_failure_afterwards(lab: Lab) -> None:
     asked = {"recipient": "somebody@elsewhere.example", "state": "asked"}
     (row,) = on(lab, "mbx1", **asked)["mail"]
-    said = "it answers 550 5.7.1 Unable to relay for somebody@elsewhere.example"
+    said = "it replies 550 5.7.1 Unable to relay for somebody@elsewhere.example"
     assert (row["result"], row["why"]) == ("closed", said)
     found = on(lab, "mbx1", recipient="somebody@elsewhere.example", closed=["mbx1"])
     assert not found["failed"] and found["mail"][0]["why"].endswith("as before the update")

@@ -88,7 +88,7 @@ def test_an_edge_server_that_somebody_else_has_paused_is_left_alone(state: str) 
 @pytest.mark.parametrize(
     ("fault", "message"),
     [
-        ({"on": "answer Get-ServerComponentState", "do": "missing"}, "returns nothing about HubTransport"),
+        ({"on": "answer Get-ServerComponentState", "do": "missing"}, "returns nothing for HubTransport"),
         (
             {"on": "answer Get-ServerComponentState State", "do": "other", "value": "Inactive"},
             "the requester of that state is unknown",
@@ -124,13 +124,13 @@ def test_the_snap_in_is_not_used_beside_another_server() -> None:
 
 def test_a_member_stays_while_another_one_is_in_maintenance_mode() -> None:
     with lab_of(**dag(3, components=DRAINING)) as lab:
-        refused(lab, server_maintenance, "EX2 must not leave DAG1 now", host="ex2", state="entered")
+        refused(lab, server_maintenance, "EX2 in DAG1 cannot enter maintenance mode now", host="ex2", state="entered")
 
 
 def test_a_member_with_the_last_healthy_copy_stays() -> None:
     with lab_of(**dag()) as lab:
         database(lab).copy_on("ex2").lasting = "Failed"
-        refused(lab, server_maintenance, "EX1 must not leave DAG1 now", state="entered")
+        refused(lab, server_maintenance, "EX1 in DAG1 cannot enter maintenance mode now", state="entered")
 
 
 @pytest.mark.parametrize(

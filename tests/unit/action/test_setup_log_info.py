@@ -42,7 +42,7 @@ def test_why_a_setup_stopped(lab: Lab, encoding: str) -> None:
     found = ask(lab, "ex1")
     assert (found["setup"]["result"], found["setup"]["version"]) == ("broken_off", "15.2.1748.10")
     assert [each["id"] for each in found["troubles"]] == ["services_disabled"]
-    assert found["msg"].startswith("The setup of Exchange Server 2019 15.2.1748.10 (upgrade, begun 12/13/2026 22:00:0")
+    assert found["msg"].startswith("Setup for Exchange Server 2019 15.2.1748.10 (upgrade, started 12/13/2026 22:00:0")
     assert "resumes where it failed" in found["msg"]
 
 

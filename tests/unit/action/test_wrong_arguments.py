@@ -58,7 +58,7 @@ def told(**arguments: Any) -> tuple[str, str]:
 @pytest.mark.parametrize(
     ("arguments", "what", "remedy"),
     [
-        ({"transprt": "ntlm"}, "transprt is not known.", "Did you mean transport?"),
+        ({"transprt": "ntlm"}, "transprt is unknown.", "Did you mean transport?"),
         ({"transport": "ntlm"}, "transport is 'ntlm'.", "transport must be kerberos, negotiate, or basic."),
         ({"transport": False}, "transport is false.", "transport must be kerberos, negotiate, or basic."),
         ({"transport": SECRET}, "transport is '********'.", "transport must be kerberos, negotiate, or basic."),
@@ -73,11 +73,11 @@ def told(**arguments: Any) -> tuple[str, str]:
         ({"password": {"a": SECRET}, "count": SECRET}, "password is a mapping; count is '********'.", None),
         ({"password": [SECRET], "count": SECRET}, "password is a list; count is '********'.", None),
         ({"password": 4711, "count": "x4711"}, "count is 'x********'.", None),
-        ({"pasword": "hunter2", "count": "hunter2"}, "pasword is not known; count is '********'.", None),
+        ({"pasword": "hunter2", "count": "hunter2"}, "pasword is unknown; count is '********'.", None),
         ({"servers": [{"ex1": SECRET}]}, "servers[0] is a mapping.", "servers[0] must be a text."),
-        ({"shell": SECRET}, "shell is of another form.", None),
+        ({"shell": SECRET}, "shell is of another type.", None),
         ({"shell": [SECRET]}, "shell is a list.", None),
-        ({"shell": {"servers": "ex1", "pasword": SECRET}}, "shell.pasword is not known.", "Did you mean password?"),
+        ({"shell": {"servers": "ex1", "pasword": SECRET}}, "shell.pasword is unknown.", "Did you mean password?"),
         ({"shell": {"password": SECRET}}, "shell.servers is missing.", "shell.servers must be a list."),
         ({"shell": "servers=ex1 password=hunter2 port=x"}, "shell.port is 'x'.", None),
         (
@@ -97,7 +97,7 @@ def test_what_is_wrong_is_said_with_what_is_expected(arguments: dict[str, Any], 
 def test_a_password_that_is_a_common_word_leaves_the_names_readable() -> None:
     said, remedy = told(password="port", transport="port", sort="x")
     assert (said, remedy.partition(".")[0]) == (
-        "sort is not known; transport is '********'.",
+        "sort is unknown; transport is '********'.",
         "Did you mean port? transport must be kerberos, negotiate, or basic",
     )
 

@@ -139,7 +139,7 @@ def test_every_shell_ends_before_a_setup(lab: Lab) -> None:
 def test_no_shell_opens_while_setup_runs(lab: Lab) -> None:
     with session(lab) as at, shell(lab, at) as opened:
         lab.world.hosts["ex1"].spawn("ExSetup.exe", "SYSTEM")
-        with pytest.raises(NoAnswer, match="setup is running"):
+        with pytest.raises(NoAnswer, match="Setup is running"):
             opened.ask("Get-ExchangeServer")
     assert left(lab) == []
 

@@ -275,7 +275,7 @@ def test_a_session_that_the_server_has_ended_is_told(site: Site, monkeypatch: py
         with pytest.raises(ConnectionLost, match="error 995") as ended:
             opened.change("Set-ServerComponentState", Identity="ex2", **DRAIN)
     site.organization.servers["ex2"].components.clear()
-    assert "start the run again" in ended.value.remedy
+    assert "rerun" in ended.value.remedy
 
 
 def interrupted(fates: dict[int, str]) -> Calls:
@@ -321,7 +321,10 @@ def test_a_refused_password_is_tried_once(site: Site) -> None:
 
 def test_logons_that_exchange_does_not_offer(tmp_path: Path) -> None:
     with served(offered=("Kerberos", "Basic")) as site:
-        with shell(site) as opened, pytest.raises(Unreachable, match="does not offer the ntlm logon over http") as told:
+        with (
+            shell(site) as opened,
+            pytest.raises(Unreachable, match="does not offer ntlm authentication over http") as told,
+        ):
             opened.ask("Get-ExchangeServer")
         assert "Kerberos" in told.value.remedy
         secure = {"port": site.https, "scheme": "https", "auth": "basic"}
@@ -335,5 +338,5 @@ def test_logons_that_exchange_does_not_offer(tmp_path: Path) -> None:
         with shell(site, **secure) as opened, pytest.raises(Unreachable, match="an untrusted CA") as unknown:
             opened.ask("Get-ExchangeServer")
         assert "ca_file" in unknown.value.remedy
-        with shell(site, path="owa") as opened, pytest.raises(Unreachable, match="no remote shell"):
+        with shell(site, path="owa") as opened, pytest.raises(Unreachable, match="no Exchange remote PowerShell"):
             opened.ask("Get-ExchangeServer")

@@ -134,11 +134,11 @@ def test_a_store_that_fits(product: str, level: int, hotfixes: list[str], versio
     [
         ("2003", 2, [], "6.5.7235.2", "build 7638 or later"),
         ("2003", 1, [], "6.5.7638.1", "later service pack than 1"),
-        ("2003", 2, ["KB912442"], "6.5.7638.1", "KB912442 brings 6.5.7650.28"),
+        ("2003", 2, ["KB912442"], "6.5.7638.1", "6.5.7650.28 is expected with KB912442"),
         ("2003", 2, [], "6.0.6603.1", "not an Exchange 2003 version"),
         ("2003", 2, [], "unreadable", "not an Exchange 2003 version"),
-        ("5.5", 1, [], "5.5.2232.9", "service pack 1 brings 5.5.2232.11"),
-        ("5.5", 0, [], "5.5.1960.4", "no service pack brings 5.5.1960.6"),
+        ("5.5", 1, [], "5.5.2232.9", "5.5.2232.11 is expected with service pack 1"),
+        ("5.5", 0, [], "5.5.1960.4", "5.5.1960.6 is expected with no service pack"),
     ],
 )
 def test_a_store_that_does_not_fit(product: str, level: int, hotfixes: list[str], version: str, words: str) -> None:

@@ -108,10 +108,12 @@ def test_somebody_at_the_server_says_that_it_failed(session: LabSession, path: s
     files = world.hosts["mbx1"].files
     world.clock.after(120, lambda: files.write(path, b"it says  c1037b44 \r\n"))
     begun = session.clock.now()
-    with pytest.raises(CommandFailed, match=r"the person at MBX1 could not make the tea: it says c1037b44$") as caught:
+    with pytest.raises(
+        CommandFailed, match=r"the operator at MBX1 could not make the tea: it says c1037b44$"
+    ) as caught:
         wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600))
     assert 120 <= session.clock.now() - begun < 180
-    assert "start the run again" in caught.value.remedy
+    assert "then rerun" in caught.value.remedy
     assert left(session) == []
 
 
@@ -139,7 +141,7 @@ def test_somebody_at_the_control_node_says_it_without_a_word(session: LabSession
             desk.answer = ""
 
     begun = session.clock.now()
-    with pytest.raises(CommandFailed, match="did not say why"):
+    with pytest.raises(CommandFailed, match="gave no reason"):
         wait_for_operator(session, CALL, FOLDER, seen, Limit(session, 3600), OperatorOptions(desk))
     assert desk.answer is None
 

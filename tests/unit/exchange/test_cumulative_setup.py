@@ -78,7 +78,7 @@ def test_success_needs_all_three() -> None:
     for told, words in (
         (verdict(0, *HEAD, *SUCCESS, build="15.2.1544.25"), "the server shows build 15.2.1544.25"),
         (verdict(1, *HEAD, *SUCCESS), "exit code 1"),
-        (verdict(0, HEAD[0], "Setup version: 15.2.1544.4.", *SUCCESS), "version 15.2.1544.4 has run"),
+        (verdict(0, HEAD[0], "Setup version: 15.2.1544.4.", *SUCCESS), "version 15.2.1544.4 ran instead"),
         (verdict(1), "wrote nothing"),
         (verdict(1, *HEAD, *FAILED), "resumes where it failed"),
         (verdict(1, *HEAD, *REFUSED, build="15.2.1544.25"), "Setup has changed nothing"),

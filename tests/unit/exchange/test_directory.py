@@ -271,7 +271,7 @@ def refusal(text: str) -> LDAPResult:
 def test_a_read_only_domain_controller_without_the_password() -> None:
     text = "80090308: LdapErr: DSID-0C0903A9, comment: AcceptSecurityContext error, data 54f, v1db1"
     told = bind_refused_error("ldaps://rodc1", USER, refusal(text))
-    assert "read-only" in told.message and "can be written to" in told.remedy
+    assert "read-only" in told.message and "a writable domain controller" in told.remedy
     assert told.why == "", "nothing is wrong with the account"
 
 

@@ -101,7 +101,9 @@ def test_an_update_of_windows(name: str, inside: tuple[str, ...], key: str, syst
 
 
 def test_an_update_of_windows_that_does_not_say_for_which() -> None:
-    with pytest.raises(package_folder.PackageError, match=r"does not say for which Windows it is \(KB5066836\)"):
+    with pytest.raises(
+        package_folder.PackageError, match=r"does not say which Windows version it is for \(KB5066836\)"
+    ):
         package_folder.recognise_windows(Path("windows10.0-kb5066836-x64.msu"), (), KNOWN)
 
 

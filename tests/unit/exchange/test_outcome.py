@@ -93,7 +93,7 @@ def test_a_failure_says_where_the_log_is() -> None:
 
 @pytest.mark.parametrize("code", [-1056736444, 3238230852, 4711])
 def test_an_unknown_code_is_no_success(code: int) -> None:
-    assert "not known" in what(judge(SP2, code, [], OLD, host()).problems)
+    assert "meaning is unknown" in what(judge(SP2, code, [], OLD, host()).problems)
 
 
 def test_a_file_in_use_is_named_whatever_else_is_well() -> None:

@@ -95,7 +95,7 @@ def test_a_wrong_password_is_one_sentence_without_it() -> None:
 
 def test_a_file_that_is_not_there() -> None:
     session, update, folder = setup()
-    with pytest.raises(CommandFailed, match="is not there"):
+    with pytest.raises(CommandFailed, match="does not exist"):
         bring(session, update, folder, SHARE + "nothing.exe")
 
 

@@ -291,7 +291,7 @@ def test_a_damaged_note_stops_the_run(text: str) -> None:
     host = session()
     host.world.hosts["fe1"].files.make_dirs(r"C:\WINDOWS\mailops\roll")
     host.world.hosts["fe1"].files.write(NOTE, text.encode())
-    with pytest.raises(Unreadable, match=r"balancing.json of fe1 does not hold"):
+    with pytest.raises(Unreadable, match=r"balancing.json on fe1 is not a valid state file"):
         nlb.join(host, 300)
 
 

@@ -121,7 +121,7 @@ def test_a_note_of_somebody_without_rights_is_not_believed(lab: Lab) -> None:
     with session(lab, said) as found:
         assert read_json(found, "services.json") is None
         assert read_json(found, "maintenance.json") == {}
-    assert said == [rf"n1: {ROOT}\roll\services.json is not trusted: it belongs to {SCANNER}"]
+    assert said == [rf"n1: {ROOT}\roll\services.json is not trusted: it is owned by {SCANNER}"]
 
 
 def test_a_note_of_the_own_account_is_believed(lab: Lab) -> None:
@@ -144,7 +144,7 @@ def test_a_folder_of_somebody_else_has_nothing_that_counts(lab: Lab) -> None:
         assert read_json(found, "services.json") is None
         put_earlier_away(found)
     assert host.files.exists(ROOT), "it is none of ours"
-    assert said == [rf"n1: {ROOT} is not trusted: it belongs to {SCANNER}"]
+    assert said == [rf"n1: {ROOT} is not trusted: it is owned by {SCANNER}"]
 
 
 def test_what_lies_behind_a_link_is_not_believed(lab: Lab) -> None:
@@ -223,7 +223,7 @@ def test_while_wmi_is_silent_a_job_is_waited_for_and_a_note_is_not_known(lab: La
     host = silence_wmi(lab)
     with session(lab) as found:
         assert Job(found, found.own(JOB), f"mailops-{JOB}").observe().phase == "running"
-        with pytest.raises(Unreadable, match="WMI of n1 does not answer"):
+        with pytest.raises(Unreadable, match="WMI on n1 does not respond"):
             read_json(found, "services.json")
         host.services["winmgmt"].start_type = "auto"
         assert read_json(found, "services.json") is not None, "it is asked again"

@@ -42,8 +42,8 @@ def test_only_administrators_can_have_written_it(found: Rights) -> None:
 @pytest.mark.parametrize(
     ("found", "why"),
     [
-        (rights(owner=SCANNER), r"it belongs to CONTOSO\scanner"),
-        (rights(owner=Account("S-1-5-21-9-9-9-1000")), "it belongs to S-1-5-21-9-9-9-1000"),
+        (rights(owner=SCANNER), r"it is owned by CONTOSO\scanner"),
+        (rights(owner=Account("S-1-5-21-9-9-9-1000")), "it is owned by S-1-5-21-9-9-9-1000"),
         (Rights(OURS, None), "everyone can change it"),
         (rights(Entry(USERS, FULL), Entry(SCANNER, FULL)), r"BUILTIN\Users and CONTOSO\scanner can change it"),
         (rights(Entry(USERS, 0x10000000)), r"BUILTIN\Users can change it"),

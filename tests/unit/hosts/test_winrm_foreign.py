@@ -70,7 +70,7 @@ def test_what_means_the_same_is_taken_over(theirs: dict[str, Any], means: dict[s
 def test_what_does_not_is_refused_by_its_name(theirs: dict[str, Any], name: str, words: str) -> None:
     with pytest.raises(Refused) as refused:
         taken(**theirs)
-    assert f"{PREFIX}{name}," in refused.value.message and words in refused.value.remedy
+    assert f"{PREFIX}{name} is not supported" in refused.value.message and words in refused.value.remedy
 
 
 def test_a_setting_of_this_collection_wins() -> None:

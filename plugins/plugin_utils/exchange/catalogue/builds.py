@@ -126,7 +126,7 @@ def store_difference(
     least += [(known.get(hotfix), hotfix) for hotfix in hotfixes]
     for wanted, name in least:
         if wanted and found < version_tuple(str(wanted)):
-            return f"store.exe has version {version}, but {name} installs {wanted}"
+            return f"store.exe has version {version}, but {wanted} is expected with {name}"
     first = max(first_build(product, service_pack) or 0, build or 0)
     if found[2] < first:
         return f"store.exe has version {version}, but build {first} or later is expected"

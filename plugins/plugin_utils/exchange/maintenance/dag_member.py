@@ -119,7 +119,8 @@ class Membership:
             against = [Objection(f"Its cluster reports that it would lose quorum{why}.", remedy, "quorum")]
         if against:
             raise Refused(
-                f"{self.name} cannot be taken out of {self.group} now: {' '.join(each.what for each in against)}",
+                f"{self.name} in {self.group} cannot enter maintenance mode now: "
+                f"{' '.join(each.what for each in against)}",
                 remedy=" ".join(dict.fromkeys(each.remedy for each in against)),
                 rule=against[0].rule,
             )
@@ -247,7 +248,8 @@ class Membership:
         lost = sorted(name for name, state in nodes.items() if state == DOWN and name.upper() in self._there)
         if lost and not self.may_leave(*self._asked):
             raise Refused(
-                f"{self.name} cannot be taken out of {self.group} now: {', '.join(lost)} has gone down since the check",
+                f"{self.name} in {self.group} cannot enter maintenance mode now: {', '.join(lost)} has gone down "
+                "since the check",
                 remedy=f"find out what is wrong with {lost[0]}, and rerun when it is back",
                 rule="one-away",
             )

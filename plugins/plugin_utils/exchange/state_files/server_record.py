@@ -122,7 +122,7 @@ def _read(session: Session) -> tuple[Entries, list[str]]:
     record = parse_json(session, NOTE, text) or {}
     if record.pop("format", None) != FORMAT or not all(isinstance(entry, dict) for entry in record.values()):
         raise Unreadable(
-            f"{path_of(session, NOTE)} of {session.host} is not in the format of this release",
+            f"{path_of(session, NOTE)} on {session.host} is not in the format of this release",
             remedy="If a newer release wrote it, use that release. If not, delete it if nothing in it is needed",
         )
     return _check_entries(session, record), files

@@ -123,7 +123,7 @@ def test_another_product_has_none_of_it(lab: Lab) -> None:
 def test_a_note_that_is_none_of_ours(lab: Lab, path: str, content: dict[str, Any]) -> None:
     with opened(lab) as session:
         write_json(session, path, content)
-    with pytest.raises(Unreadable, match=r"roll.*json of mbx1 does not") as caught:
+    with pytest.raises(Unreadable, match=r"roll.*json o[fn] mbx1 does not") as caught:
         observed(lab)
     assert caught.value.remedy.endswith("then delete it")
 
