@@ -14,10 +14,11 @@
     exchange_maintenance_listed: "{{ exchange_maintenance_organization.organization.servers | default({}) }}"
     exchange_maintenance_site: "{{ exchange_maintenance_listed[exchange_maintenance_name].site | default('', true) }}"
     exchange_maintenance_dead: "{{ mailops_exchange_dead_members | default(none) | mailops.exchange.setting('dead_members') }}"
+    exchange_maintenance_excluded: "{{ [exchange_maintenance_name] + exchange_maintenance_dead | map('upper') | map('regex_replace', '[.].*', '') | list }}"
     exchange_maintenance_peers: >-
       {{ exchange_maintenance_listed | dict2items | selectattr('value.site', 'eq', exchange_maintenance_site)
       | selectattr('value.roles', 'contains', 'mailbox') | selectattr('value.product') | map(attribute='key')
-      | reject('in', [exchange_maintenance_name] + exchange_maintenance_dead | map('upper') | map('regex_replace', '[.].*', '') | list) | list }}
+      | reject('in', exchange_maintenance_excluded) }}
   block:
     - name: Read the sites of the servers
       mailops.exchange.organization_info:

@@ -8,8 +8,10 @@ preflight_shell: >-
   {{ preflight_today
   | mailops.exchange.remote_shell(hostvars[preflight_speaker].mailops_exchange_shell | default(none),
   host=hostvars[preflight_speaker] | default(none))
-  | combine({'cmdlets': (hostvars[preflight_speaker].mailops_exchange_cmdlets | default(none) or mailops_exchange_cmdlets | default(none))
-  | mailops.exchange.setting('cmdlets')}) }}
+  | combine({'cmdlets': preflight_cmdlets}) }}
+preflight_cmdlets: >-
+  {{ (hostvars[preflight_speaker].mailops_exchange_cmdlets | default(none) or mailops_exchange_cmdlets | default(none))
+  | mailops.exchange.setting('cmdlets') }}
 preflight_statements: >-
   {{ mailops_exchange_statements | default(none) | mailops.exchange.setting('statements')
   | mailops.exchange.with_stated(stated | default('', true), exchange_roll_stated_at | default(stated_at | default(''), true)) }}

@@ -1,7 +1,6 @@
 ---
 # Read-only. Reads the server once, for the update and for the preflight checks. The play sets ignore_unreachable, so
-# that unreachable
-# servers stay in it, and the checks report them.
+# that unreachable servers stay in it, and the checks report them.
 
 - name: Read the server
   ansible.builtin.import_role:
@@ -14,13 +13,16 @@
 # One task evaluates the checks for all servers, and would see only the variables of the first one.
 - name: Record the settings of this server for the preflight checks
   ansible.builtin.set_fact:
-    preflight_own_options: >-
+    preflight_own_options: "{{ preflight_own_packages | combine(preflight_own_limits, preflight_own_services) }}"
+  vars: # As expressions, because ansible-core 2.18 would turn numbers and none into text in a YAML mapping.
+    preflight_own_packages: >-
       {{ {'catalogue': mailops_exchange_catalogue | default(none) | mailops.exchange.setting('catalogue'),
-      'verify': preflight_verify_package,
-      'clock_tolerance': mailops_exchange_clock_tolerance | default(none) | mailops.exchange.setting('clock_tolerance'),
-      'disk_space': mailops_exchange_disk_space | default(none) | mailops.exchange.setting('disk_space'),
       'setup_account': mailops_exchange_setup_user | default(none) | mailops.exchange.setting('setup_user'),
-      'setup_account_complete': preflight_setup_account_complete,
-      'connector_by_job': preflight_connector_by_job,
-      'interfering_services': mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services'),
+      'verify': preflight_verify_package, 'setup_account_complete': preflight_setup_account_complete,
+      'connector_by_job': preflight_connector_by_job} }}
+    preflight_own_limits: >-
+      {{ {'clock_tolerance': mailops_exchange_clock_tolerance | default(none) | mailops.exchange.setting('clock_tolerance'),
+      'disk_space': mailops_exchange_disk_space | default(none) | mailops.exchange.setting('disk_space')} }}
+    preflight_own_services: >-
+      {{ {'interfering_services': mailops_exchange_interfering_services | default(none) | mailops.exchange.setting('interfering_services'),
       'keep_services': mailops_exchange_keep_services | default(none) | mailops.exchange.setting('keep_services')} }}
