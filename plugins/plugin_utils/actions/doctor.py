@@ -234,7 +234,7 @@ def package_share(session: Session, share: str | None, user: str | None, passwor
 
 def packages(updates: Sequence[Mapping[str, Any]]) -> Finding | None:
     """Check that there is a package for each update of the host, or return None if no update is known."""
-    paths = {str(each.get("id")): str(each["package"]["path"] or "") for each in updates if kind_of(each).packaged}
+    paths = {str(each.get("id")): str(each["package"]["path"] or "") for each in updates if kind_of(each).has_package}
     if not paths:
         return None
     title = "Catalogue"

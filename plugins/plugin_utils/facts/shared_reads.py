@@ -69,7 +69,7 @@ def read_updates(
     packages = {
         key: package.observe(session, update, source, session.own(key), look=True)
         for key, update in updates.items()
-        if not installed and kind_of(update).packaged
+        if not installed and kind_of(update).has_package
     }
     installations = {key: install.observe(session, update, exchange) for key, update in updates.items()}
     older = legacy_for_host(session)
@@ -85,7 +85,7 @@ def may_concern(update: Mapping[str, Any], exchange: Mapping[str, Any], updates:
 
     Of the packages of one release, at most one is for it.
     """
-    if not kind_of(update).packaged:
+    if not kind_of(update).has_package:
         return bool(parts(exchange["build"]))
     builds = [exchange["build"], *(other["result"]["build"] for other in updates if kind_of(other).whole)]
     return not kind_of(update).one_of_many or any(for_cumulative(update, build) for build in builds)

@@ -20,7 +20,7 @@ def release_notes(view: View) -> Iterator[Finding]:
     due = {str(update["id"]) for host in view.open for update in view.chain(host)}
     # The notes of packages for other servers need not be read. If no update is due, all of them are named.
     given = [update for update in given if update["id"] in due] or given
-    given = [update for update in given if kind_of(update).packaged]
+    given = [update for update in given if kind_of(update).has_package]
     if not given:
         return
     keys = list(dict.fromkeys(str(update.get("release") or update["id"]) for update in given))

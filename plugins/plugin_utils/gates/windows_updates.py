@@ -49,4 +49,4 @@ def maybe_superseded(view: View) -> Iterator[Finding]:
 def _due(view: View, host: str) -> list[Mapping[str, Any]]:
     """Return the packages of Windows that a server with Exchange 2013 or later still gets."""
     due = view.chain(host) if view.is_modern(host) else []
-    return [each for each in due if kind_of(each).packaged and not kind_of(each).of_exchange]
+    return [each for each in due if kind_of(each).has_package and not kind_of(each).of_exchange]

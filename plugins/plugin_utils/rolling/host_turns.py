@@ -106,7 +106,7 @@ def stop_services(draft: Draft, name: str) -> list[Step]:
     """Stop services that would prevent an installation, unless the installer is already running."""
     host = draft.model.hosts[name]
     # Task files may need the agent of a patch tool, which is among these services.
-    installers = [key for key in host.chain if kind_of(draft.updates.by_id[key]).packaged]
+    installers = [key for key in host.chain if kind_of(draft.updates.by_id[key]).has_package]
     if not host.interfering or not [key for key in installers if host.phases.get(key) != "running"]:
         return []
     reason = "They lock files or restart services that the installer has to replace."
@@ -216,7 +216,7 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
 def by_hand(draft: Draft, key: str) -> bool:
     """Return whether an operator runs the setup of an update."""
     method, entry = draft.options.setup_method, draft.updates.by_id[key]
-    return kind_of(entry).packaged and (method == "operator" or (method == "auto" and not entry.get("command")))
+    return kind_of(entry).has_package and (method == "operator" or (method == "auto" and not entry.get("command")))
 
 
 def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:

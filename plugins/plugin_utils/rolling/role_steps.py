@@ -59,7 +59,7 @@ def role_steps(
     for turn in turns:
         first, last = (sections[at]["of"][turn["host"]] for at in (0, -1))
         first["begins"] = last["ends"] = True
-        if "shells" in turn and turn["set"] and turn["install"] and not _named(turn, "leave_rotation"):
+        if "shells" in turn and turn["set"] and turn["install"] and not _steps_named(turn, "leave_rotation"):
             first["leave_rotation"] = []
     return [section for section in sections if any(section["of"].values())]
 
@@ -114,7 +114,7 @@ def _section(hosts: Collection[str], *, custom: bool) -> dict[str, Any]:
     return {"custom": custom, "of": {host: {} for host in hosts}}
 
 
-def _named(turn: Turn, *names: str) -> list[Step]:
+def _steps_named(turn: Turn, *names: str) -> list[Step]:
     return [step for step in all_steps(turn) if step["step"] in names]
 
 
@@ -135,7 +135,7 @@ def _add(todo: Todo, turn: Turn, step: Step) -> None:
             name = "bring_online_to_upgrade"
     elif step["step"] == "move_group" and turn["role"] == "exchange55_cluster" and "node_host" in step:
         name = "move_offline_group"
-    elif name == "optimize" and _precedes(step, _named(turn, "start_exchange", "verify_host", "optimize")):
+    elif name == "optimize" and _precedes(step, _steps_named(turn, "start_exchange", "verify_host", "optimize")):
         name = "resume_optimize"
     todo[name] = [*todo.get(name, ()), step] if name in _REPEATED else step
 
@@ -144,9 +144,9 @@ def _add_follow_ups(sections: Sequence[dict[str, Any]], turn: Turn, step: Step) 
     """Add the service packs after which a backup or the Performance Optimizer is due, before services are stopped."""
     due = {}
     if step["phase"] not in ("leave", "free") or step["step"] == "stop_services":
-        due["backup_due"] = [each["after"]["backup_due"] for each in _named(turn, "note_backup_due")]
+        due["backup_due"] = [each["after"]["backup_due"] for each in _steps_named(turn, "note_backup_due")]
     if step["step"] in ("stop_exchange", *_INSTALLING) and turn["install"]:
-        due["optimizer_due"] = [each["update"] for each in _named(turn, "optimize") if each.get("update")]
+        due["optimizer_due"] = [each["update"] for each in _steps_named(turn, "optimize") if each.get("update")]
     for name, packs in due.items():
         if packs and not any(name in section["of"][turn["host"]] for section in sections):
             sections[-1]["of"][turn["host"]][name] = packs[-1]
@@ -162,7 +162,7 @@ def _of_installation(step: Step) -> bool:
 
 def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, found: Mapping[str, Any]) -> None:
     """Add a step to the item of its update, with what install.yml has to know. All hosts share the list."""
-    key = "service_packs" if _precedes(step, _named(turn, "start_exchange")) else "installations"
+    key = "service_packs" if _precedes(step, _steps_named(turn, "start_exchange")) else "installations"
     items = next(iter(todos.values())).get(key, [])
     for todo in todos.values():
         todo[key] = items
@@ -172,7 +172,7 @@ def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, found: 
     one = next(item for item in items if item["label"] == label)["of"].setdefault(turn["host"], {})
     one[step["step"]] = step
 
-    every, restarts = _named(turn, *_INSTALLING), _named(turn, "restart_host")
+    every, restarts = _steps_named(turn, *_INSTALLING), _steps_named(turn, "restart_host")
     own_restart = any(_update_of(each) == update for each in restarts)
     flags = {"first": step == every[0]}
     if step["step"] == "install_update":
@@ -182,7 +182,7 @@ def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, found: 
             todos[turn["host"]]["installs"] = True
     one |= {flag: True for flag, applies in flags.items() if applies}
     if update and step["step"] == ("restart_host" if own_restart else "install_update"):
-        one["completes"] = next(each for each in _named(turn, "install_update") if each["object"] == update)
+        one["completes"] = next(each for each in _steps_named(turn, "install_update") if each["object"] == update)
 
 
 def _in_progress(update: str, found: Mapping[str, Any]) -> bool:

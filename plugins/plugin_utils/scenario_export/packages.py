@@ -17,7 +17,7 @@ from .observed_servers import Found, ObservedServers, Written, is_modern
 def packages(seen: ObservedServers) -> dict[str, Written]:
     """Return the package of each update with its real file."""
     files = _files(seen)
-    return {str(each["id"]): _package(each, files) for each in seen.updates if kind_of(each).packaged}
+    return {str(each["id"]): _package(each, files) for each in seen.updates if kind_of(each).has_package}
 
 
 def tools(seen: ObservedServers, names: Mapping[str, str]) -> dict[str, list[str]]:

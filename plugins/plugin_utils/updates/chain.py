@@ -97,7 +97,7 @@ def _without_package(
     """
     needed = []
     for entry in entries:
-        if kind_of(entry).packaged or not levels.applies(entry, found["exchange"]):
+        if kind_of(entry).has_package or not levels.applies(entry, found["exchange"]):
             continue
         row = task_updates.row_of(found, str(entry["id"]))
         if levels.has(entry, level) and row.get("state") != task_updates.BEGUN:
@@ -195,7 +195,7 @@ class Chain:
         Each update is checked against the level that the host will have by then.
         """
         named = self.updates.of(str(self.exchange["product"]))
-        entries = self._for_this_one([entry for entry in named if kind_of(entry).packaged])
+        entries = self._for_this_one([entry for entry in named if kind_of(entry).has_package])
         last = self.updates.service_pack(str(self.exchange["product"]))
         if last and self.level.service_pack > int(last["result"]["service_pack"]):
             self.problems.add(

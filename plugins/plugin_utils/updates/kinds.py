@@ -139,7 +139,7 @@ class Kind:
         return self.told_by == "restart"
 
     @property
-    def packaged(self) -> bool:
+    def has_package(self) -> bool:
         """True if the update has a package, an installer and release notes."""
         return not (self.by_tasks or self.only_restarts)
 

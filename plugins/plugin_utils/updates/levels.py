@@ -86,7 +86,7 @@ def check_update(update: Update, problems: Problems) -> None:
         )
     result = update.get("result") or {}
     wanted = "build" if kind.by_build else kind.told_by
-    if kind.packaged and result.get(wanted) in (None, ""):
+    if kind.has_package and result.get(wanted) in (None, ""):
         problems.add("", f"The update {name} does not say in its result which {wanted} it brings.", remedy)
     for entry in update.get("from") or []:
         for word in sorted(set(entry) - NEEDED_BEFORE):
@@ -229,7 +229,7 @@ def level_after(update: Update, level: Level, own: frozenset[str] = frozenset())
         return Level(pack, build, level.hotfixes - own, _suite_after(update, level))
     if kind.by_build:
         return replace(level, build=update["result"]["build"], unfinished=False)
-    return replace(level, hotfixes=level.hotfixes | {hotfix_of(update)}) if kind.packaged else level
+    return replace(level, hotfixes=level.hotfixes | {hotfix_of(update)}) if kind.has_package else level
 
 
 def words_of(service_pack: int | None) -> str:

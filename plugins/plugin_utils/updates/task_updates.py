@@ -77,9 +77,9 @@ def is_needed(entry: Mapping[str, Any], found: Mapping[str, Any]) -> bool:
         return True
     if state == FINISHED:
         # A check that says yes every time must not repeat the tasks. One that names articles has found new work.
-        return bool(answer and _said(answer) and articles_of(row))
+        return bool(answer and _is_needed(answer) and articles_of(row))
     if answer:
-        return bool(_said(answer))
+        return bool(_is_needed(answer))
     # Without a check, no server can show that it has the update.
     return state in (PREPARED, BEGUN) or not entry.get(LOOKED_AT)
 
@@ -92,7 +92,7 @@ def is_unprepared(entry: Mapping[str, Any], row: Mapping[str, Any]) -> bool:
 def failed_check(entry: Mapping[str, Any], row: Mapping[str, Any]) -> tuple[str, str] | None:
     """Return why the check of an update has no result for a server, and what to do, or None."""
     answer = row.get("answer")
-    if not answer or (_said(answer) is not None and not answer.get("problem")):
+    if not answer or (_is_needed(answer) is not None and not answer.get("problem")):
         return None
     what = f"It is unknown whether the server needs {entry['id']}"
     if answer.get("problem"):
@@ -103,5 +103,5 @@ def failed_check(entry: Mapping[str, Any], row: Mapping[str, Any]) -> tuple[str,
     )
 
 
-def _said(answer: Mapping[str, Any]) -> bool | None:
+def _is_needed(answer: Mapping[str, Any]) -> bool | None:
     return _ANSWERS.get(str(answer.get("needed")).strip().lower())

@@ -114,7 +114,7 @@ class Updates:
         entries = self.of(str(exchange.get("product")))
         suite = any(levels.is_suite(entry) and levels.for_edition(entry, exchange) for entry in entries)
         level = Level.of(exchange, suite=suite)
-        if all(kind_of(entry).packaged for entry in entries):
+        if all(kind_of(entry).has_package for entry in entries):
             return level
         # Windows no longer lists a cumulative update once a later one has taken effect [R]. So a plan that does not
         # know which ones come promises only the hotfixes that it names.
@@ -144,7 +144,7 @@ class Updates:
         """
         products = cumulative.products_after(self.given, product) | {WINDOWS}
         found = [entry for entry in self.given if str(entry["product"]) in products]
-        return [entry for entry in found if kind_of(entry).packaged or product in security.MODERN]
+        return [entry for entry in found if kind_of(entry).has_package or product in security.MODERN]
 
     def own(self, product: str) -> list[str]:
         """Return the keys of all updates of a product, including prerequisites."""

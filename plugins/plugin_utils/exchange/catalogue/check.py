@@ -150,13 +150,13 @@ def check(key: str, update: dict[str, Any]) -> None:
     must(text_or_null(update["afterwards"]), "afterwards", "a string is expected")
     must(update["restart"] in RESTARTS, "restart", "asked, always or never is expected")
     must(_whole(update["minutes"]) and update["minutes"] > 0, "minutes", "a number of minutes is expected")
-    if kind.packaged or update["applies"] is not None:
+    if kind.has_package or update["applies"] is not None:
         _check_applies(key, windows, update["applies"])
     for name in TASK_FILES:
         given = update.get(name)
         must(kind.by_tasks or given is None, name, "it is only valid for an update with tasks and no package")
         must(text_or_null(given) and (given or name != "tasks" or not kind.by_tasks), name, "a task file is expected")
-    if not kind.packaged:
+    if not kind.has_package:
         return
     _check_requires(key, update["requires"])
     _check_from(key, update.get("from"))
@@ -206,7 +206,7 @@ def without_package(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
     Raises Mistake for a key that only an update with a package has.
     """
     found = {"kind": "tasks", **entry} if "tasks" in entry and "result" not in entry else dict(entry)
-    if kind_of(found).packaged:
+    if kind_of(found).has_package:
         return found
     for name in entry:
         if name not in (*_WITHOUT_PACKAGE, *TASK_FILES):

@@ -75,7 +75,7 @@ def observe(session: Session, update: Mapping[str, Any], exchange: Mapping[str, 
     does not show the update, the installation has failed, and no restart is pending, even if the installer has asked
     for one. ``superseded`` is there if Windows has declined the update, because it has a later one.
     """
-    if not kind_of(update).packaged:
+    if not kind_of(update).has_package:
         return update_progress.observe(session, update["id"])
     installer = Installer(update, session.place)
     once = _once(session, installer)
@@ -267,7 +267,7 @@ def check_package(session: Session, update: Mapping[str, Any], method: str, pack
 
 def clear(session: Session, update: Mapping[str, Any]) -> None:
     """Remove the job and its notes at the end of the turn."""
-    if not kind_of(update).packaged:
+    if not kind_of(update).has_package:
         update_progress.clear(session, update["id"])
         return
     installer = Installer(update, session.place)
