@@ -109,7 +109,7 @@ def test_a_client_without_the_cookie_finds_no_shell(lab: Lab, monkeypatch: pytes
         monkeypatch.setattr(Cookies, "take", lambda self, answer: None)
     with to_shell(lab) as shell, pytest.raises(Unreachable, match="shell was not found") as lost:
         shell.ask("Get-ExchangeServer")
-    assert "to the same server" in lost.value.remedy
+    assert "session affinity" in lost.value.remedy
 
 
 def test_a_cookie_for_https_alone_is_told(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -174,7 +174,7 @@ def test_nobody_is_told_to_apply_what_somebody_else_can_have_written(
         return str(due)
 
     back.write_text(kept.replace("replace: ", "delete: "))
-    assert "ldapmodify" not in way() and f"Read {back} before" in way()
+    assert "ldapmodify" not in way() and f"Review {back} before" in way()
     back.write_text(kept)
     assert "ldapmodify" in way()
     path.chmod(0o666)

@@ -108,7 +108,7 @@ def test_map_files_come_in_the_same_way(lab: Lab, data: bytes) -> None:
             "share_user",
         ),
         (r"\\dc1\nothing\E3SP2ENG.EXE", None, "there is no such share", "DFS paths"),
-        (r"\\dc1\C$\E3SP2ENG.EXE", None, "access is denied", "its read access to the share"),
+        (r"\\dc1\C$\E3SP2ENG.EXE", None, "access is denied", "its right to read the share"),
     ],
 )
 def test_what_is_wrong_is_one_sentence(
