@@ -70,7 +70,7 @@
   register: exchange_roll_verified # noqa: var-naming[no-role-prefix]
   when: exchange_roll_todo.verify_host is defined
 
-- name: Upgrade Active Directory Connector (connector_upgrade, connector_maps)
+- name: Upgrade Active Directory Connector (adc_upgrade, adc_schema_maps)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: connector

@@ -97,7 +97,7 @@
     loop_var: exchange55_server_addon
     label: "{{ exchange55_server_addon.object }}"
 
-- name: Upgrade Active Directory Connector (connector_upgrade, connector_maps)
+- name: Upgrade Active Directory Connector (adc_upgrade, adc_schema_maps)
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
     tasks_from: connector
