@@ -184,5 +184,5 @@ step:
     object: mbx1
     phase: prepare
     unpredictable: false
-    reason: They can be put back by it.
+    reason: The export allows the maps to be restored.
 """

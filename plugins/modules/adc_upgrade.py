@@ -218,7 +218,7 @@ due:
   type: list
   elements: str
   sample:
-    - "mbx1: a restart, which the setup of Active Directory Connector asked for; make it when it suits."
+    - "mbx1: Setup for Active Directory Connector requested a restart. Restart the server when convenient."
 call:
   description: The call for an operator, or null if none is needed.
   returned: with O(call=only)
@@ -266,7 +266,7 @@ call:
   sample:
     computer: N2
     task: upgrade the virtual server EVS1
-    away: There is no mail on EVS1 until this is done.
+    away: Mail on EVS1 is unavailable until this is done.
 exit_code:
   description: Exit code of Setup, or of a command that failed.
   returned: with O(state=upgraded), and when a command fails

@@ -211,5 +211,5 @@ step:
     object: mbx1
     phase: update
     unpredictable: false
-    reason: Backups from before the service pack cannot be restored any more.
+    reason: Backups from before the service pack can no longer be restored.
 """

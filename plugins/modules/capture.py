@@ -68,5 +68,5 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: What the servers answered is in /home/exadmin/exchange/exchange.capture.
+  sample: The servers' responses are saved in /home/exadmin/exchange/exchange.capture.
 """

@@ -69,5 +69,5 @@ msg:
   description: A one-sentence summary of the result. All other return values come from the module that was run.
   returned: always
   type: str
-  sample: ex1 is out of service.
+  sample: ex1 is in maintenance mode.
 """

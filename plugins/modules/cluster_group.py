@@ -87,7 +87,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: EVS1 is on N2.
+  sample: EVS1 is on N2 and online.
 before:
   description: The group before the task.
   returned: success

@@ -88,7 +88,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: Every resource of EVS1 is online.
+  sample: EVS1 is online.
 before:
   description: The group and its resources before the task.
   returned: success

@@ -216,7 +216,7 @@ checks:
     - id: port
       title: Port
       result: ok
-      seen: TCP port 5985 answers
+      seen: TCP port 5985 responds
       remedy: ""
 table:
   description: The checks as lines of text.
@@ -225,5 +225,5 @@ table:
   elements: str
   sample:
     - "mbx1:"
-    - "  ok       Port                   TCP port 5985 answers"
+    - "  ok       Port                   TCP port 5985 responds"
 """

@@ -9,19 +9,19 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 ---
 module: dag_hold
-short_description: Suspend or resume automatic database failback in a DAG
+short_description: Suspend or resume automatic database rebalancing in a DAG
 version_added: 1.0.0
 description:
   - In Exchange 2016 and later, a database availability group (DAG) moves every database back to its preferred copy once
     an hour. V(held) suspends this while members are being updated, and V(released) restores the original setting.
-  - Before it changes the DAG, the module saves the location of each active copy and the failback interval in a state
+  - Before it changes the DAG, the module saves the location of each active copy and the rebalancing interval in a state
     file on the member (C(C:\Windows\mailops\roll\server.json)). A later run can read it from any control node.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   state:
     description:
-      - V(held) suspends automatic failback. V(released) resumes it.
+      - V(held) suspends automatic rebalancing. V(released) resumes it.
     type: str
     choices:
       - held
@@ -38,7 +38,7 @@ options:
     type: dict
   moves_home_every:
     description:
-      - Failback interval to save, in seconds, if an earlier run saved it on another member. Defaults to the current
+      - Rebalancing interval to save, in seconds, if an earlier run saved it on another member. Defaults to the current
         value.
     type: float
   keep_note:
@@ -60,7 +60,7 @@ author:
 
 EXAMPLES = r"""
 ---
-- name: Suspend automatic failback during the update
+- name: Suspend automatic rebalancing during the update
   mailops.exchange.dag_hold:
     dag: DAG1
     servers:
@@ -69,7 +69,7 @@ EXAMPLES = r"""
     user: exadmin@CONTOSO.EXAMPLE
     password: "{{ vault_exadmin_password }}"
 
-- name: Resume automatic failback
+- name: Resume automatic rebalancing
   mailops.exchange.dag_hold:
     state: released
     dag: DAG1
@@ -86,7 +86,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: DAG1 leaves its databases where they are.
+  sample: Automatic database rebalancing is paused in DAG1.
 before:
   description: The saved database layout on the member before the task. C(databases) is null if none was saved.
   returned: when the host was read
@@ -120,5 +120,5 @@ progress:
   type: list
   elements: str
   sample:
-    - "ex1: DB01 was not moved to EX2, and is tried once more"
+    - "ex1: DB01 was not switched over to EX2, retrying"
 """

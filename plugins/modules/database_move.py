@@ -79,7 +79,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: 2 databases moved.
+  sample: 2 databases switched over.
 before:
   description: Where each database was active before the task.
   returned: when the databases were read
@@ -118,5 +118,5 @@ progress:
   type: list
   elements: str
   sample:
-    - "ex1: DB01 was not moved to EX2, and is tried once more"
+    - "ex1: DB01 was not switched over to EX2, retrying"
 """

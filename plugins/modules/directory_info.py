@@ -159,7 +159,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: The directory holds 4 servers.
+  sample: The directory lists 4 servers.
 directory:
   description: The data from Active Directory.
   returned: success

@@ -91,10 +91,10 @@ not_modelled:
   type: list
   elements: str
   sample:
-    - "dc1: domain controllers are played with Windows Server 2003."
+    - "dc1: domain controllers are simulated with Windows Server 2003."
 msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: The servers are in /home/exadmin/exchange/rehearsal/estate.yml, as an estate of the lab.
+  sample: The servers are saved in /home/exadmin/exchange/rehearsal/estate.yml as a lab estate.
 """

@@ -198,7 +198,7 @@ call:
   sample:
     computer: N2
     task: upgrade the virtual server EVS1
-    away: There is no mail on EVS1 until this is done.
+    away: Mail on EVS1 is unavailable until this is done.
 exit_code:
   description: Exit code of Setup, or of a command that failed.
   returned: when the host was read, and when a command fails

@@ -113,5 +113,5 @@ step:
     object: mbx1
     phase: update
     unpredictable: false
-    reason: The services of Exchange hold its files.
+    reason: The Exchange services keep its files in use.
 """

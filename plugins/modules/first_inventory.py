@@ -94,8 +94,7 @@ remarks:
   type: list
   elements: str
   sample:
-    - >-
-      Active Directory has no address of ex3. It is reached as ex3: where DNS does not know that, write ansible_host.
+    - "Active Directory has no address for ex3. It is reached as ex3: if DNS cannot resolve that, set ansible_host."
 msg:
   description: A one-sentence summary of the result.
   returned: always

@@ -78,7 +78,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: "Noted: Cluster Group on N1, EVS1 on N1, EVS1 possible on N1 and N2."
+  sample: "Saved: Cluster Group on N1, EVS1 on N1, EVS1 possible on N1 and N2."
 before:
   description: The saved owners before the task. C(owners) is null if there is no state file.
   returned: success

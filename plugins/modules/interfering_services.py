@@ -84,7 +84,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: "Stopped: SNMP. SAVService (it refuses to be stopped, error 5) keeps running during the update."
+  sample: "Stopped: SNMP. SAVService (it cannot be stopped, error 5) keeps running during the update."
 before:
   description: The services before the task.
   returned: when something is changed

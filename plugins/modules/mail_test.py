@@ -93,7 +93,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: "mbx1: a test message was taken and has left the queue."
+  sample: "mbx1: a test message was accepted and has left the queue."
 mail:
   description: Result for each server.
   returned: always

@@ -139,5 +139,5 @@ step:
     object: web
     phase: leave
     unpredictable: false
-    reason: Users are served by the others of the set, or by nobody, while the front-end is updated.
+    reason: Any other pool members serve the users while this server is updated.
 """

@@ -188,7 +188,7 @@ due:
   type: list
   elements: str
   sample:
-    - "mbx1: see which of the values that the Performance Optimizer has changed were tuned by hand."
+    - "mbx1: the Performance Optimizer changed these values; reapply any that you had tuned manually."
 exit_code:
   description: Exit code of the Performance Optimizer, or of a command that failed.
   returned: with O(state=run), and when a command fails
@@ -218,5 +218,5 @@ step:
     object: mbx1
     phase: update
     unpredictable: false
-    reason: Microsoft asks for it after each service pack.
+    reason: Microsoft requires it after each service pack.
 """

@@ -461,7 +461,7 @@ due:
   type: list
   elements: str
   sample:
-    - "ex1: stays on Exchange 2016. No setup upgrades that in place to Exchange Subscription Edition RTM."
+    - "ex1: stays on Exchange 2016. It cannot be upgraded in place to Exchange Subscription Edition RTM."
 repeated:
   description: Whether the plan was reduced to one line, because the same user saw it recently.
   returned: when a plan is possible
@@ -518,7 +518,7 @@ problems:
       returned: when a rule causes the problem
   sample:
     - host: DAG1
-      what: "Archive has no copy but that on EX3: its users have no mail while EX3 is away."
+      what: "Archive has its only copy on EX3: its users have no mail while EX3 is down."
       remedy: Add a copy of Archive on another member.
       rule: last-copy
 differences:

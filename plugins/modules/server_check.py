@@ -151,11 +151,11 @@ due:
   elements: str
   sample:
     - >-
-      ex1 is not as well as before its update: the health set OWA is Unhealthy. On EX1: Get-ServerHealth EX1 -HealthSet
-      OWA names the monitors.
+      ex1 is less healthy than before its update: the health set OWA is Unhealthy. On EX1: Get-ServerHealth EX1
+      -HealthSet OWA lists the monitors.
 msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: ex1 is as well as before its update.
+  sample: ex1 is as healthy as before its update.
 """

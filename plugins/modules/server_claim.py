@@ -83,7 +83,7 @@ msg:
   description: A sentence that names the run that holds the lock.
   returned: always
   type: str
-  sample: This run is at work there.
+  sample: This run holds the lock.
 other:
   description:
     - Another run that holds the lock, in the format of C(at_work) from M(mailops.exchange.host_look), or null. If there
@@ -95,8 +95,8 @@ other:
     out: ""
     quiet: 45.0
     user: rossi
-    since: by a run on ctl1, since 22:14 UTC
-    words: rossi is at work by a run on ctl1, since 22:14 UTC
+    since: in a run on ctl1, since 22:14 UTC
+    words: rossi is working there in a run on ctl1, since 22:14 UTC
     over: false
 maintenance:
   description: Null, or the progress of maintenance mode on the server, as returned by M(mailops.exchange.host_look).

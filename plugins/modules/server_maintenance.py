@@ -172,7 +172,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: EX1 is out of service.
+  sample: EX1 is in maintenance mode.
 before:
   description: Whether the server was in service (C(serving)) before the task.
   returned: when the server was read
@@ -217,8 +217,8 @@ due:
   elements: str
   sample:
     - >-
-      ex1: setup has replaced C:\Exchange\V15\Bin\EdgeTransport.exe.config, and not all of its settings are as before:
-      appSettings/QueueDatabasePath. Write into the new file what is still wanted. As it was before:
+      ex1: Setup replaced C:\Exchange\V15\Bin\EdgeTransport.exe.config, and these settings changed:
+      appSettings/QueueDatabasePath. Reapply the ones you still need. The previous file:
       C:\Windows\mailops\configuration\15.2.1544.25\Bin\EdgeTransport.exe.config.
 lifted:
   description: Components that Setup had left offline and that were reactivated.
@@ -239,7 +239,7 @@ step:
     object: web
     phase: leave
     unpredictable: false
-    reason: Users are served by the others of the set, or by nobody, while the front-end is updated.
+    reason: Any other pool members serve the users while this server is updated.
 rule:
   description: Name of the rule that blocks maintenance mode. If several rules apply, this is the first.
   returned: on failure, when the DAG cannot spare the server
@@ -251,5 +251,5 @@ progress:
   type: list
   elements: str
   sample:
-    - "ex1: 3 messages wait on the server until it serves again"
+    - "ex1: 3 messages stay queued on the server until it is back in service"
 """

@@ -161,7 +161,7 @@ troubles:
   sample:
     - id: services_disabled
       explanation: A service cannot be started, because it is disabled.
-      remedy: Give the services their start types back, and run the same setup again.
+      remedy: Restore the startup types of the services, and run the same Setup again.
       evidence: Cannot start service MSExchangeServiceHost on computer '.'.
       source: "V: logs"
 way_on:
@@ -169,10 +169,10 @@ way_on:
     completed.
   returned: success
   type: str
-  sample: "Setup has changed nothing. Remove the cause, then run it again."
+  sample: Setup has changed nothing. Fix the cause, then run it again.
 msg:
   description: A summary of the result in a few sentences.
   returned: always
   type: str
-  sample: "The setup of Exchange Server 2019 15.2.1748.10 (upgrade, begun 12/13/2026 22:04:31) broke off."
+  sample: Setup for Exchange Server 2019 15.2.1748.10 (upgrade, started 12/13/2026 22:04:31) failed partway.
 """

@@ -130,7 +130,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: What the installers need was tried.
+  sample: The installers' prerequisites were tested.
 tried:
   description:
     - The results for this host, in the format that M(mailops.exchange.preflight) takes. C(left_out) gives the reason

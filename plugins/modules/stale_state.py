@@ -56,7 +56,7 @@ msg:
   description: A one-sentence summary of the result.
   returned: always
   type: str
-  sample: What interrupted runs had left is deleted.
+  sample: The leftovers of interrupted runs were deleted.
 due:
   description: Follow-up tasks, with commands for anything that was not restored.
   returned: success

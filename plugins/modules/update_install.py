@@ -201,8 +201,8 @@ due:
   elements: str
   sample:
     - >-
-      mbx1: the setup of Exchange 5.5 Service Pack 4 has left no log (D:\Exchange Server Setup.log): that it succeeded
-      rests on the version alone. Look for errors of it in the Application log.
+      mbx1: Setup for Exchange 5.5 Service Pack 4 left no log (D:\Exchange Server Setup.log), so only the version shows
+      that it succeeded. Check the Application log for errors.
 proof:
   description: Value to pass to O(proof). Null if the host computes the hash itself just before the package runs.
   returned: with O(state=proved)
@@ -271,7 +271,7 @@ call:
   sample:
     computer: N2
     task: upgrade the virtual server EVS1
-    away: There is no mail on EVS1 until this is done.
+    away: Mail on EVS1 is unavailable until this is done.
 exit_code:
   description:
     - Exit code of Setup, or null if an operator ran it or the update was already installed. If a command failed, this

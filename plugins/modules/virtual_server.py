@@ -298,7 +298,7 @@ call:
   sample:
     computer: N2
     task: upgrade the virtual server EVS1
-    away: There is no mail on EVS1 until this is done.
+    away: Mail on EVS1 is unavailable until this is done.
 exit_code:
   description: Exit code of the command, or null if there was none.
   returned: with O(state=upgraded)
