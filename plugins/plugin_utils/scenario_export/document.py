@@ -28,13 +28,13 @@ ABOUT = {
     "databases": "Databases without copies.",
 }
 HEAD = """\
-# A model of real servers, as they were found at {when}. Nothing of it leads back to them: there is no address
-# and no password here, and nothing of what is in a mailbox.
+# A model of real servers, as they were found at {when}. It has no addresses, passwords or mailbox
+# content.
 #
-# Change what you like, and see what would happen then: a member of an availability group with node_state: down, another
-# state of a copy, less room on a drive. In a checkout `make rehearse ESTATE={name}` plays it, elsewhere
+# Edit it to see what would happen: a DAG member with node_state: down, another status of a database copy, less free
+# disk space. In a checkout `make rehearse ESTATE={name}` runs it, elsewhere
 # `python ~/.ansible/collections/ansible_collections/mailops/exchange/lab rehearse {name}`.
-# What may stand here: lab/estate.schema.json.
+# The keys are described in lab/estate.schema.json.
 """
 
 

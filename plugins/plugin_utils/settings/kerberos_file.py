@@ -13,9 +13,9 @@ from .host_names import dns_name
 NAME = "krb5.conf"
 """The name of the file next to the inventory."""
 _HEAD = """\
-# Read beside /etc/krb5.conf by the runs whose inventory lies here; what stands there comes first.
+# Runs with the inventory in this folder read this file in addition to /etc/krb5.conf, which has priority.
 [libdefaults]
-# A server has tickets for its own name alone, and its address may lead back to another one, such as mail.contoso.com.
+# Tickets are for a server's own name, but its address may resolve to another one, such as mail.contoso.com.
 rdns = false
 """
 _BY_DNS = """\

@@ -60,7 +60,7 @@ services:
     kind: detection
     control: false
     product: Carbon Black
-    advice: exclusions, or bypass mode for the night, in its console
+    advice: exclusions, or bypass mode during the update, in its console
     source: short name in public scripts; the rest is general knowledge
     sureness: R
   - name: cyserver

@@ -73,7 +73,7 @@ programs:
     edge: false
   ucma:
     title: Unified Communications Managed API 4.0
-    get: the medium of Exchange has it, in the folder UCMARedist
+    get: it is in the folder UCMARedist of the Exchange installation media
     from: {"2013": 0, "2016": 0, "2019": 0, se: 0}
     until: {se: 2956}
     edge: false

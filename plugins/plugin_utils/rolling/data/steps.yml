@@ -9,7 +9,7 @@
 prepare_directory:
   title: Prepare Active Directory
   says: "Prepare Active Directory for {update} on {host}"
-  does: Has setup extend the schema and change organisation and domains, by a job or by a person, and waits until every domain
+  does: Has setup extend the schema and change organization and domains, by a job or by a person, and waits until every domain
     controller that counts shows it; the servers keep what they have.
   seconds: 1200
 stage_package:
@@ -18,12 +18,12 @@ stage_package:
   tasks: "Prepare {update} on {host}"
   in_place: "Check that {host} can read the installation media of {update}"
   does: Copies the update's package to the host and checks its hash; nothing is installed. Of a cumulative update it looks whether the
-    medium can be read and is the right one, and copies it where that is wanted.
+    installation media can be read and are the right ones, and copies them where that is wanted.
   seconds: 300
 note_owners:
   title: Save the owners
   says: "Save the current and possible owners of the cluster groups on {host}"
-  does: Writes down on the host which node owns which group, so that everything can be brought home at the end.
+  does: Saves on the host which node owns which group, for the failback at the end.
   seconds: 5
 move_group:
   title: Move a group
@@ -39,8 +39,8 @@ stop_cluster_service:
 note_databases:
   title: Save the active copies
   says: "Save the database layout of {object} on {host}"
-  does: Writes down on the host where the databases of its availability group are active and how often the group moves them home by
-    itself, and has that rest until the end.
+  does: Saves on the host where the databases of its DAG are active and how often the DAG rebalances them, and pauses the
+    rebalancing until the end.
   seconds: 10
 move_database:
   title: Switch over a database
@@ -55,7 +55,7 @@ move_database_home:
 remove_databases_note:
   title: Remove the saved database layout
   says: "Remove the saved database layout of {object} from {host}"
-  does: Lets the availability group move databases home by itself again, as it did before, and deletes the note from the host.
+  does: Resumes the DAG's rebalancing, and deletes the saved layout from the host.
   seconds: 10
 begin_maintenance:
   title: Start maintenance mode
@@ -70,7 +70,7 @@ end_maintenance:
 install_update:
   title: Install the update
   says: "Install {update} on {host}"
-  does: Starts the update's setup as a job on the host, or waits for the one that runs, and judges its outcome.
+  does: Starts the update's setup as a job on the host, or waits for the one that runs, and evaluates its result.
   seconds: 1200
 restart_host:
   title: Restart the server
@@ -122,7 +122,7 @@ move_home:
 remove_note:
   title: Remove the saved owners
   says: "Remove the saved owners from {host}"
-  does: Deletes from the host the note of the owners; the update is complete.
+  does: Deletes the saved owners from the host; the update is complete.
   seconds: 5
 limit_owners:
   title: Restrict to updated nodes
@@ -147,7 +147,7 @@ join_rotation:
 stop_services:
   title: Stop interfering services
   says: "Stop interfering services on {host}: {services}"
-  does: Stops services that would keep the update from being installed, and notes how they were found.
+  does: Stops services that would keep the update from being installed, and saves their state.
   seconds: 60
 start_services:
   title: Start the services again
@@ -172,7 +172,7 @@ compare_schema_maps:
 note_backup_due:
   title: Record that a full backup is due
   says: "Record on {host} that a full backup is due"
-  does: Notes on the host when its service pack was installed; a full backup is due until a newer one is seen.
+  does: Saves on the host when its service pack was installed; a full backup is due until a newer one is seen.
   seconds: 5
 save_tuning:
   title: Save the tuned values
@@ -182,7 +182,7 @@ save_tuning:
 stop_exchange:
   title: Stop Exchange
   says: "Stop Exchange on {host}: {services}"
-  does: Notes which services of Exchange 5.5 run and stops them, the optional ones first, and waits for the directory.
+  does: Saves which services of Exchange 5.5 run and stops them, the optional ones first, and waits for the directory.
   seconds: 600
 start_exchange:
   title: Start Exchange
