@@ -115,5 +115,5 @@ def test_neither_counts_against_the_standard_edition() -> None:
     databases |= {"R1": {"host": "ex1", "recovery": True}, "Old": {"host": "ex1", "mounted": False}}
     estate(hosts={"ex1": {"product": "2019"}}, databases=databases)
     databases["Old"]["mounted"] = True
-    with pytest.raises(AssertionError, match="holds 6 databases"):
+    with pytest.raises(AssertionError, match="has 6 databases"):
         estate(hosts={"ex1": {"product": "2019"}}, databases=databases)
