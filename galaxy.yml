@@ -4,14 +4,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 namespace: mailops
 name: exchange
-version: 1.0.0
+version: 1.1.0
 readme: README.md
 authors:
   - the mailops.exchange contributors
 description: >-
-  Brings updates onto whole estates of Exchange, with the least outage and a record: security and cumulative updates onto
-  Exchange 2013 to Subscription Edition with their availability groups, service packs and hotfixes onto 5.5, 2000 and 2003.
-  Driven from a Linux control node; nothing is installed on the servers
+  Rolling security, cumulative and Windows updates for Exchange 2013 to Subscription Edition, and service packs for 5.5,
+  2000 and 2003. DAG-aware, resumable and agentless, with preflight checks and a change record
 license:
   - GPL-3.0-or-later
 tags:
