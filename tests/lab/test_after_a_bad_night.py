@@ -176,8 +176,10 @@ def test_a_server_whose_winrm_is_closed_is_called_up(
 
 def test_a_wrong_password_is_reported_before_the_wait_for_the_window(tmp_path: Path) -> None:
     with lab_of(tmp_path) as lab:
-        run = lab.run(extra=in_three_hours() | {"ansible_password": "Mistyped-1"})
-        assert run.record["problems"] and not any("waits until then" in each for each in run.said)
+        lab._inventory["all"]["children"]["exchange_servers"]["vars"]["ansible_password"] = "Mistyped-1"
+        run = lab.run(extra=in_three_hours())
+        assert "password" in str(run.record["problems"])
+        assert not any("waits until then" in each for each in run.said)
 
 
 @pytest.mark.parametrize(("event", "seconds"), [("out", 30), ("installer_started", 100)])

@@ -325,7 +325,7 @@ def test_a_run_that_is_ended_says_stopped(site: Path, how: signal.Signals) -> No
         said = process.communicate(timeout=60)[0]
     found = record(site)
     assert (found["outcome"], found["ended"]) == ("stopped", None)
-    assert "Start it again" in found["problems"][0]["remedy"]
+    assert "Rerun it" in found["problems"][0]["remedy"]
     # Whether it was Ctrl-C or AWX that stopped the run, its output explains how to continue.
     last = said.partition("CHANGE RECORD")[2]
     if how is signal.SIGKILL:

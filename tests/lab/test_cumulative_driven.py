@@ -71,7 +71,7 @@ def test_the_plan_says_whether_the_medium_is_copied(tmp_path: Path, copied: bool
         run = lab.run()
         assert run.outcome == "done", run.record["problems"]
         (step,) = [each for each in run.plan["steps"] if each["step"] == "stage_package" and each["host"] == "ex1"]
-        assert step["words"].startswith("Copy" if copied else "Check from ex1 that the medium")
+        assert step["words"].startswith("Copy" if copied else "Check that ex1 can read the installation media")
         commands = [call["call"] for call in run.calls if call["host"] == "ex1"]
         assert any("xcopy" in each and COPY in each for each in commands) is copied
         # The line is written twice if the first answer was lost.

@@ -222,6 +222,7 @@ def test_several_updates_are_one_run(stand_in: Callable[[str], None], request_fo
     assert group["vars"]["mailops_exchange_update"] == keys
     assert [statement["update"] for statement in group["vars"]["mailops_exchange_statements"]] == keys
     site = yaml.safe_load((request.out / "catalogue.yml").read_text())
+    assert "client" in site.pop("windows-updates")
     assert list(site) == ["windows2003-kb831464", *keys]
     assert all(len(entry["package"]["sha256"]) == 64 for entry in site.values())
 

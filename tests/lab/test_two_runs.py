@@ -147,7 +147,7 @@ def test_who_comes_after_a_run_that_was_killed(tmp_path: Path) -> None:
         name = told(refused).partition("mailops_exchange_take_over=")[2].partition("'")[0]
         looked = lab.run(check=True)
         assert looked.outcome == "planned", told(looked)
-        assert any("has it in maintenance in a run on" in gate["observed"] for gate in looked.record["gates"])
+        assert any("is working there in a run on" in gate["observed"] for gate in looked.record["gates"])
         # The operator knows that the run has ended. The run that takes over is killed as well.
         killed(lab, extra={"mailops_exchange_take_over": name})
         lab.processes.another_system()

@@ -285,7 +285,7 @@ def test_a_dialog_that_nobody_sees_ends_in_a_timeout_and_is_not_started_twice() 
     session, update = start([{"host": "mbx1", "on": "install", "do": "hang"}])
     with pytest.raises(WaitTimeout) as caught:
         run(session, update, timeout=1800)
-    assert "update.exe still runs" in caught.value.remedy
+    assert "update.exe is still running" in caught.value.remedy
     with pytest.raises(WaitTimeout):
         run(session, update, timeout=60)
     starts = [line for line in session.lines if line.startswith("schtasks /run")]

@@ -13,6 +13,7 @@ import base64
 import os
 import re
 import subprocess
+import tempfile
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -91,6 +92,8 @@ def with_powershell(lab: Lab, folder: Path) -> Iterator[None]:
     (folder / "powershell").symlink_to(Path(program() or "").resolve())
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("PATH", f"{folder}:{os.environ['PATH']}")
+        # Python would follow TEMP, and the path of a socket of Ansible would become too long.
+        patch.setenv("TMPDIR", tempfile.gettempdir())
         patch.setenv("TEMP", str(folder))
         engine = Engine()
         try:

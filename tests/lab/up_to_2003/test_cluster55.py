@@ -96,7 +96,7 @@ def test_what_may_start() -> None:
         (SP4, "N2", view(), [peer("N1")], "N1, which owns Exchange, does not have it yet"),
         (SP4, "N2", None, [peer("N1")], "N1, which owns Exchange, does not have it yet"),
         (SP4, "N1", view(), [], "it is unknown whether an installer is running on N2"),
-        (SP4, "N1", view(), [peer("N2", 3, "setup.exe")], "setup.exe runs on N2"),
+        (SP4, "N1", view(), [peer("N2", 3, "setup.exe")], "setup.exe is running on N2"),
         (SP4, "N1", view(state="failed", SA="failed"), [peer("N2")], "Exchange is failed"),
         (SP4, "N1", view(state="partially_online", IS="offline"), [peer("N2")], "Exchange is partially online"),
         (SP4, "N1", view(IS="online_pending"), [peer("N2")], "IS is online pending"),
@@ -105,7 +105,13 @@ def test_what_may_start() -> None:
         (FIX, "N2", view(state="partially_online", **PARKED), [peer("N1", 4)], "N1 owns Exchange and the disks"),
         (FIX, "N1", view(), [peer("N2", 4)], "SA is online; IS is online"),
         (FIX, "N1", view(state="offline", Disk="offline", **PARKED), [peer("N2", 4)], "Disk is offline"),
-        (FIX, "N1", view(state="partially_online", **PARKED), [peer("N2", 4, "Q894689.exe")], "Q894689.exe runs on N2"),
+        (
+            FIX,
+            "N1",
+            view(state="partially_online", **PARKED),
+            [peer("N2", 4, "Q894689.exe")],
+            "Q894689.exe is running on N2",
+        ),
     ],
 )
 def test_what_may_not(key: str, here: str, own: dict[str, Any] | None, peers: list[dict[str, Any]], said: str) -> None:

@@ -76,7 +76,7 @@ def test_a_hotfix_that_hangs_keeps_its_node_out_of_the_cluster(tmp_path: Path) -
             run = lab.run()
             # The second run waits for the installer without success, which does not count as a refusal.
             assert run.outcome == "stopped"
-            assert "Exchange2003-KB912442-x86-ENU.exe still runs" in words(run)
+            assert "Exchange2003-KB912442-x86-ENU.exe is still running" in words(run)
             assert "the Cluster service is not started while an installer is running" in words(run)
         final = lab.world.referee.report()["final"]
         assert final["n2"]["services_down"] == ["ClusSvc"]

@@ -135,7 +135,7 @@ def test_a_hotfix_that_hangs_runs_for_everybody_to_see(tmp_path: Path) -> None:
             assert services55.note_running(session) is False
         with pytest.raises(WaitTimeout) as caught:
             installed(lab, FIX, package, timeout=900)
-        assert "Exchange5.5-KB8.exe still runs" in caught.value.remedy
+        assert "Exchange5.5-KB8.exe is still running" in caught.value.remedy
         assert phase(lab) == "running"
         with pytest.raises(WaitTimeout):
             installed(lab, FIX, package, timeout=120)
