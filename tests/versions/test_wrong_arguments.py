@@ -22,13 +22,13 @@ NAMED = "{{ secret }}"
 ONE_LINE = f"{{servers: ex1, transport: ntlm, password: {SECRET}}}"
 TASKS: dict[str, dict[str, Any]] = {
     "transport is 'ntlm'": {"dag_info": {"servers": "ex1", "transport": "ntlm", "password": NAMED}},
-    "transprt is not known": {"dag_info": {"servers": "ex1", "transprt": "ntlm", "password": NAMED}},
+    "transprt is unknown": {"dag_info": {"servers": "ex1", "transprt": "ntlm", "password": NAMED}},
     "transport is '********'": {"dag_info": {"servers": "ex1", "transport": NAMED, "password": NAMED}},
     "servers is missing": {"dag_info": {"password": NAMED}},
     "password is a mapping": {"dag_info": {"servers": "ex1", "port": NAMED, "password": {"is": NAMED}}},
     "user is a mapping": {"dag_info": {"servers": "ex1", "port": NAMED, "user": {"password": NAMED}}},
-    "shell.pasword is not known": {"host_status": {"shell": {"servers": "ex1", "pasword": NAMED}}},
-    "shell is of another form": {"host_status": {"shell": NAMED}},
+    "shell.pasword is unknown": {"host_status": {"shell": {"servers": "ex1", "pasword": NAMED}}},
+    "shell is of another type": {"host_status": {"shell": NAMED}},
     "mutually exclusive": {"database_move": {"servers": "ex1", "password": NAMED, "moves": [], "steps": []}},
     # Right as it is written, and found wrong by the action.
     "needs user and password": {"dag_info": {"servers": "ex1", "transport": "basic", "password": NAMED}},

@@ -67,7 +67,7 @@ def try_estate(case: Case, estate: dict[str, Any], folder: Path) -> str:
             require(check.outcome == "planned", f"check mode ended as {check.outcome}", *_problems(check))
             if run.outcome == "done" and not run.killed:
                 # An installation that a killed run has started may end between check mode and the run.
-                busy = any("runs already" in step["reason"] for step in check.plan["steps"])
+                busy = any("is already running" in step["reason"] for step in check.plan["steps"])
                 (_part if busy else _equal)(check, run)
                 final_as_planned(lab, run)
                 _outages_as_planned(lab, run, open_before)
