@@ -19,7 +19,8 @@ from ...hosts.models import Service
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import TOOLS
 from ..maintenance import configuration_backup, service_snapshot
-from ..state_files.server_record import SERVICES, questions, write_entries
+from ..maintenance.incomplete_recovery import IncompleteRecovery
+from ..state_files.server_record import MISSING, SERVICES, questions, read_entry, write_entries
 from . import directory_preparation
 from .installer import Installer
 
@@ -86,11 +87,14 @@ def start_services(session: Session, installer: Installer) -> None:
 
 
 def forget(session: Session, installer: Installer) -> None:
-    """Restore the services from their snapshot a last time, and delete the notes, at the end of the turn."""
+    """Restore the services from their snapshot a last time, and delete the notes, at the end of the turn.
+
+    The snapshot stays while a service has not recovered, because the next run starts it from there.
+    """
     if installer.kind.prepares_directory:
         # Left by a run that was interrupted when its directory was already prepared.
         directory_preparation.clear(session)
     if installer.kind.stops_services:
-        kept = service_snapshot.ServiceSnapshot(session)
-        kept.start()
-        write_entries(session, {SERVICES: None})
+        service_snapshot.ServiceSnapshot(session).start()
+        if not IncompleteRecovery.read(read_entry(session, MISSING)).services:
+            write_entries(session, {SERVICES: None})
