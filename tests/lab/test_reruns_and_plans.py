@@ -1,0 +1,106 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A rerun restores service whatever it waits for or cannot reach, and a plan disturbs no run that is at work."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, server, wait
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import _Recorder
+from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import (
+    SE,
+    SITES,
+    UPDATED,
+    in_three_hours,
+    lab_of,
+)
+from ansible_collections.mailops.exchange.tests.lab.test_hooks import balancer
+
+POOL = {name: {**SE, "load_balanced": "owa", "balancer": "nlb"} for name in ("web1", "web2")}
+
+
+def test_a_server_rejoins_its_nlb_cluster_before_the_wait(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with lab_of(tmp_path, hosts=POOL) as lab:
+        members, at_wait, record = lab.world.balancing.sets["owa"].members, [], _Recorder.task
+
+        def out_of_pool() -> list[str]:
+            return [member.host.name for member in members if not member.in_rotation]
+
+        def watch(recorder: _Recorder, host: str, node: Any, action: str, *more: Any, **named: Any) -> None:
+            if action.endswith("wait_for") and not at_wait:
+                at_wait.append((out_of_pool(), server(lab, "web1").offline))
+            record(recorder, host, node, action, *more, **named)
+
+        after(lab, "installer_started", 100)
+        assert lab.run().killed and out_of_pool() == ["web1"]
+        monkeypatch.setattr(_Recorder, "task", watch)
+        # Without release notes, the run ends soon after its wait.
+        run = lab.run(extra=in_three_hours() | {"mailops_exchange_statements": []})
+        assert at_wait == [([], False)], run.record["problems"]
+        assert lab.world.referee.report()["violations"] == []
+
+
+def test_a_server_rejoins_its_pool_by_custom_tasks_before_the_wait(tmp_path: Path) -> None:
+    with lab_of(tmp_path, hosts=dict.fromkeys(POOL, SE)) as lab:
+        after(lab, "installer_started", 100)
+        assert lab.run(extra=balancer(tmp_path, "in")).killed
+        states = {"at_first": "{{ 'out' if inventory_hostname == 'web1' else 'in' }}"}
+        run = lab.run(extra=balancer(tmp_path, "in") | states | in_three_hours() | {"mailops_exchange_statements": []})
+        before, waits = "\n".join(run.said).partition("waits until then")[:2]
+        assert waits and "web1: ended join owa" in before and "web2: ended" not in before, run.record["problems"]
+
+
+@pytest.mark.parametrize("has_plan", [True, False], ids=["with its plan", "digest only"])
+def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_path: Path, *, has_plan: bool) -> None:
+    with lab_of(tmp_path, hosts=SITES) as lab:
+        after(lab, "shutdown", 30)
+        killed = lab.run()
+        assert killed.killed and list(killed.record["out_of_service"]) == ["bergen"]
+        if has_plan:
+            (tmp_path / "plan.json").write_text(json.dumps(killed.plan))
+        lab.world.hosts["oslo"].crash(comes_back=False)
+        wait(lab, 1800)
+        run = lab.run(extra={"approved_plan": killed.plan["digest"]})
+        problems = str(run.record["problems"])
+        if has_plan:
+            assert (run.outcome, server(lab, "bergen").offline) == ("stopped", False), problems
+            assert "oslo" in problems and "approved" not in problems
+        else:
+            # A digest alone does not show that this is the rest of its plan.
+            assert "The approved plan is not in the record folder" in problems
+            assert (run.outcome, list(run.record["out_of_service"])) == ("refused", ["bergen"])
+        assert lab.world.hosts["oslo"].exchange_build != UPDATED
+
+
+def test_a_plan_leaves_the_plan_files_of_a_running_update_alone(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_Recorder, "_write_plan", CallbackModule._write_plan)
+    monkeypatch.setattr(_Recorder, "get_option", lambda unused, name: str(tmp_path) if name == "directory" else None)
+
+    def files() -> dict[str, bytes]:
+        return {path.name: path.read_bytes() for path in tmp_path.glob("plan*")}
+
+    with lab_of(tmp_path) as lab:
+        host, kept = lab.world.hosts["post"], {}
+
+        def plan(unused: Any) -> None:
+            moment = server(lab, "post").offline, host.exchange_build == UPDATED
+            if any(moment) and moment not in kept:
+                before = files()
+                lab.run("plan")
+                kept[moment] = "plan.json" in before and files() == before
+
+        assert lab.run(between=plan).outcome == "done"
+        # In maintenance mode before and after the installer, and back in service.
+        assert kept == {(True, False): True, (True, True): True, (False, True): True}
+        before = files()
+        lab.run("plan")
+        assert files()["plan.json"] != before["plan.json"]
