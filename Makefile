@@ -126,7 +126,7 @@ ansible-versions: .venv/dev.ready ## The README's inventory and commands with ea
 python-%: ## The unit tests and a dress rehearsal with another Python: python-3.11
 	@PYTHON=$$(requirements/install.sh python $*); requirements/install.sh dev .cache/python/$*/venv
 	@PATH="$$ROOT/.cache/python/$*/venv/bin:$$PATH" $(KEPT) python -m pytest $(WORKERS) --all-rehearsals tests/unit \
-		tests/lab/test_dress_rehearsal.py::test_a_person_rehearses_the_night_and_a_mishap $(ARGS)
+		tests/lab/test_dress_rehearsal.py::test_a_user_rehearses_the_run_and_an_injected_fault $(ARGS)
 
 # Some hours for ten thousand; each estate follows from its number, so what fails can be tried again.
 sweep: .venv/dev.ready ## Check mode against the run on many random estates (ESTATES=2000 FIRST=0 ARGS="--exchange 2000")

@@ -157,7 +157,7 @@ def test_a_member_without_its_state_file_is_done_only_when_it_is_in_its_cluster(
         assert server(lab, name).activation_policy == "Unrestricted"
 
 
-def test_nobody_is_told_to_restart_a_server_whose_installer_hangs(tmp_path: Path) -> None:
+def test_no_restart_is_advised_for_a_server_whose_installer_hangs(tmp_path: Path) -> None:
     with lab_of(tmp_path, [{"host": "post", "on": "install", "do": "hang"}]) as lab:
         assert "do not restart the server" in last_lines(lab.run())
 

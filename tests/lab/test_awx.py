@@ -395,7 +395,7 @@ def arrived(
 
 
 @pytest.mark.parametrize("texts", [("0612345", "1_000", "No"), ("null", "2026-11-22", "Zirkel {{ 7 }}")])
-def test_what_is_typed_into_a_credential_reaches_the_job_as_it_is(tmp_path: Path, texts: tuple[str, str, str]) -> None:
+def test_credential_input_reaches_the_job_unchanged(tmp_path: Path, texts: tuple[str, str, str]) -> None:
     accounts, directory, _record = of_the_role()["awx_setup_credential_types"]
     got = arrived(
         tmp_path,
@@ -410,7 +410,7 @@ def test_what_is_typed_into_a_credential_reaches_the_job_as_it_is(tmp_path: Path
     assert got == [*texts]
 
 
-def test_what_nobody_has_filled_in_leaves_the_inventory_as_it_is(tmp_path: Path) -> None:
+def test_empty_fields_do_not_override_the_inventory(tmp_path: Path) -> None:
     role = of_the_role()
     names = [f"mailops_exchange_{who}_{what}" for who in ("setup", "share") for what in ("user", "password")]
     names += ["mailops_exchange_stop_after", "mailops_exchange_update"]
@@ -439,7 +439,7 @@ def in_hours(hours: float) -> str:
     return (datetime.now(UTC) + timedelta(hours=hours)).isoformat(" ", "minutes")
 
 
-def test_an_update_that_would_be_refused_at_night_is_refused_at_its_launch(tmp_path: Path, exported: Path) -> None:
+def test_an_invalid_update_is_refused_when_the_job_is_launched(tmp_path: Path, exported: Path) -> None:
     answers = {"mailops_exchange_update": "", "stated": "A. Rossi: backup_system_state", WINDOW: in_hours(72)}
     with serving(tmp_path, two_nodes()) as lab:
         jobs = Jobs(lab, tmp_path)

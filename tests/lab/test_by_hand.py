@@ -75,7 +75,7 @@ def test_an_upgrade_that_fails_ends_the_outage_at_once(
             assert lab.run().outcome == "done"
 
 
-def test_somebody_is_paged_once_for_each_hand(tmp_path: Path) -> None:
+def test_the_operator_is_paged_once_for_each_manual_step(tmp_path: Path) -> None:
     hook = tmp_path / "page.yml"
     text = (
         "{{ exchange_roll_attention.computer }}, {{ exchange_roll_attention.task }}: {{ exchange_roll_attention.away }}"

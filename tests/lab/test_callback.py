@@ -252,7 +252,7 @@ def test_secrets_stay_out(site: Path) -> None:
         assert "hunter2" not in path.read_text()
 
 
-def test_nothing_of_ours_leaves_nothing(site: Path) -> None:
+def test_a_playbook_without_collection_tasks_writes_no_record(site: Path) -> None:
     run(site, [{"tasks": [{"ansible.builtin.fail": {"msg": "x"}}]}])
     assert not (site / "mailops-exchange-record").exists()
 

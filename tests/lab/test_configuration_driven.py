@@ -45,7 +45,7 @@ def judge(lab: Bench, run: Ended) -> None:
     assert "901" in text(lab, f"{SAVED}\\{OWA}") and "901" not in text(lab, f"{ROOT}\\{OWA}")
 
 
-def test_what_was_there_before_the_first_attempt_counts(tmp_path: Path) -> None:
+def test_configuration_is_compared_with_the_state_before_the_first_attempt(tmp_path: Path) -> None:
     with bench(estate(), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "exit", "at": "mailbox"}]) as lab:
         failed = lab.run()
         assert (failed.outcome, told(failed)) == ("stopped", [])

@@ -56,7 +56,7 @@ def test_a_ticket_is_the_logon(server: Samba, tmp_path: Path, monkeypatch: pytes
     assert (server.drive / "update.msp").read_bytes() == b"what Microsoft has signed"
 
 
-def test_what_kerberos_refuses_is_told(server: Samba) -> None:
+def test_kerberos_errors_are_reported(server: Samba) -> None:
     with pytest.raises(Unreachable, match=r"no ticket for cifs/ex1\.contoso\.example: the password is wrong"):
         opened(server, password="wrong-1").try_copying()
     with pytest.raises(Unreachable, match="the realm does not know the server by this name"):

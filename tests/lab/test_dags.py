@@ -71,7 +71,7 @@ def test_after_a_broken_installer_the_member_serves_and_the_next_run_completes_a
 
 
 @pytest.mark.rehearsals
-def test_databases_of_a_complete_group_go_home_though_another_group_has_stopped(tmp_path: Path) -> None:
+def test_databases_of_a_finished_dag_fail_back_although_another_dag_has_stopped(tmp_path: Path) -> None:
     larger = {"members": ["ex1", "ex2", "ex5"], "databases": {"DB01": {"copies": ["ex1", "ex2"]}}}
     written = {
         **TWO_GROUPS,
@@ -91,7 +91,7 @@ def test_databases_of_a_complete_group_go_home_though_another_group_has_stopped(
         final(lab)
 
 
-def test_a_database_that_does_not_move_stops_the_turn_before_the_member_leaves(tmp_path: Path) -> None:
+def test_a_failed_switchover_stops_the_update_before_maintenance_mode(tmp_path: Path) -> None:
     stays = {"dag": "DAG1", "on": "move DB02", "do": "suppressed", "times": 1}
     with bench(complete(ESTATE), tmp_path, faults=[stays]) as lab:
         run = lab.run()
@@ -134,7 +134,9 @@ def test_a_mistyped_word_for_maintenance_changes_nothing(tmp_path: Path) -> None
     ("number", "said", "outcome"), [(4, True, "done"), (4, False, "refused"), (3, True, "refused")]
 )
 @pytest.mark.rehearsals(3)
-def test_a_member_that_never_comes_back(tmp_path: Path, number: int, said: bool, outcome: str) -> None:
+def test_a_dag_is_updated_without_a_member_declared_dead_if_it_keeps_quorum(
+    tmp_path: Path, number: int, said: bool, outcome: str
+) -> None:
     """If the operator declares it dead, the others are updated without it as long as they keep the majority."""
     *others, dead = hosts = [f"ex{each}" for each in range(1, number + 1)]
     # All others have the update, so one turn is enough.

@@ -78,7 +78,7 @@ def test_the_model_of_an_example_has_its_plan_and_its_gates(tmp_path: Path, name
     "name",
     ["open_files", "pending_restart-servicing", "setup_account-locked", "setup_account-kept", "backup_databases"],
 )
-def test_the_night_is_that_after_everything_was_seen_to(tmp_path: Path, name: str) -> None:
+def test_the_rehearsal_assumes_that_failed_preflight_checks_are_resolved(tmp_path: Path, name: str) -> None:
     """Gates that are closed now would otherwise also stop the run on the model."""
     estate, gate = load_estate(ESTATES / f"gate_{name}.yml"), name.partition("-")[0]
     resolve_gates(estate, [gate])
@@ -110,7 +110,7 @@ def test_the_newest_updates_are_played_to_their_end(tmp_path: Path, update: str)
     assert plan_differences(run.plan, night.plan) == []
 
 
-def test_a_site_can_ask_for_it_before_the_night(tmp_path: Path) -> None:
+def test_a_setting_can_require_a_dress_rehearsal_before_the_run(tmp_path: Path) -> None:
     estate = load_estate(ESTATES / "single.yml") | {"speed": 0}
     with bench(estate, tmp_path, extra={"mailops_exchange_rehearsed": True}) as lab:
         others = [lab.run("plan"), lab.run(check=True)]
@@ -120,7 +120,9 @@ def test_a_site_can_ask_for_it_before_the_night(tmp_path: Path) -> None:
     assert not [call for call in refused.calls if call["changes"]]
 
 
-def test_the_night_ends_on_the_model_as_on_the_servers(tmp_path: Path, pytestconfig: pytest.Config) -> None:
+def test_the_run_has_the_same_result_on_the_model_as_on_the_servers(
+    tmp_path: Path, pytestconfig: pytest.Config
+) -> None:
     first, count = (int(pytestconfig.getoption(name)) for name in ("--first-estate", "--random-estates"))
     for seed in range(first, first + max(2, count // 20)):
         found, folder = case(seed), tmp_path / str(seed)
@@ -137,7 +139,7 @@ def test_the_night_ends_on_the_model_as_on_the_servers(tmp_path: Path, pytestcon
         assert ends[0] == ends[1], found.words()
 
 
-def test_a_person_rehearses_the_night_and_a_mishap(tmp_path: Path) -> None:
+def test_a_user_rehearses_the_run_and_an_injected_fault(tmp_path: Path) -> None:
     """The test runs the command with Ansible. The inventory names of the servers differ from their Windows names."""
     estate = {
         "update": "exchange-2026-10-su",

@@ -33,7 +33,9 @@ def alone(**more: Any) -> dict[str, Any]:
     return complete({"speed": 0, "update": "exchange-2026-10-su", "hosts": {"edge1": edge}})
 
 
-def test_what_does_not_leave_in_time_waits_on_the_disk(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_messages_that_do_not_drain_in_time_stay_in_the_queue(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     """The operator sets how long the run waits for the queue."""
     slow = {"mailops_exchange_queue_timeout": 300}
     with bench(alone(queue_minutes=None), tmp_path, extra=slow) as lab:
@@ -92,7 +94,7 @@ def test_maintenance_for_other_work(tmp_path: Path) -> None:
         assert problem["what"].startswith("in_service: ") and "sc continue" in problem["remedy"]
 
 
-def test_a_local_account_without_its_rights_is_told_what_to_do(tmp_path: Path) -> None:
+def test_a_local_account_without_rights_is_reported_with_a_remedy(tmp_path: Path) -> None:
     """Windows accepts the account as an administrator only if a policy allows it."""
     with bench(alone(filtered_token=True), tmp_path, wire=True) as lab:
         refused = lab.run("preflight")

@@ -131,7 +131,7 @@ def test_hosts_variables_and_groups(source: Source) -> None:
     assert sorted(hosts["exchange_administrative_group_first_administrative_group"]) == sorted(variables)
 
 
-def test_an_address_in_no_domain_of_the_forest_is_told_and_not_taken(
+def test_an_address_outside_the_forest_is_reported_and_not_used(
     lab: Lab, source: Source, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     domain = "DC=contoso,DC=example"
@@ -234,7 +234,7 @@ def test_the_cache_answers_without_the_directory(source: Source, tmp_path: Path)
         (None, {"hostnames": ["serial"]}, "serial"),
     ],
 )
-def test_what_goes_wrong_is_said_without_the_password(
+def test_errors_are_reported_without_the_password(
     source: Source, said: str | None, options: dict[str, Any], words: str
 ) -> None:
     done = source.run(said=said, **options)

@@ -126,14 +126,14 @@ def site(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mon
         assert lab.trouble == []
 
 
-def test_it_serves_a_playbook_of_ansible_windows(site: Site) -> None:
+def test_the_inventory_works_with_an_ansible_windows_playbook(site: Site) -> None:
     write(site.folder, "site.yml", [{"hosts": "ex1", "gather_facts": False, "tasks": TASKS + BEYOND_LINUX}])
     status, said = site.play("site.yml")
     assert status == 0, said
     assert "CreateProcessAsUser" in said and "The ActiveDirectory module failed to load" in said, said
 
 
-def test_it_serves_apply_with_ansible_windows_in_a_hook(site: Site) -> None:
+def test_the_inventory_works_with_ansible_windows_in_a_hook_of_apply(site: Site) -> None:
     write(site.folder, "hook.yml", TASKS)
     hooks = {"mailops_exchange_hooks": {"after_installation": str(site.folder / "hook.yml")}}
     # The wait for the window runs a module on the control node, where become of group_vars/all must not count.

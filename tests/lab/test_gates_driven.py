@@ -62,7 +62,7 @@ def assert_refused(run: Ended, gate: str) -> None:
 
 @pytest.mark.rehearsals(4)
 @pytest.mark.parametrize("name", CLOSED)
-def test_a_closed_gate_stops_the_run_before_anything_is_changed(tmp_path: Path, name: str) -> None:
+def test_a_failed_preflight_check_stops_the_run_before_any_change(tmp_path: Path, name: str) -> None:
     with bench(load_estate(ESTATES / f"gate_{name}.yml"), tmp_path) as lab:
         assert_refused(lab.run(), name.partition("-")[0])
 
@@ -105,7 +105,7 @@ def test_check_mode_goes_on_without_a_statement(tmp_path: Path) -> None:
         ({"updshare": {"locked": True}}, "package", "cannot be opened as"),
     ],
 )
-def test_what_the_installer_needs_is_tried_before_the_outage(
+def test_installer_requirements_are_checked_before_the_outage(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     update: str,
@@ -155,7 +155,7 @@ def test_bad_input_is_refused_before_anything_is_judged(tmp_path: Path) -> None:
     assert (run.outcome, run.record["gates"], changes(run)) == ("refused", [], [])
 
 
-def test_services_that_a_killed_run_has_left_stopped_run_again_though_a_gate_is_closed(tmp_path: Path) -> None:
+def test_services_stopped_by_a_killed_run_are_started_despite_a_failed_check(tmp_path: Path) -> None:
     estate = {"update": "exchange2003-sp2", "speed": 0, "hosts": {"mbx1": {"services": {"SNMP": "running"}}}}
     with bench(complete(estate), tmp_path) as lab:
         calls = [entry["call"] for entry in lab.run().calls]
@@ -205,7 +205,7 @@ def test_a_connector_that_was_forgotten_is_upgraded_alone(tmp_path: Path) -> Non
         assert lab.world.referee.violations == []
 
 
-def test_customised_maps_of_a_forgotten_connector_close_the_gate(tmp_path: Path) -> None:
+def test_customised_maps_of_a_forgotten_connector_fail_the_preflight_check(tmp_path: Path) -> None:
     with bench(only_the_connector(custom_maps=True), tmp_path) as lab:
         run = lab.run()
     assert (run.outcome, failed(run), changes(run)) == ("refused", [("connector", None)], [])
@@ -219,7 +219,7 @@ def test_customised_maps_of_a_forgotten_connector_close_the_gate(tmp_path: Path)
     ],
     ids=["stated", "overridden"],
 )
-def test_what_is_said_of_the_maps_holds_to_the_end(tmp_path: Path, said: dict[str, Any]) -> None:
+def test_the_answer_about_schema_maps_applies_to_the_whole_run(tmp_path: Path, said: dict[str, Any]) -> None:
     """The answer counts until the end: setup needs no other maps when Exchange already has the service pack."""
     with bench(load_estate(ESTATES / "gate_connector.yml"), tmp_path, extra=said) as lab:
         run = lab.run()

@@ -71,7 +71,7 @@ def builds(lab: Bench) -> dict[str, str]:
     [("verify", "mailbox", "refused"), ("plan", "edge", "done"), ("apply", "mailbox", "planned")],
 )
 @pytest.mark.rehearsals(3)
-def test_who_only_looks_does_not_wait_for_an_installer(
+def test_a_read_only_run_does_not_wait_for_an_installer(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], playbook: str, role: str, outcome: str
 ) -> None:
     estate = {**TWO, "hosts": {"s1": {"product": "2019", "role": role}, "s2": {"product": "2019"}}}
@@ -95,7 +95,7 @@ def test_who_only_looks_does_not_wait_for_an_installer(
     ],
 )
 @pytest.mark.rehearsals(3)
-def test_a_closed_gate_of_another_server_keeps_nobody_out_of_service(
+def test_a_failed_check_of_another_server_keeps_no_server_out_of_service(
     tmp_path: Path, gate: str, closed: dict[str, Any]
 ) -> None:
     with killed_while_installing(TWO, tmp_path, "s1") as lab:
@@ -146,7 +146,7 @@ def test_a_failed_update_is_not_repeated_after_the_maintenance_window(tmp_path: 
         assert (builds(lab), [step for step in run.record["steps"] if step["changed"]]) == ({"s1": "15.2.1748.10"}, [])
 
 
-def test_who_has_the_update_and_no_mail_is_told_so(tmp_path: Path) -> None:
+def test_an_updated_server_without_mail_is_reported(tmp_path: Path) -> None:
     fault = {"host": "s1", "on": "start MSExchangeIS", "do": "fail", "times": 99}
     estate = {**TWO, "hosts": {"s1": {"product": "2019"}}}
     with bench(complete(estate), tmp_path, faults=[fault]) as lab:
@@ -156,7 +156,7 @@ def test_who_has_the_update_and_no_mail_is_told_so(tmp_path: Path) -> None:
             assert "NO MAIL: s1" in words
 
 
-def test_a_server_whose_own_gate_is_closed_is_put_back_as_it_is(tmp_path: Path) -> None:
+def test_a_server_that_fails_its_own_check_is_returned_to_service_as_it_is(tmp_path: Path) -> None:
     """The run was killed when the server was out of service, before its installer had started."""
     estate = complete({**TWO, "hosts": {"s1": {"product": "2019"}}})
     with bench(estate, tmp_path) as lab:
@@ -180,7 +180,7 @@ def test_a_server_on_its_way_out_of_service_is_named(tmp_path: Path, role: str) 
         assert list(lab.run("plan").record["out_of_service"]) == ["s1"]
 
 
-def test_a_virtual_server_comes_online_though_a_gate_is_closed(tmp_path: Path) -> None:
+def test_a_virtual_server_comes_online_despite_a_failed_check(tmp_path: Path) -> None:
     """The run was killed between the move of the virtual server to the updated node and its upgrade."""
     with killed_after("owner", 5, ESTATES["2003 cluster"], tmp_path, settings=extra("2003 cluster")) as lab:
         assert lab.run("plan").record["without_mail"] == {"n2": "EVS1"}
@@ -191,7 +191,7 @@ def test_a_virtual_server_comes_online_though_a_gate_is_closed(tmp_path: Path) -
         assert lab.run().outcome == "done"
 
 
-def test_a_load_balanced_set_serves_again_though_a_gate_is_closed(tmp_path: Path) -> None:
+def test_a_load_balancer_pool_returns_to_service_despite_a_failed_check(tmp_path: Path) -> None:
     front_ends = ESTATES["2003 front ends"]
     estate = {**front_ends, "hosts": {**front_ends["hosts"], "mbx1": {}}}
     with killed_while_installing(estate, tmp_path, "fe1") as lab:

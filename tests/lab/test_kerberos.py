@@ -90,7 +90,9 @@ def test_without_a_ticket_there_is_no_logon(site: Site, monkeypatch: pytest.Monk
         ({"kerberos_hostname": "ex7.contoso.example"}, "does not know the server", "FQDN"),
     ],
 )
-def test_what_kerberos_refuses_is_told(site: Site, options: dict[str, Any], text: str, remedy: str) -> None:
+def test_kerberos_errors_are_reported_with_a_remedy(
+    site: Site, options: dict[str, Any], text: str, remedy: str
+) -> None:
     way = {"user": "exadmin@CONTOSO.EXAMPLE", "password": PASSWORD, **options}
     with shell(site, **way) as opened, pytest.raises(Unreachable, match=text) as refused:
         opened.ask("Get-ExchangeServer")

@@ -50,7 +50,7 @@ def hotfix(*there: str) -> dict[str, Any]:
         (hotfix(), ["mbx1"], {"mailops_exchange_front_ends_done": ["relay"]}, {"relay"}, "does not have"),
     ],
 )
-def test_what_would_break_the_order_is_refused_with_the_reason(
+def test_a_limit_that_breaks_the_order_is_refused_with_the_reason(
     tmp_path: Path, written: dict[str, Any], limit: list[str], extra: dict[str, Any], named: set[str], words: str
 ) -> None:
     with bench(complete(written), tmp_path, extra=extra) as lab:
@@ -72,7 +72,9 @@ def test_what_would_break_the_order_is_refused_with_the_reason(
         (hotfix("relay"), [["mbx1"]]),
     ],
 )
-def test_what_keeps_the_order_works(tmp_path: Path, written: dict[str, Any], limits: list[list[str]]) -> None:
+def test_a_limit_that_keeps_the_order_is_accepted(
+    tmp_path: Path, written: dict[str, Any], limits: list[list[str]]
+) -> None:
     with bench(complete(written), tmp_path) as lab:
         for limit in limits:
             run = lab.run(limit=limit)
@@ -83,7 +85,7 @@ def test_what_keeps_the_order_works(tmp_path: Path, written: dict[str, Any], lim
 
 
 @pytest.mark.parametrize("said", [True, False])
-def test_a_front_end_that_never_comes_back(tmp_path: Path, said: bool) -> None:
+def test_a_front_end_declared_dead_does_not_block_the_run(tmp_path: Path, said: bool) -> None:
     """Its set and the back-ends are updated without it if the operator declares it dead."""
     extra = {"mailops_exchange_dead_members": "FE2"} if said else {}
     with bench(complete(estate()), tmp_path, extra=extra) as lab:

@@ -30,7 +30,7 @@ def test_consoles_browsers_and_old_files_keep_back_no_security_update(tmp_path: 
     assert [result for gate in gates for result, unused in told(run, gate)] == ["warning", "information"]
 
 
-def test_agents_of_today_are_named_and_the_night_goes_on_beside_them(tmp_path: Path) -> None:
+def test_current_agents_are_reported_and_do_not_stop_the_run(tmp_path: Path) -> None:
     services = {"CSFalconService": "running", "GxCVD(Instance001)": "running"}
     run = night(tmp_path, services=services)
     assert run.outcome == "done", run.record["problems"]

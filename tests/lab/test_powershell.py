@@ -79,7 +79,7 @@ def test_every_field_is_read(shell: ExchangeShell, cmdlet: str) -> None:
         assert {name: each[name] for name in each} and each.has_name
 
 
-def test_what_stands_in_them(shell: ExchangeShell) -> None:
+def test_cmdlet_results_are_parsed_into_values(shell: ExchangeShell) -> None:
     server = shell.one("Get-ExchangeServer", Identity="ex2")
     assert values.version(server["AdminDisplayVersion"]) == "15.2.2562.17"
     assert (server["ServerRole"], server["Site"]) == ("Mailbox", "contoso.example/Configuration/Sites/Rome")
@@ -131,7 +131,7 @@ def test_parameters_arrive(shell: ExchangeShell, name: str, given: Any, kind: st
         ("Test-Behaviour", {"What": "errors"}, "WriteErrorException", ""),
     ],
 )
-def test_errors_are_told_by_their_kind(
+def test_errors_are_classified_by_kind(
     shell: ExchangeShell, cmdlet: str, parameters: dict[str, Any], reason: str, remedy: str
 ) -> None:
     with pytest.raises(CmdletFailed) as failed:
@@ -219,11 +219,11 @@ def test_every_change_arrives(shell: ExchangeShell, cmdlet: str, parameters: dic
     assert found == (arrived or [f"{name}={value}" for name, value in parameters.items()])
 
 
-def test_the_rights_that_a_night_needs_are_tried(shell: ExchangeShell) -> None:
+def test_the_rights_that_a_run_needs_are_checked(shell: ExchangeShell) -> None:
     assert cmdlet_rights.lacking(shell, "EX1", "DAG1") == []
 
 
-def test_what_else_a_cmdlet_says_disturbs_nothing(shell: ExchangeShell) -> None:
+def test_extra_cmdlet_output_does_not_affect_the_result(shell: ExchangeShell) -> None:
     assert shell.ask("Test-Behaviour", What="noise") == [{"value": "done"}]
     # PowerShell loses the warnings of cmdlets that were imported from another session.
     assert shell.warnings == ([] if shell.server == "ex1" else ["first", "second\nline"])

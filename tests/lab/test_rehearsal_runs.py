@@ -241,7 +241,9 @@ def test_only_the_labs_own_files_are_cleaned(
     assert (request.out / "notes.txt").read_text() == "mine"
 
 
-def test_what_is_written_for_the_playbook(stand_in: Callable[[str], None], request_for: Callable[..., Request]) -> None:
+def test_a_rehearsal_writes_the_inventory_for_the_playbook(
+    stand_in: Callable[[str], None], request_for: Callable[..., Request]
+) -> None:
     """Inventory and catalogue are complete, have absolute paths, and cannot be read by other users."""
     stand_in("record('done')\n")
     request = request_for("speed: 0\nhosts: {mbx1: , old: {os: nt4}}\nupdate: exchange2003-sp2\n")

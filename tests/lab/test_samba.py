@@ -122,7 +122,7 @@ def test_a_refused_logon(server: Samba, user: str | None, password: str) -> None
     assert password not in f"{raised.value!r} {raised.value.__cause__!r}"
 
 
-def test_nobody_listens(server: Samba) -> None:
+def test_a_refused_connection_raises_unreachable(server: Samba) -> None:
     with socket.socket() as probe:
         probe.bind((ADDRESS, 0))
         with opened(server, port=probe.getsockname()[1]) as session, pytest.raises(Unreachable, match="refused"):
@@ -291,7 +291,7 @@ def test_free_space(session: RpcSession) -> None:
     assert session.free_space("Q:") is None
 
 
-def test_who_holds_a_file_is_seen(server: Samba, session: RpcSession) -> None:
+def test_a_file_in_use_is_detected(server: Samba, session: RpcSession) -> None:
     (server.drive / "busy.txt").touch()
     held = session.link().files.is_in_use
     assert held("C:\\busy.txt") is False
@@ -321,7 +321,7 @@ def test_closing_a_folder_to_others(tmp_path_factory: pytest.TempPathFactory) ->
 
 
 @WITH_LISTS
-def test_what_is_moved_is_closed_with_all_that_is_in_it(tmp_path_factory: pytest.TempPathFactory) -> None:
+def test_a_moved_folder_is_restricted_with_its_contents(tmp_path_factory: pytest.TempPathFactory) -> None:
     """A moved folder and its content keep their access lists, whatever list the folder gets afterwards."""
     with samba(tmp_path_factory.mktemp("m"), lists=True) as server, opened(server) as session:
         files = session.link().files

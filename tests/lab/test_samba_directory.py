@@ -56,7 +56,7 @@ def read(user: str, **options: Any) -> dict[str, Any]:
     return result
 
 
-def test_what_each_account_is_told(controller: Controller) -> None:
+def test_each_account_gets_the_directory_data_that_it_may_read(controller: Controller) -> None:
     """The steps are those of a site that gets Exchange. They share a domain, which takes half a minute to create."""
     identifiers = {name: controller.account(name) for name in ("reader", "half", "blind")}
     for there in range(2):
@@ -98,7 +98,7 @@ def test_what_each_account_is_told(controller: Controller) -> None:
     assert (domain["hardened"], domain["problem"]) == (True, None)
 
 
-def test_whose_account_it_is(controller: Controller) -> None:
+def test_the_groups_of_an_account_are_read(controller: Controller) -> None:
     forest = Forest(f"ldaps://{ADDRESS}", controller.user, PASSWORD, validate_certs=False)
     for user in (controller.user, "CONTOSO\\Administrator"):
         groups = forest.membership_of(user, PASSWORD)[0]

@@ -163,7 +163,7 @@ def older(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Samba]:
         yield running
 
 
-def test_nobody_in_between_can_read_what_is_copied(server: Samba, tmp_path: Path) -> None:
+def test_a_copy_is_encrypted_in_transit(server: Samba, tmp_path: Path) -> None:
     """The NTLM logon asks for signatures, without which Windows refuses it from May 2027 on (KB5135557)."""
     (tmp_path / "x.msp").write_bytes(b"what Microsoft has signed")
     between = Altering(server.port)
@@ -176,7 +176,7 @@ def test_nobody_in_between_can_read_what_is_copied(server: Samba, tmp_path: Path
     assert flags & 0x40000010 == 0x40000010
 
 
-def test_nobody_in_between_can_change_what_is_copied(older: Samba, tmp_path: Path) -> None:
+def test_a_copy_modified_in_transit_is_rejected(older: Samba, tmp_path: Path) -> None:
     (tmp_path / "x.msp").write_bytes(b"what Microsoft has signed")
     with Altering(older.port, b"Microsoft", b"Moriarty!") as port, opened(older, port) as session:
         with pytest.raises(CommandFailed):
@@ -196,7 +196,7 @@ def test_a_response_without_its_signature_is_none(older: Samba, tmp_path: Path) 
     assert not (older.drive / "y.msp").exists()
 
 
-def test_what_cannot_be_copied(server: Samba, package: Path) -> None:
+def test_copy_failures_raise_specific_errors(server: Samba, package: Path) -> None:
     with pytest.raises(Unreachable) as caught:
         opened(server, password="wrong").put_file(str(package), REMOTE)
     assert caught.value.why == NOT_LET_IN
@@ -274,7 +274,7 @@ def test_a_share_with_an_account_of_its_own_is_read_from_here(server: Samba, pac
         assert said.format(user=server.user) in caught.value.message
 
 
-def test_nobody_in_between_can_change_what_is_read(older: Samba) -> None:
+def test_a_read_modified_in_transit_is_rejected(older: Samba) -> None:
     """This matters for files without a known hash."""
     (older.drive / "local.map").write_bytes(b"what Microsoft has signed")
     path, user = r"\\files\C$\local.map", f"CONTOSO\\{older.user}"

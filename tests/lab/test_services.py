@@ -52,7 +52,7 @@ def state_of(run: Run, host: str) -> dict[str, tuple[str, str]]:
 BACK = {"SNMP": ("running", "auto"), "TrendServer": ("running", "auto")}
 
 
-def test_services_are_stopped_for_the_turn_and_put_back(tmp_path: Path) -> None:
+def test_services_are_stopped_for_the_update_and_restored(tmp_path: Path) -> None:
     run = rehearse(tmp_path, server())
     assert (run.status, run.record["outcome"]) == (0, "done"), run.output[-3000:]
     assert words(run).index("stop_services") < words(run).index("install_update") < words(run).index("start_services")
@@ -76,7 +76,7 @@ def test_the_operator_names_services_of_the_site(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("do", ["exit", "file_in_use"])
-def test_they_run_again_when_the_turn_fails(tmp_path: Path, do: str) -> None:
+def test_services_are_restarted_when_the_update_fails(tmp_path: Path, do: str) -> None:
     fault = {"host": "mbx1", "on": "install", "do": do, **({"code": 1603} if do == "exit" else {"file": "store.exe"})}
     run = rehearse(tmp_path, server(), faults=[fault])
     assert (run.status, run.record["outcome"]) == (2, "stopped"), run.output[-3000:]
@@ -210,7 +210,7 @@ def test_the_doctor_as_an_operator_starts_it(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("refuses", ["denied", "control"])
-def test_antivirus_that_lets_nobody_stop_it_ends_no_night(
+def test_antivirus_that_cannot_be_stopped_does_not_stop_the_run(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], refuses: str
 ) -> None:
     scanner = {"display_name": "Sophos Anti-Virus", "refuses": refuses}

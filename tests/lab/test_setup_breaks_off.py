@@ -102,7 +102,7 @@ def test_another_installation_in_the_midst_is_waited_for(tmp_path: Path, capsys:
         assert "another installation is running; Exchange 2019 CU15 will be retried" in capsys.readouterr().out
 
 
-def test_a_server_whose_setup_has_completed_has_to_be_given_back(tmp_path: Path) -> None:
+def test_a_server_whose_setup_has_completed_must_be_returned_to_service(tmp_path: Path) -> None:
     """The lab's check waits for the end of setup, but not longer."""
     with bench(estate("ex2"), tmp_path, faults=[{"host": "ex1", "on": "install", "do": "exit", "at": "files"}]) as lab:
         assert (lab.run().outcome, violations(lab)) == ("stopped", [])

@@ -110,7 +110,7 @@ def test_the_collection_reads_the_same_from_slapd(servers: dict[str, Server], sc
     assert connectors[0] and connectors[0] == connectors[1]
 
 
-def test_what_slapd_refuses_is_said_in_a_sentence(servers: dict[str, Server]) -> None:
+def test_slapd_errors_are_reported_in_one_sentence(servers: dict[str, Server]) -> None:
     with pytest.raises(DirectoryError, match="does not accept the logon") as caught:
         directory(servers["slapd"], password="not-the-Password1").servers()
     assert "not-the-Password1" not in caught.value.message

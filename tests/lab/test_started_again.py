@@ -60,7 +60,7 @@ def test_a_security_update_that_was_cut_off_is_installed_again(tmp_path: Path, e
         assert lab.world.referee.report()["violations"] == []
 
 
-def test_what_is_said_of_a_server_that_has_the_update_and_is_not_well(tmp_path: Path) -> None:
+def test_an_updated_but_unhealthy_server_is_reported_on_every_rerun(tmp_path: Path) -> None:
     ill = {**ALONE, "hosts": {"ex1": {"product": "2019", "protocols": {"owa": 503}}, "ex2": {"product": "2019"}}}
     with bench(complete(ill), tmp_path, extra=QUICK) as lab:
         run = lab.run()
@@ -90,7 +90,7 @@ def test_healthy_servers_need_nobody(tmp_path: Path) -> None:
     assert [(row["state"], row["remarks"]) for row in found] == [("current", [])] * len(hosts)
 
 
-def test_what_nobody_has_come_to_look_at_is_not_forgotten(tmp_path: Path) -> None:
+def test_a_health_problem_that_was_not_yet_checked_is_found_on_a_rerun(tmp_path: Path) -> None:
     fault = {"host": "ex1", "on": "start MSExchangeServiceHost", "do": "fail", "times": 99}
     ill = {**ALONE, "hosts": {"ex1": {"product": "2019", "protocols": {"owa": 503}}}}
     with bench(complete(ill), tmp_path, faults=[fault], extra=QUICK) as lab:
@@ -110,7 +110,7 @@ def test_what_nobody_has_come_to_look_at_is_not_forgotten(tmp_path: Path) -> Non
 
 @pytest.mark.parametrize(("on", "thing"), [("start MSExchangeIS", "MSExchangeIS"), ("mount Mail A", "Mail A")])
 @pytest.mark.rehearsals(2)
-def test_what_has_not_come_back_is_tried_again_and_named_until_it_is_well(tmp_path: Path, on: str, thing: str) -> None:
+def test_a_failed_recovery_is_retried_and_reported_until_it_succeeds(tmp_path: Path, on: str, thing: str) -> None:
     fault = {"host": "ex1", "on": on, "do": "fail", "times": 99}
     estate = complete({**ALONE, "databases": {"Mail A": {"host": "ex1"}}})
     with bench(estate, tmp_path, faults=[fault], extra=QUICK) as lab:
@@ -124,7 +124,7 @@ def test_what_has_not_come_back_is_tried_again_and_named_until_it_is_well(tmp_pa
         assert lab.world.referee.report()["final"]["ex1"]["services_down"] == []
 
 
-def test_nobody_leaves_a_group_while_copies_are_not_well_since_an_update(tmp_path: Path) -> None:
+def test_no_member_enters_maintenance_mode_while_copies_are_unhealthy_after_an_update(tmp_path: Path) -> None:
     """Three other copies could serve, so nothing else prevents the next update."""
     names = ["ex1", "ex2", "ex3", "ex4"]
     group = {"members": names, "databases": {"DB01": {"copies": names}}}
@@ -159,7 +159,7 @@ def test_nobody_leaves_a_group_while_copies_are_not_well_since_an_update(tmp_pat
         assert lab.world.referee.report()["violations"] == []
 
 
-def test_whoever_tells_of_a_service_that_copies_wait_for_says_the_same(tmp_path: Path) -> None:
+def test_messages_about_a_service_that_blocks_copies_give_the_same_remedy(tmp_path: Path) -> None:
     """Neither message recommends a run that would be refused."""
     names = ["ex1", "ex2", "ex3"]
     group = {"members": names, "databases": {"DB01": {"copies": names}}}

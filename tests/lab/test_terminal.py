@@ -84,7 +84,7 @@ def test_a_failure_is_said_once_and_tasks_are_not(site: Path) -> None:
     assert "hunter2" not in file.read_text() + done.stdout + done.stderr
 
 
-def test_what_several_hosts_have_is_said_once_and_each_of_them_is_named(site: Path) -> None:
+def test_a_message_of_several_hosts_is_printed_once_with_all_their_names(site: Path) -> None:
     tasks = [
         {"name": "Ask", **say(result={"failed": True, "msg": "no"}), "when": "inventory_hostname == 'n1'"},
         {"name": "Reach", **say(result={"failed": True, "msg": "The domain has no controller that answers."})},

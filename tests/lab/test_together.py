@@ -107,7 +107,7 @@ def test_sixteen_members_with_a_hundred_databases(copies: int, left: int) -> Non
     assert {f"DAG1/{name}": each["active"] for name, each in plan["final"]["dags"]["DAG1"].items()} == world.active()
 
 
-def test_those_that_a_run_has_left_out_of_service_come_back_first() -> None:
+def test_servers_left_out_of_service_by_a_run_are_returned_first() -> None:
     """They return together, wherever the run was interrupted, even if the next one may update only one at a time."""
     for seed in range(30):
         draw = random.Random(seed)

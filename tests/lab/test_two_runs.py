@@ -133,7 +133,7 @@ def killed(lab: Bench, **options: Any) -> Ended:
     return run
 
 
-def test_who_comes_after_a_run_that_was_killed(tmp_path: Path) -> None:
+def test_a_run_takes_over_the_lock_of_a_killed_run(tmp_path: Path) -> None:
     with bench(complete({"speed": 0, **group()}), tmp_path, extra=QUICK) as lab:
         killed(lab)
         # On the same control node, the next run detects that the process has ended, and continues at once. It is
@@ -159,7 +159,7 @@ def test_who_comes_after_a_run_that_was_killed(tmp_path: Path) -> None:
         assert lab.world.referee.report()["violations"] == []
 
 
-def test_a_night_that_was_begun_without_such_a_note_is_finished(tmp_path: Path) -> None:
+def test_a_run_begun_without_a_lock_file_is_finished(tmp_path: Path) -> None:
     with bench(complete({"speed": 0, **group()}), tmp_path, extra=QUICK) as lab:
         killed(lab)
         for host in lab.world.hosts.values():
@@ -169,7 +169,7 @@ def test_a_night_that_was_begun_without_such_a_note_is_finished(tmp_path: Path) 
         assert run.outcome == "done", told(run)
 
 
-def test_what_a_person_has_in_maintenance_is_left_alone(tmp_path: Path) -> None:
+def test_a_server_that_an_administrator_put_into_maintenance_mode_is_left_alone(tmp_path: Path) -> None:
     with bench(complete({"speed": 0, **group()}), tmp_path, extra=QUICK) as lab:
 
         def maintain(host: str, state: str) -> Ended:

@@ -160,7 +160,7 @@ def test_its_messages_go_to_a_member_of_its_site() -> None:
 @pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("number", range(9, 32, 6))
 @pytest.mark.parametrize("do", ["drop", "refuse"])
-def test_whatever_answer_of_a_cmdlet_gets_lost(do: str, number: int) -> None:
+def test_maintenance_mode_survives_the_loss_of_any_cmdlet_response(do: str, number: int) -> None:
     with estate([{"host": "ex2", "on": f"shell call {number}", "do": do}]) as lab:
         for state in ("entered", "left"):
             done = perform(lab, server_maintenance, state=state)
@@ -180,7 +180,7 @@ def test_the_cluster_says_itself_whether_it_can_do_without_a_member() -> None:
         assert not perform(lab, server_maintenance, host="ex2", state="entered")["failed"]
 
 
-def test_what_an_operator_has_blocked_stays_blocked() -> None:
+def test_an_activation_block_set_by_an_operator_is_kept() -> None:
     with estate(activation_policy="Blocked", node_state="paused") as lab:
         perform(lab, database_move, moves=[{"database": name, "to": "EX2"} for name in ("DB01", "DB02")])
         assert not perform(lab, server_maintenance, state="entered")["failed"]
@@ -189,7 +189,7 @@ def test_what_an_operator_has_blocked_stays_blocked() -> None:
         assert lab.world.failover["DAG1"].state(lab.world.hosts["ex1"]) == "paused"
 
 
-def test_what_has_come_back_to_a_drained_member_leaves_again() -> None:
+def test_a_database_that_returned_to_a_drained_member_is_switched_over_again() -> None:
     with estate() as lab:
         assert not perform(lab, server_maintenance, state="entered")["failed"]
         perform(lab, database_move, moves=[{"database": "DB01", "to": "EX1"}])
@@ -200,7 +200,7 @@ def test_what_has_come_back_to_a_drained_member_leaves_again() -> None:
 
 @pytest.mark.parametrize(("status", "hours"), [("Failed", 0), ("FailedAndSuspended", 0), ("FailedAndSuspended", 24)])
 @pytest.mark.rehearsals(3)
-def test_a_member_that_comes_back_ill_is_told_and_serves(status: str, hours: int) -> None:
+def test_an_unhealthy_member_is_reported_and_returned_to_service(status: str, hours: int) -> None:
     """This includes lagged copies, which always have logs to replay."""
     with estate(databases={**DATABASES, "DB03": {**DATABASES["DB03"], "lag_hours": {"ex1": hours}}}) as lab:
         assert not perform(lab, server_maintenance, state="entered")["failed"]
@@ -221,7 +221,7 @@ def test_a_member_that_comes_back_ill_is_told_and_serves(status: str, hours: int
             assert not perform(lab, server_maintenance, state="left")["failed"]
 
 
-def test_a_lagged_copy_is_as_well_as_before_while_only_its_logs_wait() -> None:
+def test_a_lagged_copy_with_only_a_replay_queue_counts_as_healthy() -> None:
     with estate(databases={"DB01": {"copies": ["ex2", "ex3", "ex1"], "lag_hours": {"ex1": 24}}}) as lab:
         before = perform(lab, server_check, web_port=0)["look"]
         assert before["found"]["copies"] == {"DB01": ""}, before
@@ -246,7 +246,7 @@ def test_a_member_is_back_when_its_content_indexes_are() -> None:
         assert "its copy of DB03 is FailedAndSuspended" in perform(lab, server_maintenance, state="left")["msg"]
 
 
-def test_a_database_comes_home_with_the_content_index_that_it_had() -> None:
+def test_a_database_fails_back_with_its_previous_content_index_state() -> None:
     """Exchange refuses to activate a copy without a complete index, unless that check is skipped."""
     with estate(product="2016") as lab:
         (organization,) = lab.organizations.values()
@@ -261,7 +261,7 @@ def test_a_database_comes_home_with_the_content_index_that_it_had() -> None:
 
 @pytest.mark.parametrize("state", ["Failed", "FailedAndSuspended"])
 @pytest.mark.rehearsals(2)
-def test_a_content_index_that_stays_failed_is_told_with_what_mends_it(state: str) -> None:
+def test_a_content_index_that_stays_failed_is_reported_with_a_remedy(state: str) -> None:
     """The run waits for indexes that are not complete yet, and some minutes for one that has failed."""
     with estate(product="2016") as lab:
         (organization,) = lab.organizations.values()
@@ -293,7 +293,7 @@ def test_databases_move_where_they_are_named() -> None:
         assert not perform(lab, database_move, moves=wanted)["changed"]
 
 
-def test_one_that_was_dismounted_since_the_plan_was_made_stays_where_it_is() -> None:
+def test_a_database_dismounted_after_planning_is_not_switched_over() -> None:
     old = "Chief's old mail"
     steps = [
         {
@@ -313,7 +313,7 @@ def test_one_that_was_dismounted_since_the_plan_was_made_stays_where_it_is() -> 
 
 
 @pytest.mark.parametrize(("step", "due"), [("move_database", False), ("move_database_home", True)])
-def test_only_one_that_does_not_come_home_is_due(step: str, *, due: bool) -> None:
+def test_only_a_database_that_does_not_fail_back_gets_a_follow_up_task(step: str, *, due: bool) -> None:
     away = {"step": step, "object": "DB03", "node": "EX1", "host": "ex2", "before": {}, "after": {"active": "EX1"}}
     with estate() as lab:
         (organization,) = lab.organizations.values()
@@ -322,7 +322,7 @@ def test_only_one_that_does_not_come_home_is_due(step: str, *, due: bool) -> Non
         assert not done["failed"] and bool(done["due"]) is due, done
 
 
-def test_the_note_of_a_group_is_about_databases_that_are_used() -> None:
+def test_the_dag_state_file_lists_only_databases_in_use() -> None:
     with estate(databases={"DB01": {}, "OLD02": {"mounted": False}, "RDB": {"recovery": True}}) as lab:
         held = perform(lab, dag_hold, dag="dag1")
         assert held["after"]["databases"] == {"DB01": "EX1"}, held
@@ -341,7 +341,7 @@ def test_a_move_that_is_refused_is_explained(do: str, times: int, said: str) -> 
         assert active(lab)["DB02"] == ("EX1" if said else "EX2"), "nothing moves after a failure"
 
 
-def test_what_is_not_there_is_named() -> None:
+def test_an_unknown_database_is_named_in_the_error() -> None:
     with estate() as lab:
         for database, to in (("DB99", "EX2"), ("DB04", "EX2")):
             done = perform(lab, database_move, moves=[{"database": database, "to": to}])

@@ -50,7 +50,7 @@ def perform(lab: Lab, state: str, *, check: bool = False, **options: Any) -> dic
     return found
 
 
-def test_it_leaves_and_comes_back(lab: Lab) -> None:
+def test_an_edge_server_enters_and_leaves_maintenance_mode(lab: Lab) -> None:
     """If a restart has ended the pause, transport is paused again. A second call changes nothing."""
     transport, manager = lab.world.hosts["edge1"].services[SERVICE], lab.world.hosts["edge1"].service_manager
     assert perform(lab, "entered", check=True)["changed"] and transport.state == "running"
@@ -64,7 +64,7 @@ def test_it_leaves_and_comes_back(lab: Lab) -> None:
     assert not perform(lab, "left")["changed"]
 
 
-def test_what_an_older_note_starts_is_paused_too(lab: Lab) -> None:
+def test_transport_started_from_an_older_state_file_is_paused_too(lab: Lab) -> None:
     """An earlier installer has stopped transport, and left a note of what was running before."""
     transport = lab.world.hosts["edge1"].services[SERVICE]
     perform(lab, "entered")
@@ -74,7 +74,7 @@ def test_what_an_older_note_starts_is_paused_too(lab: Lab) -> None:
     assert perform(lab, "entered")["changed"] and transport.state == "paused"
 
 
-def test_it_is_given_back_by_its_note(lab: Lab) -> None:
+def test_an_edge_server_returns_to_service_from_its_state_file(lab: Lab) -> None:
     """The server's queues and its registry can no longer be read."""
     transport = lab.world.hosts["edge1"].services[SERVICE]
     lab.world.faults.load([{"host": "edge1", "on": f"answer {COUNTERS}", "do": "missing", "times": 999}])
@@ -104,7 +104,7 @@ def test_a_service_that_does_not_start_is_not_forgotten(lab: Lab, service: str) 
         assert incomplete_recovery.observe(reached) is None
 
 
-def test_what_others_have_paused_is_left_to_them(lab: Lab) -> None:
+def test_transport_paused_by_an_administrator_is_left_alone(lab: Lab) -> None:
     lab.world.hosts["edge1"].service_manager.pause(SERVICE)
     for state in ("entered", "left"):
         refused = perform(lab, state)

@@ -93,7 +93,7 @@ def test_a_starting_host_may_refuse_a_right_password_as_often_as_it_locks_no_acc
     assert last in said[-1]
 
 
-def test_one_that_refuses_it_to_several_is_one(tmp_path: Path) -> None:
+def test_repeated_logon_refusals_by_one_host_count_once(tmp_path: Path) -> None:
     """A domain controller may not know an account of another domain that the servers accept."""
     assert [log_on(tmp_path, "dc1", PasswordRefused()) for unused in range(2)] == ["PasswordRefused"] * 2
     assert "was not tried" in log_on(tmp_path, "dc1") and log_on(tmp_path, "ex1") == "let in"
@@ -111,7 +111,7 @@ def test_the_domains_own_word_is_enough(tmp_path: Path, monkeypatch: pytest.Monk
     assert asked.call_count == 1
 
 
-def test_nobody_waits_once_a_host_has_let_the_account_in(tmp_path: Path) -> None:
+def test_logons_do_not_wait_after_one_host_has_accepted_the_account(tmp_path: Path) -> None:
     assert log_on(tmp_path, "ex1", PasswordRefused()) == "PasswordRefused"
     assert log_on(tmp_path, "ex2") == "let in"
     together = Barrier(4, timeout=10)
@@ -148,7 +148,7 @@ def test_a_host_that_falls_silent_holds_up_nobody_for_long(tmp_path: Path, monke
     assert (seen, most) == (["NotTried"] * 2 + ["PasswordRefused"] * 2, [1])
 
 
-def test_who_logs_on_to_a_host_to_try_the_same_account_there_does_not_wait_for_itself(tmp_path: Path) -> None:
+def test_a_nested_logon_to_the_same_host_does_not_deadlock(tmp_path: Path) -> None:
     begun = time.monotonic()
     with try_on_one_host_first(tmp_path, USER, WRONG, "ex1"):
         assert log_on(tmp_path, "ex1") == "let in"

@@ -83,7 +83,7 @@ def test_a_service_that_does_not_start_holds_nothing_back(service: str) -> None:
             assert not perform(lab, "left", timeout=60)["failed"]
 
 
-def test_without_its_topology_service_a_server_is_given_back_and_called_dead() -> None:
+def test_a_server_without_its_topology_service_leaves_maintenance_mode_and_is_reported_as_down() -> None:
     """As soon as this service is running, the services that depend on it are started."""
     names = ("MSExchangeADTopology", "MSExchangeIS", "MSExchangeTransport")
     with estate() as lab:
@@ -101,7 +101,7 @@ def test_without_its_topology_service_a_server_is_given_back_and_called_dead() -
         assert noted(lab) == {}
 
 
-def test_a_server_whose_wmi_does_not_start_is_given_back(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_server_whose_wmi_does_not_start_leaves_maintenance_mode(monkeypatch: pytest.MonkeyPatch) -> None:
     """An installer that failed halfway has disabled WMI, so the state of services is unknown."""
 
     def fails(session: Session, note: Any) -> None:
@@ -116,7 +116,7 @@ def test_a_server_whose_wmi_does_not_start_is_given_back(monkeypatch: pytest.Mon
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
 
 
-def test_what_nobody_has_waited_for_is_not_forgotten() -> None:
+def test_a_service_that_was_not_waited_for_stays_in_the_state_file() -> None:
     """A failed update returns a member to service at once, and the next maintenance begins before the service runs."""
     with estate() as lab:
         perform(lab, "entered")
@@ -142,7 +142,7 @@ def test_copies_of_a_server_that_is_in_no_group_any_more_are_not_waited_for() ->
         assert "Test-ReplicationHealth" not in str(lab.world.journal.entries)
 
 
-def test_what_an_administrator_has_disabled_since_stays_so() -> None:
+def test_a_service_that_an_administrator_disabled_later_stays_disabled() -> None:
     """The service did not start after an update. If an installer disables it later, that is undone."""
     name = "MSExchangePop3"
     with estate(start_types={name: "automatic"}) as lab:
@@ -160,7 +160,7 @@ def test_what_an_administrator_has_disabled_since_stays_so() -> None:
             assert (service.state, service.start_type, noted(lab)) == ("stopped", "disabled", {})
 
 
-def test_what_did_not_run_before_is_not_waited_for() -> None:
+def test_a_service_that_was_not_running_before_is_not_waited_for() -> None:
     with estate(start_types={"MSExchangeEdgeSync": "disabled", "MSExchangeThrottling": "manual"}) as lab:
         assert not perform(lab, "entered")["failed"]
         back = perform(lab, "left", timeout=60)
@@ -182,7 +182,7 @@ def test_services_are_started_together() -> None:
 
 
 @pytest.mark.parametrize("others", [(), ("Winmgmt",)])
-def test_what_somebody_elses_update_has_left_disabled_is_put_right(others: tuple[str, ...]) -> None:
+def test_services_left_disabled_by_another_update_are_restored(others: tuple[str, ...]) -> None:
     """This includes WMI, which reports on services."""
     with estate() as lab:
         host = lab.world.hosts["ex1"]
@@ -211,7 +211,7 @@ def test_the_performance_logs_come_back_too(others: tuple[str, ...]) -> None:
         assert (host.services["pla"].start_type, host.services["pla"].state) == ("manual", "running")
 
 
-def test_what_starts_after_the_others_keeps_its_delay() -> None:
+def test_a_service_keeps_its_delayed_start() -> None:
     """This holds if an installer has disabled it, and if the run has."""
     agent = {"Agent": {"state": "running", "start_type": "auto"}}
     with estate(start_types={"W3SVC": "delayed"}, services=agent) as lab:

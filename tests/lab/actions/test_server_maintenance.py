@@ -96,7 +96,7 @@ def test_out_of_service_and_back() -> None:
         assert not perform(lab, "left")["changed"]
 
 
-def test_a_backup_that_runs_as_the_server_leaves_is_told() -> None:
+def test_a_backup_running_at_the_start_of_maintenance_mode_is_reported() -> None:
     with estate(backups={"running": True}) as lab:
         (told,) = perform(lab, "entered")["due"]
         assert told.startswith("A backup of Mailbox Database "), told
@@ -129,7 +129,7 @@ def undisturbed() -> list[str]:
         ("drop", "HubTransport -Requester Maintenance -State Active"),
     ],
 )
-def test_whatever_gets_lost(undisturbed: list[str], do: str, struck: str) -> None:
+def test_maintenance_mode_survives_the_loss_of_any_call(undisturbed: list[str], do: str, struck: str) -> None:
     number = next(index for index, call in enumerate(undisturbed, 1) if struck in call)
     with estate([{"host": "ex2", "on": f"shell call {number}", "do": do}]) as lab:
         gone = perform(lab, "entered", hand_to=["ex2.contoso.example"])
@@ -150,7 +150,7 @@ def test_a_run_that_was_cut_off_is_gone_on_with() -> None:
         assert asked(lab) == {"HubTransport": {"Sidelined": "Inactive"}}
 
 
-def test_what_a_killed_run_had_not_noted_is_noted() -> None:
+def test_a_rerun_saves_the_state_that_a_killed_run_did_not_save() -> None:
     """The server is out of service. Until the note contains that, the plan still includes the step."""
     with estate() as lab:
         perform(lab, "entered")
@@ -162,7 +162,7 @@ def test_what_a_killed_run_had_not_noted_is_noted() -> None:
         assert not perform(lab, "left")["failed"]
 
 
-def test_somebody_elses_maintenance_is_left_alone() -> None:
+def test_maintenance_mode_set_by_an_administrator_is_left_alone() -> None:
     with estate(components={"HubTransport": {"Maintenance": "Draining"}}) as lab:
         for state in ("entered", "left"):
             result = perform(lab, state)

@@ -101,7 +101,7 @@ def test_a_restart_that_is_asked_for() -> None:
     assert observe(session, update)["restart_pending"] is True
 
 
-def test_a_failure_is_told_and_the_next_run_tries_again() -> None:
+def test_a_failure_is_reported_and_the_next_run_retries() -> None:
     session, update = start([{"host": "mbx1", "on": "install", "do": "exit", "code": 1603}])
     result = run(session, update)
     assert (result["changed"], result["success"], result["restart_required"]) == (True, False, False)
@@ -333,7 +333,7 @@ def test_never_beside_another_installer() -> None:
     assert session.changes == []
 
 
-def test_what_is_missing_is_asked_for_before_anything_is_sent() -> None:
+def test_missing_input_is_reported_before_anything_is_sent() -> None:
     session, update = start()
     with pytest.raises(Refused, match="account"):
         run(session, update, account=None)
@@ -356,7 +356,7 @@ def test_a_person_installs_it() -> None:
 
 
 @pytest.mark.parametrize("by_setup", [False, True])
-def test_what_its_setup_puts_aside_asks_for_the_restart(by_setup: bool) -> None:
+def test_old_files_left_by_setup_require_a_restart(by_setup: bool) -> None:
     """The operator denies the question for a restart. Old files in any folder of the server count."""
     session, update = start()
     more = session.world.hosts["mbx1"].more
@@ -400,7 +400,7 @@ def test_on_a_cluster_node_it_needs_none() -> None:
     assert 8 not in [each["rule"] for each in session.world.referee.report()["violations"]]
 
 
-def test_nobody_installs_it() -> None:
+def test_a_manual_installation_times_out_without_an_operator() -> None:
     changed = estate()
     changed["operator"] = None
     session, update = start(described=changed)

@@ -97,7 +97,7 @@ def session(world: Any) -> LabSession:
     return LabSession(world, "mbx1")
 
 
-def test_what_runs_is_stopped_and_put_back_exactly(world: Any, session: LabSession) -> None:
+def test_running_services_are_stopped_and_restored_exactly(world: Any, session: LabSession) -> None:
     before = state(world)
     result = stop(session)
     assert result["changed"] is True
@@ -152,7 +152,9 @@ REFUSALS = {
 
 
 @pytest.mark.parametrize("how", REFUSALS)
-def test_one_that_refuses_is_told_once_and_the_others_stop(world: Any, session: LabSession, how: str) -> None:
+def test_a_service_that_refuses_to_stop_is_reported_once_and_the_others_stop(
+    world: Any, session: LabSession, how: str
+) -> None:
     before = state(world)
     world.hosts["mbx1"].services["TrendServer"].refuses = how
     result = stop(session)
@@ -166,7 +168,7 @@ def test_one_that_refuses_is_told_once_and_the_others_stop(world: Any, session: 
     assert state(world) == before
 
 
-def test_what_windows_protects_is_known_before_and_not_tried() -> None:
+def test_protected_services_are_detected_and_not_stopped() -> None:
     scanner = {"display_name": "ESET Antivirus", "refuses": "protected"}
     services = {"ekrn": scanner, "SNMP": "running", "UALSVC": "running"}
     session = LabSession(world_of({**ESTATE, "hosts": {"mbx1": {"services": services}}}), "mbx1")
@@ -177,7 +179,7 @@ def test_what_windows_protects_is_known_before_and_not_tried() -> None:
     assert not [line for line in session.changes if "ekrn" in line]
 
 
-def test_where_all_refuse_nothing_is_left_to_put_back(world: Any, session: LabSession) -> None:
+def test_no_service_needs_restoring_if_all_refuse_to_stop(world: Any, session: LabSession) -> None:
     for name in NAMES:
         world.hosts["mbx1"].services[name].refuses = "protected"
     before = state(world)
@@ -193,7 +195,7 @@ def test_nothing_is_sent_in_check_mode(world: Any) -> None:
     assert not session.changes
 
 
-def test_one_that_takes_long_to_stop_is_not_waited_for_and_starts_again(world: Any, session: LabSession) -> None:
+def test_a_service_that_stops_slowly_is_not_waited_for_and_is_restarted(world: Any, session: LabSession) -> None:
     before = state(world)
 
     hanging = [True]
@@ -212,7 +214,7 @@ def test_one_that_takes_long_to_stop_is_not_waited_for_and_starts_again(world: A
     assert state(world) == before
 
 
-def test_one_that_does_not_start_keeps_none_of_the_others_down(world: Any, session: LabSession) -> None:
+def test_a_service_that_fails_to_start_does_not_block_the_others(world: Any, session: LabSession) -> None:
     stop(session)
 
     def fail() -> Any:
@@ -236,7 +238,7 @@ def test_a_service_that_is_gone_is_left_out(world: Any, session: LabSession) -> 
     assert interfering_services.read_note(session) is None
 
 
-def test_one_that_ran_although_disabled_runs_again_and_is_disabled(world: Any, session: LabSession) -> None:
+def test_a_disabled_but_running_service_is_restarted_and_stays_disabled(world: Any, session: LabSession) -> None:
     world.hosts["mbx1"].services["TrendServer"].start_type = "disabled"
     stop(session)
     interfering_services.restore(session, 60)
@@ -244,7 +246,7 @@ def test_one_that_ran_although_disabled_runs_again_and_is_disabled(world: Any, s
 
 
 @pytest.mark.parametrize("text", ["[]", "x", '{"SNMP": 5}', '{"SNMP": {"start_type": "auto", "state": "running"}}'])
-def test_another_file_is_no_note(session: LabSession, text: str) -> None:
+def test_an_invalid_state_file_is_refused(session: LabSession, text: str) -> None:
     session.make_dir("C:\\WINDOWS\\mailops\\roll")
     session.write_text(path_of(session, "services.json"), [text])
     with pytest.raises(Unreadable):
@@ -332,7 +334,7 @@ def test_a_connection_that_breaks_at_any_call_loses_nothing(after: bool) -> None
         assert state(world) == before, f"broken at call {number}"
 
 
-def test_what_depends_on_one_depends_on_it_in_the_model_too() -> None:
+def test_service_dependencies_are_kept_in_the_exported_estate() -> None:
     """In the estate that is made from the host, the same services stop and start together."""
     services = {"SNMP": "running", "AcmeAgent": {"state": "running", "needs": ["SNMP"]}, "AcmeUpdate": "running"}
     found = world_of({**ESTATE, "hosts": {"mbx1": {"services": services}}})

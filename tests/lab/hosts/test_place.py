@@ -59,14 +59,14 @@ def others(lab: Lab, path: str) -> int:
     return rights.granted(files.lineage(path, itself=True), files.system, NOBODY)
 
 
-def test_what_is_made_is_closed_to_others(lab: Lab, place: str) -> None:
+def test_a_new_working_folder_is_restricted_to_administrators(lab: Lab, place: str) -> None:
     with session(lab) as first:
         first.make_dir(first.own("exchange"))
         first.write_text(first.own(r"exchange\run.cmd"), ["a site's own command line"])
     assert others(lab, place) == others(lab, rf"{place}\exchange\run.cmd") == 0
 
 
-def test_one_that_users_can_read_is_closed_with_what_is_in_it(lab: Lab, place: str) -> None:
+def test_a_folder_that_users_can_read_is_restricted_with_its_contents(lab: Lab, place: str) -> None:
     """Earlier releases have left the folder readable on modern Windows."""
     files = lab.world.hosts["n1"].files
     files.make_dirs(place)
@@ -76,7 +76,7 @@ def test_one_that_users_can_read_is_closed_with_what_is_in_it(lab: Lab, place: s
     assert others(lab, place) == 0
 
 
-def test_one_that_others_can_write_to_is_refused_with_what_mends_it(lab: Lab, place: str) -> None:
+def test_a_folder_that_others_can_write_to_is_refused_with_a_remedy(lab: Lab, place: str) -> None:
     host = lab.world.hosts["n1"]
     host.files.make_dirs(rf"{place}\roll")
     host.files.entry(place).rights = EVERYBODY
@@ -118,7 +118,7 @@ def closed_by(lab: Lab, place: str, account: str) -> None:
     host.files.entry(place).rights = rights.Rights(owner, entries, protected=True)
 
 
-def test_one_that_the_own_account_has_closed_is_believed_and_given_to_the_group(lab: Lab, place: str) -> None:
+def test_a_folder_restricted_by_the_own_account_is_trusted_and_given_to_administrators(lab: Lab, place: str) -> None:
     host = lab.world.hosts["n1"]
     closed_by(lab, place, "exadmin")
     if host.os != TODAY:
@@ -153,7 +153,7 @@ def test_a_link_is_refused(lab: Lab, place: str) -> None:
     assert not files.exists(place)
 
 
-def test_it_is_proved_once_a_run(lab: Lab, place: str, tmp_path: Path) -> None:
+def test_the_working_folder_is_checked_once_per_run(lab: Lab, place: str, tmp_path: Path) -> None:
     trips = []
     for unused in range(3):
         with session(lab, tmp_path) as found:
@@ -164,7 +164,7 @@ def test_it_is_proved_once_a_run(lab: Lab, place: str, tmp_path: Path) -> None:
     assert not [call for call in calls if "icacls" in call or "GetSecurityDescriptor" in call or "smb" in call]
 
 
-def test_where_windows_is_is_asked_once_a_run(lab: Lab, place: str, tmp_path: Path) -> None:
+def test_the_windows_folder_is_queried_once_per_run(lab: Lab, place: str, tmp_path: Path) -> None:
     with session(lab) as first:
         first.make_dir(first.own("roll"))
     calls = []
@@ -190,7 +190,7 @@ def test_server_2003_whose_smb_does_not_answer(lab: Lab, place: str, tmp_path: P
     assert not others(lab, place) & rights.WRITE_DATA
 
 
-def test_what_an_earlier_release_has_put_away_open_is_closed_on_server_2003(tmp_path: Path) -> None:
+def test_unrestricted_files_of_an_earlier_release_are_restricted_on_server_2003(tmp_path: Path) -> None:
     """This holds even if the folder around it is closed, because a user who knows the name can still reach it."""
     lab = begin(tmp_path, system=OLD)
     host = lab.world.hosts["n1"]

@@ -91,7 +91,7 @@ def test_exchange_itself_can_be_on_a_mounted_volume() -> None:
     assert "system" in found["C:"]["for"]
 
 
-def test_room_that_is_not_told_is_not_taken_from_the_drive_above() -> None:
+def test_unknown_free_space_is_not_taken_from_the_parent_drive() -> None:
     odd = [{"host": "ex1", "on": "answer Win32_Volume FreeSpace", "do": "other"}]
     with session_to(estate(rf"{FIRST}\Queue"), odd) as (_lab, session):
         assert read_drives(session)[FIRST] == {"free": None, "for": ["queue"], "size": 2**40}

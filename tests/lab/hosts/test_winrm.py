@@ -76,7 +76,7 @@ def test_one_command_takes_six_exchanges(lab: Lab) -> None:
     assert session.exchanges == 6
 
 
-def test_shells_are_given_back(lab: Lab) -> None:
+def test_shells_are_released(lab: Lab) -> None:
     for number in range(8):
         with opened(lab) as session:
             assert session.run(f"echo {number}", changes=False).stdout == f"{number}\n"
@@ -103,7 +103,7 @@ def test_exit_codes_and_streams(session: WinrmSession) -> None:
 @example(["%PATH%", "%PATH:C=D%", "%%", "100%", "^"])
 @example(["a", ""])
 @example(["on", "off", "/?", "echo /?"])
-def test_what_echo_writes_comes_back(session: WinrmSession, lines: list[str]) -> None:
+def test_text_written_with_echo_is_read_back_unchanged(session: WinrmSession, lines: list[str]) -> None:
     assert session.run(write_file("C:\\a b.txt", lines), changes=True).exit_code == 0
     assert session.read_text("C:\\a b.txt") == "".join(line + "\n" for line in lines)
 
@@ -221,7 +221,7 @@ def refusal(lab: Lab, **options: object) -> HostError:
     return caught.value
 
 
-def test_what_is_said_when_the_logon_fails(lab: Lab) -> None:
+def test_a_failed_logon_is_reported_without_the_password(lab: Lab) -> None:
     error = refusal(lab, password="wrong-one")
     assert isinstance(error, Unreachable)
     assert "does not accept user" in error.message
@@ -230,7 +230,7 @@ def test_what_is_said_when_the_logon_fails(lab: Lab) -> None:
     assert "nobody" in refusal(lab, user="CONTOSO\\nobody").message
 
 
-def test_what_is_said_when_nobody_listens(lab: Lab) -> None:
+def test_a_refused_connection_is_reported(lab: Lab) -> None:
     with socket.socket() as free:
         free.bind((lab.world.hosts["n1"].address, 0))
         port = free.getsockname()[1]
@@ -239,7 +239,7 @@ def test_what_is_said_when_nobody_listens(lab: Lab) -> None:
     assert "refuses the connection" in error.message
 
 
-def test_what_is_said_about_certificates_and_paths(lab: Lab) -> None:
+def test_certificate_and_path_errors_are_reported(lab: Lab) -> None:
     untrusted = refusal(lab, scheme="https", port=lab.https_port)
     assert "not trusted" in untrusted.message
     assert "ca_trust_path" in untrusted.remedy
@@ -336,7 +336,7 @@ def test_a_password_with_every_mark_reaches_net_use(session: WinrmSession) -> No
     assert "1326" in output.text or output.exit_code == 2
 
 
-def test_a_connection_that_went_stale_is_made_anew_before_anything_is_sent(lab: Lab) -> None:
+def test_a_stale_connection_is_reopened_before_anything_is_sent(lab: Lab) -> None:
     with opened(lab) as session:
         session.run("ver", changes=False)
         for adapter in session._connection._wsman.transport.session.adapters.values():
@@ -346,7 +346,7 @@ def test_a_connection_that_went_stale_is_made_anew_before_anything_is_sent(lab: 
         assert len(lab.world.journal.entries) == before + 1
 
 
-def test_a_shell_that_the_host_has_ended_is_opened_anew(lab: Lab) -> None:
+def test_a_shell_that_the_host_has_closed_is_reopened(lab: Lab) -> None:
     with opened(lab) as session:
         session.run("ver", changes=False)
         session._shell.close()

@@ -77,7 +77,7 @@ def test_one_question_takes_four_exchanges(session: WindowsSession, lab: Lab) ->
     assert session.exchanges == 5
 
 
-def test_what_the_host_tells(session: WindowsSession, lab: Lab) -> None:
+def test_wmi_reads_services_processes_and_free_space(session: WindowsSession, lab: Lab) -> None:
     host = lab.world.hosts["n1"]
     services = session.all_services()
     assert services["TrendServer"].state == "running"
@@ -91,7 +91,9 @@ def test_what_the_host_tells(session: WindowsSession, lab: Lab) -> None:
     assert abs(session.local_time() - lab.world.clock.now()) < 3600
 
 
-def test_what_the_gates_want_to_know(session: WindowsSession, lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_wmi_reads_the_facts_for_the_preflight_checks(
+    session: WindowsSession, lab: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
     """The gates read these facts before an update."""
     monkeypatch.setattr(lab.world.hosts["n1"], "pending_restart", True)
     found = read_facts(session)
@@ -229,7 +231,7 @@ def test_a_host_that_does_not_tell_when_it_was_started(tmp_path: Path) -> None:
     lab.stop()
 
 
-def test_a_password_stands_on_no_command_line(lab: Lab) -> None:
+def test_a_password_appears_on_no_command_line(lab: Lab) -> None:
     traced: list[str] = []
     with opened(lab, WindowsSession, trace=traced.append) as session:
         job = Job(session, "C:\\mailops\\y", "mailops-y")
@@ -378,7 +380,7 @@ def test_a_setup_account_that_one_host_refuses_is_left_out_by_the_next(tmp_path:
     lab.stop()
 
 
-def test_who_is_no_administrator_is_told_so(tmp_path: Path) -> None:
+def test_an_account_without_administrator_rights_is_reported(tmp_path: Path) -> None:
     lab = begin(tmp_path, system=TODAY)
     user = {"user": f"{lab.world.prefix}\\updshare", "password": lab.password("updshare")}
     with opened(lab, WindowsSession, **user) as session, pytest.raises(Unreachable) as caught:

@@ -180,7 +180,7 @@ def with_unknown(calm: ClusterState) -> ClusterState:
     return replace(calm, resources=resources, groups=groups)
 
 
-def test_what_else_is_on_its_way_has_no_more_time_than_ever() -> None:
+def test_other_pending_cluster_states_get_no_extra_time() -> None:
     calm = read_cluster(LabSession(world_of(CLUSTER), "n2"))
     assert calm.transient_states == [] and calm.coming_online == []
 

@@ -82,7 +82,7 @@ def against(key: str, here: str, own: dict[str, Any] | None, *peers: dict[str, A
 PARKED = {"SA": "offline", "IS": "offline"}
 
 
-def test_what_may_start() -> None:
+def test_an_update_may_start_in_a_valid_cluster_state() -> None:
     assert against(SP4, "N1", view(), peer("N2")) == ""
     assert against(SP4, "N2", view(), peer("N1", 4)) == ""
     # The passive node's Cluster service is stopped, so the other node reports the owners.
@@ -114,7 +114,9 @@ def test_what_may_start() -> None:
         ),
     ],
 )
-def test_what_may_not(key: str, here: str, own: dict[str, Any] | None, peers: list[dict[str, Any]], said: str) -> None:
+def test_an_update_is_refused_in_an_invalid_cluster_state(
+    key: str, here: str, own: dict[str, Any] | None, peers: list[dict[str, Any]], said: str
+) -> None:
     assert said in against(key, here, own, *peers)
     assert all(what and remedy for what, remedy in cluster55.obstacles(UPDATES[key], here, own, peers))
 
@@ -241,7 +243,7 @@ def test_a_hotfix_on_both_nodes(tmp_path: Path) -> None:
         assert (report["violations"], report["availability"]["mail/Exchange"]["times"]) == ([], 1)
 
 
-def test_a_service_pack_that_fails_leaves_the_group_where_it_stands(tmp_path: Path) -> None:
+def test_a_failed_service_pack_does_not_move_the_group(tmp_path: Path) -> None:
     in_use = {"host": "n1", "on": "install", "do": "file_in_use", "file": "store.exe"}
     with running(tmp_path, faults=[in_use]) as estate:
         failed = estate.install("n1", SP4)

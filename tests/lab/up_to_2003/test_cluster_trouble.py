@@ -107,7 +107,7 @@ def test_partly_updated_with_a_list_of_updates(tmp_path: Path) -> None:
         assert lab.run().steps == []
 
 
-def test_what_waits_for_its_upgrade_is_not_brought_online_when_a_turn_fails(tmp_path: Path) -> None:
+def test_a_virtual_server_awaiting_its_upgrade_stays_offline_when_an_update_fails(tmp_path: Path) -> None:
     """The virtual server was offline at the start. It lacks the service pack of its node, so it would fail to start."""
     nodes: dict[str, dict[str, Any]] = {"n1": {"service_pack": 2}, "n2": {"service_pack": 2}}
     servers = {"EVS1": {"owner": "n1", "service_pack": 1}}

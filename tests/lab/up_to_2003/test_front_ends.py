@@ -126,7 +126,7 @@ def test_after_the_window_a_set_is_not_begun_and_one_under_way_is_finished(tmp_p
     assert steps(finished, "leave_rotation").keys() == {"fe2"}
 
 
-def test_those_that_are_updated_serve_when_the_operator_says_so(tmp_path: Path) -> None:
+def test_updated_front_ends_return_to_service_if_the_operator_chooses_so(tmp_path: Path) -> None:
     arguments = ["-e", "mailops_exchange_set_failure=serve_with_updated"]
     run = rehearse(tmp_path, web(), faults=FAILS, arguments=arguments)
     assert (run.status, run.record["outcome"], run.referee["violations"]) == (2, "stopped", [])

@@ -41,7 +41,7 @@ def phase(lab: Lab, key: str = FIX) -> str:
         return str(install.observe(session, update_of(key))["phase"])
 
 
-def test_a_service_pack_while_exchange_stands_still(tmp_path: Path) -> None:
+def test_a_service_pack_is_installed_while_exchange_is_stopped(tmp_path: Path) -> None:
     with lab_of(tmp_path) as lab:
         package = staged(lab)
         with opened(lab) as session:
@@ -59,7 +59,7 @@ def test_a_service_pack_while_exchange_stands_still(tmp_path: Path) -> None:
         ("    services: {Backup Exec Agent: running}\n", "again until it finishes without messages"),
     ],
 )
-def test_a_file_in_use_is_told_with_its_remedy(tmp_path: Path, more: str, words: str) -> None:
+def test_a_file_in_use_is_reported_with_its_remedy(tmp_path: Path, more: str, words: str) -> None:
     with lab_of(tmp_path, more) as lab:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] is False
@@ -84,13 +84,13 @@ def test_the_log_is_found_where_exchange_lies_and_read_in_its_encoding(tmp_path:
         assert not lab.world.hosts["mbx1"].files.exists("C:\\Exchange Server Setup.log")
 
 
-def test_a_service_pack_without_a_log_is_told(tmp_path: Path) -> None:
+def test_a_service_pack_without_a_log_is_reported(tmp_path: Path) -> None:
     with lab_of(tmp_path, "    setup: {log: none}\n") as lab:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] and " left no log (C:\\Exchange Server Setup.log)" in result["without_log"]
 
 
-def test_a_server_monitor_is_told_as_the_cause(tmp_path: Path) -> None:
+def test_a_server_monitor_is_reported_as_the_cause(tmp_path: Path) -> None:
     with lab_of(tmp_path, "  mbx2: {os: nt4, monitors: [mbx1]}\n") as lab:
         result = installed(lab, SP4, staged(lab))
     assert result["success"] is False

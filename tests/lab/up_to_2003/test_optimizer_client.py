@@ -60,7 +60,7 @@ def optimized(lab: Lab) -> int:
 # -- prompts
 
 
-def test_what_is_not_known_is_not_written() -> None:
+def test_unknown_values_are_left_out_of_the_answer_file() -> None:
     assert optimizer.answers({}) == ["[Perfwiz]", "Dont Restart=0", "Analyze Disks=0", "Move Files=0"]
     given = {"users": 3, "org_users": "2", "server_type": ["public", "private"], "limit_memory": 256}
     lines = optimizer.answers(given)
@@ -110,7 +110,7 @@ def test_the_lines_of_its_log() -> None:
 
 
 @given(st.lists(st.text()))
-def test_whatever_stands_in_its_log_is_read(lines: list[str]) -> None:
+def test_any_log_content_can_be_parsed(lines: list[str]) -> None:
     found = read_log(lines, ["failed"])
     assert len(found.entries) + len(found.failures) <= len(lines)
 
@@ -181,7 +181,7 @@ def test_an_export_that_is_none(text: str) -> None:
 # -- runs
 
 
-def test_it_runs_once_where_it_is_due(lab: Lab) -> None:
+def test_the_optimizer_runs_once_if_it_is_required(lab: Lab) -> None:
     with opened(lab) as session:
         assert optimizer.run(session, **account(lab))["changed"] is False
         optimizer.mark_saved(session, tuning.read(session))
@@ -201,7 +201,7 @@ def test_it_runs_once_where_it_is_due(lab: Lab) -> None:
     assert (optimized(lab), down(lab)) == (1, [])
 
 
-def test_it_is_not_started_while_exchange_stands_still(lab: Lab) -> None:
+def test_the_optimizer_is_not_started_while_exchange_is_stopped(lab: Lab) -> None:
     with opened(lab) as session:
         optimizer.mark_due(session, SP4)
         session.run("net stop MSExchangeMTA /yes", changes=True)
@@ -210,7 +210,7 @@ def test_it_is_not_started_while_exchange_stands_still(lab: Lab) -> None:
         assert (read_optimizer_note(session) or {})["optimizer"] == "due"
 
 
-def test_it_begins_with_the_services_that_an_earlier_run_has_left_stopped(lab: Lab) -> None:
+def test_the_optimizer_first_starts_services_left_stopped_by_an_earlier_run(lab: Lab) -> None:
     with opened(lab) as session:
         optimizer.mark_due(session, SP4)
         services55.stop(session, 600)
@@ -226,7 +226,9 @@ def test_without_an_account_nothing_begins(lab: Lab) -> None:
     assert down(lab) == []
 
 
-def test_one_that_hangs_is_told_and_run_anew_when_it_was_ended(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
+    lab: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
     table = dict(services55.facts()["services"])
     with monkeypatch.context() as patch:
         # Another process starts Key Management Server, which is not known here as a cause of hanging.
@@ -247,7 +249,7 @@ def test_one_that_hangs_is_told_and_run_anew_when_it_was_ended(lab: Lab, monkeyp
     assert (optimized(lab), down(lab)) == (1, [])
 
 
-def test_one_that_was_cut_off_by_a_restart_is_reported_and_run_anew(lab: Lab) -> None:
+def test_an_optimizer_interrupted_by_a_restart_is_reported_and_rerun(lab: Lab) -> None:
     world, struck = lab.world, []
 
     def strike(kind: str, facts: dict[str, Any]) -> None:

@@ -175,7 +175,9 @@ def test_a_run_that_is_killed_at_any_call(lab: Lab) -> None:
         assert runs(lab, path) <= 1, f"message {number}"
 
 
-def test_what_another_control_node_waits_for_is_left_alone(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_recent_command_folders_of_another_control_node_are_left_alone(
+    lab: Lab, monkeypatch: pytest.MonkeyPatch
+) -> None:
     with opened(lab) as session:
         folder = session.own(r"run\m00000000-1-12345678")
         session.make_dir(folder)

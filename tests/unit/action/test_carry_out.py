@@ -54,7 +54,7 @@ def test_the_result_is_that_of_the_module() -> None:
         {},
     ],
 )
-def test_what_is_wrong_is_named_and_no_secret(arguments: dict[str, Any]) -> None:
+def test_invalid_input_is_reported_without_secrets(arguments: dict[str, Any]) -> None:
     session = FakeSession()
     result = run(ActionModule, arguments, session)
     assert result["failed"] and "cannot run as written" in result["msg"] and not session.sent

@@ -38,14 +38,16 @@ def read(tmp_path: Path, request: pytest.FixtureRequest) -> Any:
         yield ask
 
 
-def test_what_is_expected_is_there(read: Any) -> None:
+def test_an_expected_version_passes(read: Any) -> None:
     result = read(expect={"mbx1": 1})
     assert not result["failed"]
     assert result["directory"]["servers"]["MBX1"]["service_pack"] == 1
 
 
 @pytest.mark.parametrize("expect", [{"mbx1": 2}, {"mbx9": 1}])
-def test_what_is_not_there_is_told(read: Any, monkeypatch: pytest.MonkeyPatch, expect: dict[str, int]) -> None:
+def test_a_missing_expected_version_is_reported(
+    read: Any, monkeypatch: pytest.MonkeyPatch, expect: dict[str, int]
+) -> None:
     monkeypatch.setattr(directory_info, "PAUSE", 0.01)
     result = read(expect=expect, expect_timeout=0)
     assert result["failed"] and next(iter(expect)) in result["msg"]
@@ -69,7 +71,7 @@ def test_replication_takes_its_time(read: Any, monkeypatch: pytest.MonkeyPatch) 
     assert len(looks) == 2
 
 
-def test_without_a_server_of_today_nobody_asks_how_the_directory_is_prepared(read: Any) -> None:
+def test_directory_preparation_is_not_read_without_exchange_2013_or_later(read: Any) -> None:
     assert read()["directory"]["preparation"] is None
 
 
@@ -93,7 +95,7 @@ def test_a_cumulative_update_is_expected(read: Any, monkeypatch: pytest.MonkeyPa
 
 
 @pytest.mark.parametrize("read", [TODAY], indirect=True)
-def test_what_cannot_be_expected_is_refused_at_once(read: Any) -> None:
+def test_an_invalid_expected_version_is_refused_at_once(read: Any) -> None:
     result = read(expect={"ex1": "the newest"})
     assert result["failed"] and "ex1" in result["msg"] and "CU15" in result["remedy"]
 
@@ -133,7 +135,7 @@ def emptied(monkeypatch: pytest.MonkeyPatch) -> None:
         (True, (dict.fromkeys(["schema", "organization", "domain"]), []), "lists 0 servers."),
     ],
 )
-def test_what_a_directory_leaves_open_is_told(
+def test_incomplete_directory_data_is_reported(
     read: Any, monkeypatch: pytest.MonkeyPatch, there: bool, seen: Any, words: str
 ) -> None:
     monkeypatch.setattr(directory_info.Forest, "has_organization", lambda self: there)

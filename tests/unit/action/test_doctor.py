@@ -71,7 +71,7 @@ def examine(
     return {check["id"]: check for check in result["checks"]}, result
 
 
-def test_an_edge_server_with_a_domain_account_is_told_to_get_a_local_one() -> None:
+def test_an_edge_server_with_a_domain_account_is_advised_to_use_a_local_one() -> None:
     hosts = {"ex1": {"product": "se"}, "mbx2": {"product": "se", "role": "edge", "subscribed": True}}
     with Lab(complete({"speed": 600, "update": "exchange-2026-10-su", "hosts": hosts})) as lab:
         own = Account("CONTOSO\\exadmin", lab.password("exadmin"))
@@ -82,7 +82,7 @@ def test_an_edge_server_with_a_domain_account_is_told_to_get_a_local_one() -> No
     assert "Kerberos" not in logon["remedy"] and scrub(logon) == logon
 
 
-def test_what_the_night_needs_of_a_server_of_today(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_doctor_checks_the_requirements_of_exchange_2013_and_later(monkeypatch: pytest.MonkeyPatch) -> None:
     """These are its remote shell, a logon for a scheduled task, disk space, and the package for this server."""
     with Lab(complete({"speed": 600, "update": "exchange-2026-10-su", "hosts": {"ex1": {"product": "se"}}})) as lab:
         shell = cmdlets(lab)["mailops_exchange_shell"]
@@ -124,7 +124,7 @@ def results(checks: dict[str, dict[str, Any]], *ids: str) -> list[str]:
     return [checks[each]["result"] for each in ids]
 
 
-def test_all_is_well(lab: Lab) -> None:
+def test_a_healthy_server_passes_all_checks(lab: Lab) -> None:
     share = catalogue(lab)["exchange2003-sp2"]["package"]["path"]
     arguments = {
         "setup_account": "CONTOSO\\exsetup",
@@ -264,7 +264,7 @@ def test_a_clock_that_is_wrong(lab: Lab) -> None:
     assert checks["exchange"]["result"] == "ok", "the steps behind it are taken all the same"
 
 
-def test_another_connection_is_told(lab: Lab) -> None:
+def test_an_unsupported_connection_is_reported(lab: Lab) -> None:
     checks, result = examine(None, transport="local")
     assert (checks["channel"]["result"], result["failed"]) == ("failed", True)
     assert "mailops.exchange.winrm" in checks["channel"]["remedy"]

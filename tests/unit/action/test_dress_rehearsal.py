@@ -49,7 +49,7 @@ def test_the_lab_has_no_password_of_the_site(tmp_path: Path, monkeypatch: pytest
     assert "PATH" in variables and "Zirkel-17" not in variables.values()
 
 
-def test_nights_are_played_where_nobody_else_can_write(tmp_path: Path, played: Any) -> None:
+def test_rehearsals_run_in_a_folder_that_others_cannot_write_to(tmp_path: Path, played: Any) -> None:
     """Ansible also loads variables and plugins from the folder of an inventory."""
     elsewhere = tmp_path / "elsewhere"
     elsewhere.mkdir()

@@ -80,7 +80,7 @@ def test_a_host_that_no_run_has_restarted_is_not_waited_for() -> None:
     assert not came_back(host) and host.clock.time == 0
 
 
-def test_another_start_is_waited_for_and_told_once() -> None:
+def test_a_further_restart_is_waited_for_and_reported_once() -> None:
     restarts.note_restart("ex1", FIRST)
     assert not came_back(Host(FIRST)), "what has failed has failed for another reason"
     host = Host(None, None, SECOND)
@@ -89,12 +89,12 @@ def test_another_start_is_waited_for_and_told_once() -> None:
     assert not came_back(Host(SECOND))
 
 
-def test_one_that_is_about_to_go_down_is_waited_for() -> None:
+def test_a_server_that_is_about_to_restart_is_waited_for() -> None:
     restarts.note_restart("ex1", FIRST)
     assert came_back(Host(FIRST, FIRST, None, SECOND, going_down=2))
 
 
-def test_one_that_stays_away_is_waited_for_once() -> None:
+def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
     restarts.note_restart("ex1", FIRST)
     with pytest.raises(Unreachable):
         came_back(Host(None))
@@ -112,7 +112,7 @@ def test_restarts_without_an_end_are_not_followed_for_ever() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "x\n", "\x00"])
-def test_a_note_of_another_form_is_none(folder: Path, text: str) -> None:
+def test_a_malformed_state_file_is_ignored(folder: Path, text: str) -> None:
     restarts.note_restart("ex1", FIRST)
     (folder / "restarted-hosts" / "ex1").write_text(text, encoding="utf-8")
     assert not came_back(Host(None))

@@ -59,7 +59,7 @@ def standing(lab: Lab, name: str) -> dict[str, Any]:
     return dict(found["standing"])
 
 
-def test_how_every_server_stands(lab: Lab) -> None:
+def test_the_status_of_every_server_is_read(lab: Lab) -> None:
     found = {name: standing(lab, name) for name in lab.world.hosts}
     assert {name: each.get("exchange") for name, each in found.items()} == {
         "mbx1": "running",
@@ -90,7 +90,9 @@ def test_how_every_server_stands(lab: Lab) -> None:
         ({"product": "2019", "role": "edge"}, r"ex1\edgeadmin", "MSExchangeTransport"),
     ],
 )
-def test_servers_of_today_without_databases(host: dict[str, Any], account: str, needed: str) -> None:
+def test_the_status_of_a_current_server_without_databases_depends_on_its_services(
+    host: dict[str, Any], account: str, needed: str
+) -> None:
     with Lab(complete({"speed": 0, "hosts": {"ex1": host}})) as started:
         server, own = started.world.hosts["ex1"], started.world.accounts[account]
         way = Endpoint(server.address, server.port, user=own.name, password=own.password)

@@ -40,11 +40,11 @@ def through(lab: Lab, name: str, **arguments: Any) -> dict[str, Any]:
     return {key: row[key] for key in ("result", "why")}
 
 
-def test_it_is_delivered_on_another_server(lab: Lab) -> None:
+def test_a_message_delivered_on_another_server_counts_as_delivered(lab: Lab) -> None:
     assert through(lab, "ex1") == {"result": "delivered", "why": ""}
 
 
-def test_it_stays_on_its_way(lab: Lab) -> None:
+def test_a_message_still_in_transit_counts_as_stuck(lab: Lab) -> None:
     lab.world.faults = Faults(lab.world)
     lab.world.faults.load([{"host": "ex1", "on": "mail", "do": "stay"}])
     assert through(lab, "ex1", timeout=30) == {"result": "stuck", "why": "30 s after it was accepted, last seen on EX1"}
@@ -62,7 +62,7 @@ def test_logs_that_tell_nothing_are_no_failure(lab: Lab, monkeypatch: pytest.Mon
     assert on(lab, "ex1")["mail"][0]["result"] == "taken"
 
 
-def test_it_leaves_for_a_mailbox_in_the_cloud(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_message_to_a_cloud_mailbox_counts_as_passed_through(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     (organization,) = lab.organizations.values()
 
     class Hybrid(list[Tracked]):

@@ -130,7 +130,7 @@ def test_mail_that_does_not_flow_is_a_failure_unless_the_site_wants_to_go_on(
     assert not found["failed"] and why in found["warnings"][0]
 
 
-def test_what_took_no_mail_before_the_update_is_no_failure_afterwards(lab: Lab) -> None:
+def test_a_server_that_accepted_no_mail_before_the_update_does_not_fail_afterwards(lab: Lab) -> None:
     asked = {"recipient": "somebody@elsewhere.example", "state": "asked"}
     (row,) = on(lab, "mbx1", **asked)["mail"]
     said = "it replies 550 5.7.1 Unable to relay for somebody@elsewhere.example"
@@ -147,7 +147,7 @@ def test_nothing_is_sent_in_check_mode(lab: Lab) -> None:
     assert not [entry for entry in lab.world.journal.entries[before:] if entry["channel"] == "smtp"]
 
 
-def test_where_a_service_that_nobody_listens_for_is_stopped(lab: Lab) -> None:
+def test_a_stopped_smtp_service_is_reported_as_not_responding(lab: Lab) -> None:
     with lab.world.clock.lock:
         lab.world.hosts["mbx1"].service_manager.set_at_once("SMTPSVC", "stopped", "command")
     try:

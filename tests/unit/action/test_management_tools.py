@@ -60,7 +60,7 @@ def maintenance(lab: Lab, state: str) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("name", "system", "says"), [("adm1", "workstation", "2019 CU15"), ("adm2", None, "2013 CU23")]
 )
-def test_what_it_is(lab: Lab, name: str, system: str | None, says: str) -> None:
+def test_a_management_tools_computer_is_detected(lab: Lab, name: str, system: str | None, says: str) -> None:
     """Its Windows may be a client version with the build of a server."""
     with session_to(lab, name) as session:
         found = run(exchange_info.ActionModule, {}, session)
@@ -77,7 +77,7 @@ def test_there_is_nothing_to_take_out_of_service(lab: Lab) -> None:
         assert "has only the management tools" in found["msg"]
 
 
-def test_what_an_installer_has_stopped_there_runs_again(lab: Lab) -> None:
+def test_services_stopped_by_the_installer_are_restarted(lab: Lab) -> None:
     host = lab.world.hosts["adm1"]
     with session_to(lab, "adm1") as session:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
@@ -88,7 +88,7 @@ def test_what_an_installer_has_stopped_there_runs_again(lab: Lab) -> None:
         assert service_snapshot.ServiceSnapshot(session).note is None
 
 
-def test_what_does_not_start_there_is_not_forgotten(lab: Lab) -> None:
+def test_a_service_that_does_not_start_stays_in_the_state_file(lab: Lab) -> None:
     with session_to(lab, "adm1") as session:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
     lab.world.faults.load([{"host": "adm1", "on": "start mpssvc", "do": "fail", "times": 99}])
@@ -103,7 +103,7 @@ def test_what_does_not_start_there_is_not_forgotten(lab: Lab) -> None:
         assert incomplete_recovery.observe(session) is None
 
 
-def test_how_it_stands(lab: Lab) -> None:
+def test_the_status_of_a_management_tools_computer_does_not_mention_mail(lab: Lab) -> None:
     """There is no statement about mail."""
     with session_to(lab, "adm1") as session:
         found = read_host_status(session)

@@ -114,5 +114,5 @@ def test_the_operators_balancer_that_did_not_do_it_is_a_failure(state: str, word
     assert result["failed"] and words in result["msg"] and "draining" in result["msg"] and result["remedy"]
 
 
-def test_a_hook_has_to_say_where_the_host_stands() -> None:
+def test_a_hook_must_report_the_pool_state_of_the_host() -> None:
     assert "missing: found, said" in run(nlb_node.ActionModule, {"state": "out", "method": "hook"})["msg"]

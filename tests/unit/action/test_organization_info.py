@@ -62,7 +62,7 @@ def test_queues_behind_a_thousand_others(site: Site) -> None:
     assert [queue["name"] for queue in found["queues"]] == ["Submission", "12", r"Shadow\7"]
 
 
-def test_what_somebody_has_set_against_a_trouble(site: Site) -> None:
+def test_mitigations_and_overrides_are_listed(site: Site) -> None:
     site.organization.servers["ex1"].mitigations = ["M2.1.0"]
     site.organization.overrides["EnableRouteThroughMSGraphFeature"] = ["Enabled=False"]
     found = read(site, aspects=["overrides"])["organization"]
@@ -70,7 +70,7 @@ def test_what_somebody_has_set_against_a_trouble(site: Site) -> None:
     assert found["overrides"] == [{"name": "EnableRouteThroughMSGraphFeature", "parameters": ["Enabled=False"]}]
 
 
-def test_which_security_update_is_the_last_for_a_server(site: Site) -> None:
+def test_the_latest_security_update_of_a_server_is_identified(site: Site) -> None:
     site.organization.servers["ex3"].version = (15, 2, 1258, 12)
     found = read(site)
     servers = found["organization"]["servers"]
@@ -79,7 +79,7 @@ def test_which_security_update_is_the_last_for_a_server(site: Site) -> None:
     assert [each["what"] for each in found["problems"]] == ["EX3: CU13 no longer receives security updates"]
 
 
-def test_what_wants_looking_after(site: Site) -> None:
+def test_problems_are_listed_with_remedies(site: Site) -> None:
     ex1, ex2, ex3 = site.organization.servers.values()
     ex1.ask("ServerWideOffline", "Maintenance", "Inactive")
     ex1.ask("HubTransport", "Maintenance", "Draining")
@@ -181,7 +181,7 @@ def test_one_server_and_one_aspect(site: Site) -> None:
         ({"user": READER}, "Get-ExchangeServer", "role group"),
     ],
 )
-def test_mistakes_are_told(site: Site, options: dict[str, Any], text: str, remedy: str) -> None:
+def test_errors_are_reported_with_a_remedy(site: Site, options: dict[str, Any], text: str, remedy: str) -> None:
     site.organization.roles[READER] = {"Get-Mailbox"}
     result = read(site, **options)
     assert result["failed"] and text in result["msg"] and remedy.lower() in result["remedy"].lower()

@@ -96,7 +96,7 @@ def test_the_variables_and_defaults_of_ansibles_connection_count(name: str, vari
         ("ssh", "ansible_ssh_extra_args", "-J jump"),
     ],
 )
-def test_what_cannot_be_honoured_is_refused_by_its_name(name: str, variable: str, value: str) -> None:
+def test_an_unsupported_option_is_refused_by_name(name: str, variable: str, value: str) -> None:
     result = run(name, {**ACCOUNT, variable: value})
     assert result["unreachable"] and variable in result["msg"] and "Zirkel" not in str(result)
 

@@ -55,7 +55,7 @@ def test_check_mode_lists_the_steps_of_a_known_plan_only_with_v(monkeypatch: pyt
     assert said == ["Unchanged since."]
 
 
-def test_what_an_update_requires_is_read_too(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_prerequisite_updates_are_read_too(monkeypatch: pytest.MonkeyPatch) -> None:
     given: list[Any] = []
     made = ACTION.make_plan
 
@@ -114,7 +114,7 @@ def test_a_word_that_says_neither_yes_nor_no() -> None:
     assert "true or false" in result["remedy"]
 
 
-def test_what_a_front_end_elsewhere_has() -> None:
+def test_facts_of_a_front_end_outside_the_run_are_used() -> None:
     world = two_nodes()
     read = world.server("fe1", 2)["exchange"]
     del world.hosts["fe1"], world.directory["FE1"]  # type: ignore[union-attr]

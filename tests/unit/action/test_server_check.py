@@ -77,7 +77,7 @@ def updated(lab: Lab, name: str) -> None:
         lab.world.clock.sleep(1800)
 
 
-def test_what_is_worse_since_the_update(lab: Lab) -> None:
+def test_health_regressions_since_the_update_fail_the_check(lab: Lab) -> None:
     before = on(lab)
     known = "the database OLD is not mounted; 5 kinds of errors in the event logs"
     assert before["msg"] == f"ex1, before its update: {known}."
@@ -130,7 +130,7 @@ def test_the_server_keeps_how_it_was_until_it_is_so_again(lab: Lab) -> None:
     assert not on(lab, before=kept, remember=True)["failed"] and not files.exists(path)
 
 
-def test_what_an_earlier_update_has_spoilt_does_not_become_usual(lab: Lab) -> None:
+def test_damage_from_an_earlier_update_does_not_become_the_baseline(lab: Lab) -> None:
     """The fault was not repaired before the next update."""
     files, path = lab.world.hosts["ex1"].files, r"C:\Windows\mailops\roll\server.json"
     updated(lab, "ex1")
@@ -144,7 +144,7 @@ def test_what_an_earlier_update_has_spoilt_does_not_become_usual(lab: Lab) -> No
     files.delete(path)
 
 
-def test_a_turn_that_installed_nothing_leaves_no_yardstick(lab: Lab) -> None:
+def test_a_run_that_installed_nothing_saves_no_baseline(lab: Lab) -> None:
     """Later changes by an administrator are not reported, but damage by an earlier update still is."""
     files, path = lab.world.hosts["ex1"].files, r"C:\Windows\mailops\roll\server.json"
     earlier = {"at": 0.0, "found": {"web": {"owa": ""}}}
@@ -160,7 +160,7 @@ def test_a_turn_that_installed_nothing_leaves_no_yardstick(lab: Lab) -> None:
         files.delete(path)
 
 
-def test_what_falls_ill_between_two_updates_is_told(lab: Lab) -> None:
+def test_a_health_problem_between_two_updates_is_reported(lab: Lab) -> None:
     """Clients cannot open a page since the first update. Later an administrator dismounts a database."""
     files, path = lab.world.hosts["ex1"].files, r"C:\Windows\mailops\roll\server.json"
     (organization,) = lab.organizations.values()
@@ -184,7 +184,7 @@ def test_what_falls_ill_between_two_updates_is_told(lab: Lab) -> None:
     files.delete(path)
 
 
-def test_an_older_server_is_not_asked_for_a_note_that_it_never_has(lab: Lab) -> None:
+def test_the_baseline_file_is_not_read_on_a_legacy_server(lab: Lab) -> None:
     begun = len(lab.world.journal.entries)
     on(lab, "old", servers=[], remember=True)
     assert "unwell" not in str(lab.world.journal.entries[begun:])
@@ -197,7 +197,7 @@ def test_silence_is_trouble_where_the_web_was_reached_before(lab: Lab) -> None:
     assert not closed["failed"] and "does not respond" in closed["look"]["unknown"]["web"]
 
 
-def test_what_does_not_tell_stops_nobody(lab: Lab) -> None:
+def test_unknown_health_data_does_not_fail_the_check(lab: Lab) -> None:
     silent = on(lab, port=lab.exchange_port + 7, before={"at": 0, "found": {"web": {}, "health": {}}}, web_port=0)
     assert (silent["failed"], {*silent["look"]["unknown"]}) == (False, {"databases", "copies", "components", "health"})
 

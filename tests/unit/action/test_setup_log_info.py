@@ -34,7 +34,7 @@ def ask(lab: Lab, name: str, **options: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("encoding", ["ascii", "utf-16"])
-def test_why_a_setup_stopped(lab: Lab, encoding: str) -> None:
+def test_the_cause_of_a_failed_setup_is_reported(lab: Lab, encoding: str) -> None:
     """If an administrator has saved the log with Notepad, it may be in UTF-16."""
     with lab.world.clock.lock:
         lab.world.hosts["ex1"].files.make_dirs(PATH.rpartition("\\")[0])

@@ -67,16 +67,16 @@ def test_a_job_of_awx_is_its_users() -> None:
         (Claim(run="dead", out="ex1"), True),
     ],
 )
-def test_who_gives_no_sign_of_life_is_dead(claim: Claim, dead: bool) -> None:
+def test_a_lock_without_a_heartbeat_is_abandoned(claim: Claim, dead: bool) -> None:
     assert is_abandoned(ObservedClaim(claim, 1000.0, 0.0), "dead") is dead
 
 
-def test_what_no_run_has_written_is_not_believed() -> None:
+def test_invalid_lock_content_is_ignored() -> None:
     found = Claim.read({"run": ["a"], "since": "yesterday", "alive": True, "ahead": 1e300, "user": "a\n\x1bb"})
     assert found == Claim(user="ab")
 
 
-def test_what_is_said_of_another_run() -> None:
+def test_another_run_is_described_with_user_control_node_and_time() -> None:
     own = this_run(folder(1), {})
     claim = Claim(run="a", user="rossi", node="ctl1", since=80000.0, alive=80100.0, ahead=40.0)
     found = other_run(ObservedClaim(claim, 80160.0, 80.0), own)

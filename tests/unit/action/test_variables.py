@@ -37,7 +37,7 @@ def told(folder: Path, content: str, name: str = "hosts.ini", host: str = "mbx1"
         ('ansible_password=abc"d"', "a quotation mark of ansible_password is lost"),
     ],
 )
-def test_what_a_host_line_has_lost(tmp_path: Path, written: str, words: str) -> None:
+def test_a_value_damaged_in_an_ini_host_line_gets_a_quoting_hint(tmp_path: Path, written: str, words: str) -> None:
     (hint,) = told(tmp_path, f"[exchange_servers]\n# a comment\nmbx1 ansible_host=a {written}\n")
     assert hint.startswith(f"In hosts.ini, line 3, {words}: put the value in single quotes")
     assert "abc" not in hint
@@ -57,7 +57,7 @@ def test_a_host_line_with_a_range(tmp_path: Path) -> None:
         "mbx2 ansible_user=CONTOSO\\exadmin\nmbx1 ansible_user=exadmin@contoso.example",
     ],
 )
-def test_what_is_written_well_needs_no_hint(tmp_path: Path, content: str) -> None:
+def test_valid_input_gets_no_hint(tmp_path: Path, content: str) -> None:
     assert told(tmp_path, content) == []
 
 
@@ -77,7 +77,7 @@ def yaml_inventory(**variables: str) -> str:
         ("ansible_user", "CONTOSO/exadmin", "a slash instead of a backslash"),
     ],
 )
-def test_what_yaml_made_of_it(tmp_path: Path, name: str, value: str, words: str) -> None:
+def test_a_value_converted_by_yaml_gets_a_hint(tmp_path: Path, name: str, value: str, words: str) -> None:
     (hint,) = told(tmp_path, yaml_inventory(**{name: value}), "hosts.yml")
     assert hint.startswith(name) and words in hint and "secret" not in hint
 
@@ -96,6 +96,6 @@ def test_a_secret_of_a_vault_is_looked_at_as_it_arrived(tmp_path: Path) -> None:
     assert "a line break" in hint
 
 
-def test_nothing_is_said_of_what_is_not_given() -> None:
+def test_unset_variables_get_no_hint() -> None:
     nothing: dict[str, Any] = {"ansible_user": "", "ansible_password": None}
     assert hints(nothing, "mbx1", None, None) == []

@@ -41,7 +41,7 @@ def on(lab: Lab, **arguments: Any) -> dict[str, Any]:
         return action.run(task_vars={"inventory_hostname": "ex1"})
 
 
-def test_what_was_well_before_has_to_be_so_again(lab: Lab) -> None:
+def test_a_protocol_that_was_healthy_before_must_be_healthy_again(lab: Lab) -> None:
     assert on(lab)["pages"] == WELL
     with lab.world.clock.lock:
         install(lab.world, "ex1", "exchange2019-cu15-kb5128896")

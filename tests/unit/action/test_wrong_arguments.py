@@ -88,7 +88,9 @@ def told(**arguments: Any) -> tuple[str, str]:
         ({"either": SECRET, "other": SECRET}, "parameters are mutually exclusive: either|other.", None),
     ],
 )
-def test_what_is_wrong_is_said_with_what_is_expected(arguments: dict[str, Any], what: str, remedy: str | None) -> None:
+def test_an_invalid_argument_is_reported_with_the_expected_value(
+    arguments: dict[str, Any], what: str, remedy: str | None
+) -> None:
     said = told(**arguments)
     assert said[0] == what
     assert said[1] == remedy if remedy else said[1]
@@ -111,7 +113,7 @@ def test_with_nothing_like_it_all_options_are_named() -> None:
     assert told(zzz=1)[1].startswith("Known options: ca_file, count, either, file, ")
 
 
-def test_what_is_right_reaches_the_action_and_leaves_its_specification_alone() -> None:
+def test_valid_arguments_reach_the_action_and_leave_its_specification_unchanged() -> None:
     before = copy.deepcopy(Asks.spec)
     options = run(Asks, {"servers": "ex1,ex2", "count": "3", "shell": {"servers": ["ex3"]}})["options"]
     assert (options["servers"], options["count"], options["shell"]["timeout"]) == (["ex1", "ex2"], 3, 600)

@@ -49,7 +49,7 @@ def cluster_of(*faults: dict[str, Any], **options: Any) -> Iterator[tuple[Failov
             yield FailoverCluster(session, timeout=60), lab
 
 
-def test_how_it_stands_and_changing_it() -> None:
+def test_the_cluster_state_is_read_and_changed() -> None:
     with cluster_of() as (cluster, lab):
         seen = cluster.look()
         assert seen.nodes == {"N1": "up", "N2": "up", "N3": "up"}
@@ -77,7 +77,7 @@ def test_how_it_stands_and_changing_it() -> None:
         assert cluster.keeps_majority_without("n2")
 
 
-def test_whose_vote_was_removed() -> None:
+def test_nodes_without_a_vote_are_listed() -> None:
     with cluster_of() as (cluster, lab):
         assert cluster.without_vote() == []
         with lab.world.clock.lock:

@@ -77,7 +77,9 @@ def test_an_answer_of_a_gateway_is_none(site: Site, status: int, page: str) -> N
 @pytest.mark.parametrize(
     ("status", "text"), [(404, "no Exchange remote PowerShell"), (503, "application pool is stopped")]
 )
-def test_what_is_not_there_is_told_whatever_the_page_is(site: Site, status: int, text: str, page: str) -> None:
+def test_a_missing_endpoint_is_reported_whatever_the_error_page_says(
+    site: Site, status: int, text: str, page: str
+) -> None:
     with Gateway(site) as gateway, through(gateway, site) as opened:
         gateway.instead = [(status, PAGES[page])]
         with pytest.raises(Unreachable, match=text):
@@ -85,7 +87,7 @@ def test_what_is_not_there_is_told_whatever_the_page_is(site: Site, status: int,
         assert not opened.mutated
 
 
-def test_another_port_is_told_in_the_words_of_the_remote_shell(site: Site) -> None:
+def test_a_wrong_port_is_reported_in_remote_shell_terms(site: Site) -> None:
     """There is a web site on the port, or TLS is used only by one side."""
     with Gateway(site) as gateway:
         gateway.instead = [(200, PAGES["html"])]

@@ -15,7 +15,9 @@ from .test_shell import DRAIN, shell
 
 
 @pytest.mark.parametrize(("late", "servers"), [(1, ["ex1"]), (2, ["ex1", "ex2"])])
-def test_it_is_asked_again(monkeypatch: pytest.MonkeyPatch, late: int, servers: list[str]) -> None:
+def test_a_shell_that_opens_late_is_requested_again(
+    monkeypatch: pytest.MonkeyPatch, late: int, servers: list[str]
+) -> None:
     with served() as site:
         left = [late]
         for name in servers:

@@ -112,7 +112,7 @@ def test_a_cmdlet_runs_once_whatever_gets_lost(lab: Lab) -> None:
     assert len([each for each in calls if each.startswith("Set-")]) == 2
 
 
-def test_what_a_restart_has_interrupted_is_removed_by_the_next_shell(lab: Lab) -> None:
+def test_the_next_shell_removes_leftovers_of_a_restart(lab: Lab) -> None:
     with session(lab) as at:
         shell(lab, at).ask("Get-ExchangeServer")
         lab.world.hosts["ex1"].crash()
@@ -152,7 +152,9 @@ def test_no_shell_opens_while_setup_runs(lab: Lab) -> None:
         ("updshare", None, "no right to log on as a batch job"),
     ],
 )
-def test_an_account_that_cannot_open_it(lab: Lab, user: str, password: str | None, reason: str) -> None:
+def test_an_account_that_cannot_open_the_shell_is_reported_with_a_remedy(
+    lab: Lab, user: str, password: str | None, reason: str
+) -> None:
     given = {} if password is None else {"password": password}
     with session(lab) as at, shell(lab, at, user, **given) as opened, pytest.raises(NoAnswer) as failed:
         opened.ask("Get-ExchangeServer")

@@ -114,7 +114,7 @@ def test_a_change_needs_no_hand_and_check_mode_sends_none(site: Site) -> None:
     assert (waiting, left) == (12, [12, 5]), "the shadow queue stays"
 
 
-def test_errors_of_cmdlets_are_told_by_their_kind(site: Site) -> None:
+def test_cmdlet_errors_are_classified_by_kind(site: Site) -> None:
     site.organization.roles[READER] = {"Get-ExchangeServer"}
     with shell(site) as opened, pytest.raises(CmdletFailed, match="'ex9' couldn't be found") as missing:
         opened.ask("Get-ServerComponentState", Identity="ex9")
@@ -157,7 +157,7 @@ def test_an_error_that_lacks_something_is_an_error(
     assert told in str(failed.value) and reason == getattr(failed.value, "reason", "")
 
 
-def test_what_has_ended_without_a_word(site: Site) -> None:
+def test_a_failure_without_a_reason_is_reported_with_a_remedy(site: Site) -> None:
     ended = from_error_records([], "Get-Queue", "ex1")
     assert "gives no reason" in ended.message and ended.remedy
 
@@ -203,7 +203,7 @@ def test_a_missing_cmdlet_is_looked_for_in_one_more_shell(
     assert failed is None or failed.value.reason == "CommandNotFoundException"
 
 
-def test_what_is_no_reading_is_not_asked(site: Site) -> None:
+def test_ask_refuses_cmdlets_that_are_not_read_only(site: Site) -> None:
     with shell(site) as opened, pytest.raises(ValueError):
         opened.ask("Set-ServerComponentState", Identity="ex1", **DRAIN)
     with shell(site) as opened, pytest.raises(ValueError):
@@ -230,7 +230,7 @@ def test_a_shell_that_gets_free_is_waited_for(site: Site, monkeypatch: pytest.Mo
     assert any("free shell" in each for each in said)
 
 
-def test_the_limit_of_shells_is_told(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_shell_limit_is_reported(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(shells, "MAX_SHELLS", 2)
     monkeypatch.setattr(runspace_pool, "_PATIENCE", 0.0)
     crowd = [shell(site) for _number in range(2)]
@@ -263,7 +263,7 @@ def test_finished_cmdlets_do_not_fill_a_shell(site: Site, monkeypatch: pytest.Mo
     assert bool(said) == (renewed > 4), "in time nothing is refused"
 
 
-def test_a_session_that_the_server_has_ended_is_told(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_session_ended_by_the_server_is_reported(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """A restart of its application pool has this effect while a cmdlet runs."""
 
     def gone(*unused: Any) -> bool:
@@ -291,7 +291,7 @@ def test_a_question_whose_answer_got_lost_is_asked_again(fate: str) -> None:
         assert (there.calls.number, there.open_shells(ADMIN)) == (4, 1), "the broken pool is not left open"
 
 
-def test_a_lost_change_is_told() -> None:
+def test_a_change_with_a_lost_connection_is_reported() -> None:
     with served(calls=interrupted({1: "drop"})) as site, shell(site) as opened:
         with pytest.raises(ConnectionLost):
             opened.change("Set-ServerComponentState", Identity="ex2", **DRAIN)

@@ -32,7 +32,7 @@ def with_another(copies: str, **changes: Any) -> Dag:
         ("12", {"mounted": False}, "dismounted"),
     ],
 )
-def test_they_keep_nobody_from_leaving(copies: str, changes: dict[str, Any], why: str) -> None:
+def test_idle_databases_do_not_block_maintenance_mode(copies: str, changes: dict[str, Any], why: str) -> None:
     dag = with_another(copies, **changes)
     assert objections(dag, "EX1") == objections(dag, "EX2") == []
     assert (dag.recovery_databases, dag.dismounted_databases) == (

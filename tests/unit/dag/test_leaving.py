@@ -43,7 +43,7 @@ def test_keys_of_a_later_release_do_no_harm() -> None:
         ({"copy_queue": 9, "replay_queue": 49, "index": "Healthy"}, None),
     ],
 )
-def test_which_copy_may_become_active(copy: dict[str, Any], reason: str | None) -> None:
+def test_only_a_healthy_copy_may_become_active(copy: dict[str, Any], reason: str | None) -> None:
     found = plain(2, {})
     found["databases"]["DB01"] = database("12", EX2=copy)
     assert activation_obstacle_reason(group(found), "DB01", "EX2") == reason
@@ -65,7 +65,7 @@ def test_which_copy_may_become_active(copy: dict[str, Any], reason: str | None) 
         ({"held": {"HubTransport": "Draining"}}, False),
     ],
 )
-def test_which_member_may_take_a_database_over(changes: dict[str, Any], fit: bool) -> None:
+def test_only_an_eligible_member_may_take_over_a_database(changes: dict[str, Any], fit: bool) -> None:
     assert ("EX2" in targets(with_member("EX2", **changes), "DB02")) is fit
 
 

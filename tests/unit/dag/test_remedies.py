@@ -42,7 +42,7 @@ def remedy(found: dict[str, Any], about: str = "") -> str:
         ({"max_active": 9, "max_preferred": 0}, "(Set-MailboxServer EX2 -MaximumPreferredActiveDatabases 1)"),
     ],
 )
-def test_what_a_member_needs(changes: dict[str, Any], line: str) -> None:
+def test_a_member_problem_gets_a_matching_remedy(changes: dict[str, Any], line: str) -> None:
     found = plain(2, {"DB01": "12"})
     found["members"]["EX2"] = member(**changes)
     assert line in remedy(found, "DB01")
@@ -63,7 +63,7 @@ def test_what_a_member_needs(changes: dict[str, Any], line: str) -> None:
         ({"lag": 86400.0}, "(Add-MailboxDatabaseCopy 'Chief''s mail' -MailboxServer EX3)"),
     ],
 )
-def test_what_a_copy_needs(copy: dict[str, Any], line: str) -> None:
+def test_a_copy_problem_gets_a_matching_remedy(copy: dict[str, Any], line: str) -> None:
     found = plain(3, {})
     found["databases"]["Chief's mail"] = database("12", EX2=copy)
     assert line in remedy(found)

@@ -101,7 +101,7 @@ def test_the_call_says_all_that_somebody_at_the_server_has_to_know(session: LabS
 
 
 @pytest.mark.parametrize("path", [FAILED_FILE, f"{FAILED_FILE}.txt", FAILED_FILE.removesuffix(".txt")])
-def test_somebody_at_the_server_says_that_it_failed(session: LabSession, path: str) -> None:
+def test_an_operator_can_report_a_failure_on_the_server(session: LabSession, path: str) -> None:
     session.make_dir(r"C:\WINDOWS\mailops")
     session.write_text(path, ["of an earlier call"])
     world = session.world
@@ -118,7 +118,7 @@ def test_somebody_at_the_server_says_that_it_failed(session: LabSession, path: s
 
 
 @pytest.mark.parametrize(("owner", "end"), [(ADMINISTRATORS, CommandFailed), ("S-1-5-21-1-2-3-1104", WaitTimeout)])
-def test_it_is_heard_where_an_earlier_release_has_asked_for_it(
+def test_a_failure_report_at_the_path_of_an_earlier_release_is_detected(
     session: LabSession, monkeypatch: pytest.MonkeyPatch, owner: str, end: type[Exception]
 ) -> None:
     """The file counts only if an administrator owns it, because every user can create files there."""
@@ -133,7 +133,7 @@ def test_it_is_heard_where_an_earlier_release_has_asked_for_it(
         wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 600))
 
 
-def test_somebody_at_the_control_node_says_it_without_a_word(session: LabSession) -> None:
+def test_an_operator_can_report_a_failure_on_the_control_node_without_a_reason(session: LabSession) -> None:
     desk = Desk()
 
     def seen() -> None:
@@ -146,7 +146,7 @@ def test_somebody_at_the_control_node_says_it_without_a_word(session: LabSession
     assert desk.answer is None
 
 
-def test_it_is_heard_also_while_the_evidence_cannot_be_read(session: LabSession) -> None:
+def test_a_failure_report_is_detected_while_the_evidence_is_unreadable(session: LabSession) -> None:
     desk = Desk()
 
     def seen() -> None:
@@ -159,7 +159,7 @@ def test_it_is_heard_also_while_the_evidence_cannot_be_read(session: LabSession)
         )
 
 
-def test_nobody_comes(session: LabSession) -> None:
+def test_a_manual_step_times_out_without_an_operator(session: LabSession) -> None:
     desk = Desk()
     with pytest.raises(WaitTimeout) as caught:
         wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600), OperatorOptions(desk))

@@ -191,7 +191,7 @@ def test_the_fix_of_windows_is_for_server_2003_without_a_service_pack(
     assert applies(load()["exchange2000-sp3"], host) is False
 
 
-def test_an_update_of_todays_windows_in_five_lines(tmp_path: Path) -> None:
+def test_an_update_for_current_windows_is_defined_in_five_lines(tmp_path: Path) -> None:
     text = (
         "windows2019-2025-10:\n"
         "  title: Windows Server 2019, October 2025\n"
@@ -208,7 +208,7 @@ def test_an_update_of_todays_windows_in_five_lines(tmp_path: Path) -> None:
     assert not applies(update, {**exchange, "os": {"name": "server2022", "service_pack": 0}})
 
 
-def test_what_requires_another_update() -> None:
+def test_the_catalogue_lists_prerequisite_updates() -> None:
     fix = [{"update": "windows2003-kb831464", "on": "cluster"}]
     rollup = [{"update": "exchange2000-kb870540", "on": "any"}]
     wanted = {"exchange2003-sp1": [{**fix[0], "on": "any"}], "exchange2003-sp2": fix}
@@ -216,7 +216,7 @@ def test_what_requires_another_update() -> None:
     assert {key: update["requires"] for key, update in load().items() if update["requires"]} == wanted
 
 
-def test_what_the_store_upgrades_databases_for_on_exchange_2000() -> None:
+def test_only_exchange_2000_updates_upgrade_databases() -> None:
     found = {key: update["databases"] for key, update in load().items() if update["product"] == "2000"}
     assert len(found) == 8 and all(found.values())
     assert not any(update["databases"] for update in load().values() if update["product"] == "2003")

@@ -45,7 +45,7 @@ def site(folder: Path, text: str) -> dict[str, Any]:
         ("diagnostic_data: false, extended_protection: except_ews", "_DiagnosticDataOFF /DoNotEnableEP_FEEWS"),
     ],
 )
-def test_what_was_chosen_stands_on_the_command_line(tmp_path: Path, choices: str, switches: str) -> None:
+def test_the_chosen_options_appear_on_the_command_line(tmp_path: Path, choices: str, switches: str) -> None:
     command = site(tmp_path, f"{{choices: {{{choices}}}}}")["command"]
     assert command == f'"{{package}}" /Mode:Upgrade /IAcceptExchangeServerLicenseTerms{switches}'
 
@@ -58,7 +58,7 @@ def test_what_was_chosen_stands_on_the_command_line(tmp_path: Path, choices: str
         ("{choices: {telemetry: true}}", "diagnostic_data and extended_protection"),
     ],
 )
-def test_mistakes_of_a_site_are_told_before_anything_starts(tmp_path: Path, text: str, words: str) -> None:
+def test_invalid_settings_are_reported_before_anything_starts(tmp_path: Path, text: str, words: str) -> None:
     with pytest.raises(CatalogueError, match=words):
         site(tmp_path, text)
 

@@ -104,7 +104,9 @@ def test_servers_by_each_kind_of_connection(lab: Lab, ca_file: str, protection: 
         ("", None, None),
     ],
 )
-def test_where_a_server_stands(dn: str, organization: str | None, group: str | None) -> None:
+def test_organization_and_administrative_group_are_parsed_from_the_dn(
+    dn: str, organization: str | None, group: str | None
+) -> None:
     found = describe_servers([{"name": ["a"], "dn": [dn], "networkaddress": ["netbios:A", "ncacn_ip_tcp:A.X.example"]}])
     assert (found["A"]["organization"], found["A"]["administrative_group"]) == (organization, group)
     assert found["A"]["fqdn"] == "a.x.example"
@@ -148,7 +150,7 @@ def test_the_object_of_the_first_sp2_and_who_may_make_it(right: bool, tmp_path: 
         assert asked.organizations() == {"contoso": {"content_filter": True}}
 
 
-def test_who_has_the_connector(tmp_path: Path) -> None:
+def test_servers_with_the_connector_are_listed(tmp_path: Path) -> None:
     with Lab(complete({**CLUSTER, "directory_connector": {"host": "mbx1"}})) as lab:
         authority = tmp_path / "ca.pem"
         authority.write_text(lab.authority.pem, encoding="ascii")
@@ -165,7 +167,7 @@ def test_objects_of_another_organisation_or_place_say_nothing() -> None:
 
 
 @pytest.mark.parametrize(("trouble", "words"), [("locked", "locked out"), ("expired", "its password has expired")])
-def test_why_an_account_may_not_log_on(trouble: str, words: str, tmp_path: Path) -> None:
+def test_the_reason_for_a_refused_logon_is_reported(trouble: str, words: str, tmp_path: Path) -> None:
     with Lab(complete({**CLUSTER, "accounts": {"exsetup": {trouble: True}}})) as lab:
         authority = tmp_path / "ca.pem"
         authority.write_text(lab.authority.pem, encoding="ascii")
@@ -283,7 +285,7 @@ def test_a_refusal_that_is_not_known_is_not_one_of_the_password() -> None:
         assert isinstance(told, WrongPassword) is wrong
 
 
-def test_nobody_answers(lab: Lab, ca_file: str) -> None:
+def test_an_unreachable_directory_is_reported(lab: Lab, ca_file: str) -> None:
     with pytest.raises(DirectoryError, match="cannot be read") as caught:
         Directory(f"ldaps://{lab.controller_address}:9", USER, "x", ca_file=ca_file, timeout=2).servers()
     assert "port" in caught.value.remedy
@@ -355,14 +357,14 @@ def test_versions_since_2013(serial: str, told: tuple[str | None, ...]) -> None:
         ("", [None], [0, "CU15", "RTM", "15.2.1748.10"]),
     ],
 )
-def test_what_is_expected_of_a_server(serial: str, yes: list[Any], no: list[Any]) -> None:
+def test_a_server_is_compared_with_its_expected_version(serial: str, yes: list[Any], no: list[Any]) -> None:
     entry = describe_servers([{"name": ["ex1"], "serialnumber": [serial]}])["EX1"]
     assert [wanted for wanted in [*yes, *no] if is_at_version(entry, wanted)] == yes
     with pytest.raises(ValueError, match="neither a service pack nor a cumulative update"):
         is_at_version(entry, "the newest")
 
 
-def test_what_replication_has_left_of_two_entries_is_no_server() -> None:
+def test_a_replication_conflict_entry_is_not_a_server() -> None:
     place = "CN=Servers,CN=First,CN=Administrative Groups,CN=contoso,DC=x"
     twice = "EX1\\0ACNF:8d0f1b1e-0d1c-4b0e-9c62-0a6f4f6f3f5b"
     rows = [
@@ -378,7 +380,7 @@ def test_names_of_attributes_may_carry_an_option() -> None:
     assert describe_servers([found])["A"]["fqdn"] == "a.x.example"
 
 
-def test_databases_stand_by_their_server() -> None:
+def test_databases_are_listed_under_their_server() -> None:
     owner = "CN=mbx1,CN=Servers,CN=First Administrative Group,CN=Administrative Groups,DC=contoso,DC=example"
     found = describe_databases(
         [
@@ -428,7 +430,7 @@ def test_evidence(entry: dict[str, Any] | None, expected: bool) -> None:
         ),
     ],
 )
-def test_how_far_the_directory_is_prepared(
+def test_the_preparation_level_of_the_directory_is_read(
     estate: dict[str, Any], numbers: dict[str, int], ready: list[str], tmp_path: Path
 ) -> None:
     with Lab(complete({"hosts": {"ex1": {"product": "2019", "build": "15.2.1544.25"}}, **estate})) as lab:
@@ -445,7 +447,7 @@ def test_a_directory_that_was_never_prepared(lab: Lab, ca_file: str) -> None:
     assert prepared_for(found) == []
 
 
-def test_what_a_cumulative_update_still_lacks_in_the_directory() -> None:
+def test_missing_directory_preparation_for_a_cumulative_update_is_listed() -> None:
     wanted = {"schema": 17003, "organization": 16763, "domain": 13243}
     assert unprepared_parts(wanted, wanted) == []
     assert unprepared_parts(wanted, {"schema": 17003, "organization": 16762, "domain": None}) == [

@@ -55,7 +55,7 @@ def told(name: str, *labels: str) -> str:
         ("7z.exe", ("15.2.0.1",), ""),
     ],
 )
-def test_which_update_it_is(name: str, labels: tuple[str, ...], key: str) -> None:
+def test_a_package_is_identified_by_its_name_and_labels(name: str, labels: tuple[str, ...], key: str) -> None:
     assert told(name, *labels) == key
 
 
@@ -69,7 +69,7 @@ def test_which_update_it_is(name: str, labels: tuple[str, ...], key: str) -> Non
         ("Exchange2019-KB5999999-x64-en.msp", "is an update for Exchange (KB5999999) that is not in the catalogue"),
     ],
 )
-def test_one_that_cannot_be_told_is_refused(name: str, said: str) -> None:
+def test_an_unidentifiable_package_is_refused(name: str, said: str) -> None:
     with pytest.raises(package_folder.PackageError) as refused:
         told(name)
     assert said in str(refused.value)
@@ -257,14 +257,14 @@ def test_a_hash_of_the_site_counts_in_any_order(packages: Path, tmp_path: Path, 
     assert (package["sha256"], Path(package["path"]).parent) == ("ab" * 32, packages)
 
 
-def test_it_is_looked_at_once(packages: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_package_folder_is_scanned_once(packages: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     memory = Folders(memory=str(tmp_path / "memory"))
     first = load([str(packages)], memory)
     monkeypatch.setattr(signatures, "signature_problem", None)
     assert load([str(packages)], memory) == first
 
 
-def test_one_that_is_not_microsofts_stops_it(packages: Path) -> None:
+def test_a_package_not_signed_by_microsoft_is_refused(packages: Path) -> None:
     bad = packages / "update.exe"
     bad.write_bytes(program({"ProductVersion": "15.2.2562.56"}))
     with pytest.raises(package_folder.PackageError) as refused:

@@ -22,7 +22,7 @@ SHARE, HERE = r"\\files\cu15\Setup.exe", "/srv/cu15.iso"
 
 @pytest.mark.parametrize("source", [SHARE, HERE])
 @pytest.mark.parametrize("second", [r"C:\Users\somebody\Setup.exe", "copied", rf"{FOLDER}\medium\Setup.EXE"])
-def test_the_copy_is_where_it_has_to_be_whatever_the_note_says(source: str, second: str) -> None:
+def test_the_path_of_the_copy_does_not_come_from_the_state_file(source: str, second: str) -> None:
     session = LabSession(world_of({"hosts": {"ex1": {"product": "2019"}}}), "ex1")
     files = session.world.hosts["ex1"].files
     for path in (r"C:\Users\somebody\Setup.exe", rf"{FOLDER}\medium.txt"):
@@ -67,7 +67,7 @@ def session(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Copying:
     return Copying(world_of({"hosts": {"ex1": {"product": "2019"}}}), "ex1")
 
 
-def test_a_copy_is_made_anew_and_proved_as_a_whole(session: Copying, tmp_path: Path) -> None:
+def test_a_copy_is_recreated_and_verified_as_a_whole(session: Copying, tmp_path: Path) -> None:
     source, disk = str(tmp_path / "cu15" / "Setup.exe"), session.world.hosts["ex1"].files
     update = load()["exchange2019-cu15"]
     disk.make_dirs(rf"{FOLDER}\medium\Setup\Common")

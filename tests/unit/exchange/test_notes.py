@@ -44,7 +44,7 @@ def session() -> LabSession:
     st.dictionaries(st.text(max_size=20), st.lists(TEXTS, max_size=3), max_size=3),
     st.dictionaries(st.text(max_size=20), st.lists(TEXTS, max_size=3), max_size=1),
 )
-def test_a_note_comes_back_as_it_was(
+def test_a_state_file_is_read_back_unchanged(
     owners: dict[str, str], possible: dict[str, list[str]], offline: dict[str, list[str]]
 ) -> None:
     note = make_note(owners, possible, offline)
@@ -67,7 +67,7 @@ def test_a_note_comes_back_as_it_was(
         '{"owners": null, "possible_owners": {}}',
     ],
 )
-def test_another_text_is_no_note(session: LabSession, text: str) -> None:
+def test_an_invalid_state_file_is_refused(session: LabSession, text: str) -> None:
     session.make_dir(session.own("roll"))
     session.write_text(path_of(session, NOTE), [text])
     with pytest.raises(Unreadable, match=r"is not a valid state file|does not contain the group owners"):

@@ -56,7 +56,7 @@ def test_success(code: int, restart: bool) -> None:
     assert (outcome.success, outcome.restart_required, outcome.problems) == (True, restart, [])
 
 
-def test_an_update_of_todays_windows_shows_after_the_restart() -> None:
+def test_an_update_for_current_windows_is_detected_after_the_restart() -> None:
     """Before the restart only the pending restart is visible. Without a pending restart the update must be there."""
     update = {**load()["windows2003-kb831464"], "package": {"file": "windows10.0-kb831464-x64.msu"}, "restart": "asked"}
     outcome = judge(update, 3010, [], host(), host(restart=True))
@@ -96,7 +96,7 @@ def test_an_unknown_code_is_no_success(code: int) -> None:
     assert "meaning is unknown" in what(judge(SP2, code, [], OLD, host()).problems)
 
 
-def test_a_file_in_use_is_named_whatever_else_is_well() -> None:
+def test_a_file_in_use_is_reported_even_if_all_else_succeeded() -> None:
     line = "1.234: FileInUse:: Added to FileList: C:\\Exchsrvr\\bin\\store.exe"
     outcome = judge(HOTFIX, 0, [line, IGNORE], OLD, host(hotfixes=("KB912442",)))
     assert not outcome.success
@@ -157,7 +157,9 @@ def test_a_file_in_use_is_never_taken_back(before: list[str], after: list[str], 
 @given(
     code=st.one_of(st.none(), st.integers(-(2**31), 2**32)), log=st.lists(st.sampled_from([ERROR, IGNORE]), max_size=4)
 )
-def test_nothing_is_success_while_the_host_shows_the_old_version(code: int | None, log: list[str]) -> None:
+def test_an_installation_is_not_successful_while_the_host_shows_the_old_version(
+    code: int | None, log: list[str]
+) -> None:
     outcome = judge(SP2, code, log, OLD, OLD)
     assert not outcome.success
     assert outcome.problems

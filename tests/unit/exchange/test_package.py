@@ -161,7 +161,7 @@ def test_started_again_after_a_lost_connection(do: str, call: int) -> None:
     assert result["after"]["staged"] is True
 
 
-def test_nobody_named_a_package() -> None:
+def test_a_missing_package_setting_is_refused() -> None:
     session, update, folder = setup()
     assert observe(session, update, None, folder)["path"] is None
     with pytest.raises(Refused, match="no package"):
@@ -173,7 +173,7 @@ def test_nobody_named_a_package() -> None:
         source_path(update, SHARE)
 
 
-def test_a_package_of_the_control_node_that_is_not_there_is_told_with_whose_path_it_is(tmp_path: Path) -> None:
+def test_a_missing_package_is_reported_as_a_path_on_the_control_node(tmp_path: Path) -> None:
     def told(path: str | None) -> str:
         return missing_here({"id": "exchange2003-sp2", "package": {"path": path, "file": "E3SP2ENG.EXE"}})
 

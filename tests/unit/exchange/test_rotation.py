@@ -91,7 +91,7 @@ def test_the_words_of_the_program(text: str, expected: str) -> None:
     assert nlb.states_by_words(text, [ADDRESS]) == [expected]
 
 
-def test_two_clusters_on_one_host_are_told_apart() -> None:
+def test_two_clusters_on_one_host_are_distinguished() -> None:
     text = "Cluster 10.1.1.1\nHost 1 is stopped.\nCluster 10.1.1.11\nHost 4 converged with the following host(s)\n4\n"
     assert nlb.states_by_words(text, ["10.1.1.1", "10.1.1.11"]) == ["stopped", "converged"]
     assert nlb.states_by_words("Host 1 is stopped.\n", ["10.1.1.1", "10.1.1.11"]) == ["unknown", "unknown"]
@@ -209,7 +209,7 @@ def test_a_restart_does_not_bring_it_back_and_joining_puts_everything_as_it_was(
     assert host.world.clock.wait_until(lambda: state(host) == "converged", 60)
 
 
-def test_one_that_was_started_by_hand_is_so_again() -> None:
+def test_a_manual_start_mode_is_restored() -> None:
     host = session()
     member = host.world.balancing.member(host.world.hosts["fe1"])
     assert member is not None
@@ -219,7 +219,7 @@ def test_one_that_was_started_by_hand_is_so_again() -> None:
     assert nlb.read(host).interfaces[0].mode == 0
 
 
-def test_a_note_that_was_left_behind_is_brought_up_to_date() -> None:
+def test_a_leftover_state_file_is_updated() -> None:
     host = session()
     nlb.leave(host, 600)
     note = host.world.hosts["fe1"].files.read(NOTE)
@@ -287,7 +287,7 @@ def test_a_cluster_that_does_not_converge_is_a_failure(monkeypatch: pytest.Monke
 
 
 @pytest.mark.parametrize("text", ["{", "[]", '{"interfaces": {"k": "x"}}', '{"interfaces": 5}'])
-def test_a_damaged_note_stops_the_run(text: str) -> None:
+def test_a_damaged_state_file_stops_the_run(text: str) -> None:
     host = session()
     host.world.hosts["fe1"].files.make_dirs(r"C:\WINDOWS\mailops\roll")
     host.world.hosts["fe1"].files.write(NOTE, text.encode())

@@ -84,7 +84,7 @@ def test_the_newest_cumulative_update_is_never_left_behind(tmp_path: Path) -> No
     assert found == {"15.2.1258.12": True, "15.2.1748.55": False, "15.2.2956.6": False, "15.2.3311.5": False}
 
 
-def test_what_is_not_sure_of_a_build_stands_there() -> None:
+def test_remarks_on_a_build_carry_their_certainty() -> None:
     notes = load()["exchangese-cu1-2026-12-su"]["notes"]
     assert [note["sureness"] for note in notes] == ["V", "U"]
 
@@ -108,7 +108,7 @@ def test_the_newest_are_called_by_what_is_for_the_servers() -> None:
         ("exchange-2031-01-su", "has no update exchange-2031-01-su", "exchange-2026-12-su"),
     ],
 )
-def test_what_cannot_be_meant_is_refused(written: str, message: str, remedy: str) -> None:
+def test_an_invalid_update_is_refused_with_a_remedy(written: str, message: str, remedy: str) -> None:
     with pytest.raises(Refused, match=re.escape(message)) as refused:
         update_keys(written, load())
     assert remedy in refused.value.remedy

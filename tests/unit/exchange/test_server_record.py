@@ -51,7 +51,7 @@ def begun() -> tuple[Modern, Any]:
     return session, files
 
 
-def test_the_notes_of_an_earlier_release_are_entries() -> None:
+def test_state_files_of_an_earlier_release_are_read_as_entries() -> None:
     found = read_record(begun()[0])
     assert {*found} == {MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP}
     assert found[MAINTENANCE]["offline"] and found[GROUP]["dag"] == "DAG1"

@@ -124,7 +124,7 @@ def test_the_graphical_setup_ends_with_0_after_an_error() -> None:
     assert (run.result, run.exit_code) == ("broken_off", 0)
 
 
-def test_a_cause_that_nobody_knows_is_told_in_setups_words() -> None:
+def test_an_unknown_cause_is_quoted_from_setup() -> None:
     run = read(HEAD, INSTALLING, DISABLED.replace("disabled", "asleep"))
     (trouble,) = explain(run)
     assert trouble["id"] == "unknown"
@@ -180,7 +180,7 @@ def test_the_last_that_setup_said_is_the_reason(lines: str, reason: str) -> None
         ),
     ],
 )
-def test_what_people_have_reported_since_2013(said: str, trouble: str) -> None:
+def test_known_errors_of_exchange_2013_and_later_are_recognized(said: str, trouble: str) -> None:
     (found,) = explain(read(HEAD, INSTALLING, f"[ERROR] {said}", END))
     assert found["id"] == trouble and found["evidence"] == said
 
@@ -204,7 +204,7 @@ def test_a_log_without_any_reason_says_so() -> None:
     assert explain(read(HEAD, INSTALLING, END))[0]["explanation"].endswith("Its log gives no reason.")
 
 
-def test_each_prerequisite_is_told_known_or_not() -> None:
+def test_every_failed_prerequisite_is_reported_even_if_unknown() -> None:
     """If the table has no remedy, setup's own sentence has one."""
     more = """
 [REQUIRED] The 'Pipe-Mgmt' component is required. Install the component via Server Manager.
@@ -216,7 +216,7 @@ Help URL: http://technet.microsoft.com/library(EXCHG.150)/ms.exch.setupreadiness
     assert "powershell (4711)" in told[0]["evidence"]
 
 
-def test_one_cause_is_not_told_as_many() -> None:
+def test_one_cause_is_reported_once() -> None:
     """If the organisation cannot be read, setup also reports missing roles, domain controller and forest level."""
     rules = ("RoleX", "GlobalUpdateRequired", "AdInitErrorRule", "CannotAccessAD", "ForestLevelNotWin2003Native")
     lines = [f"Failed [Rule:{rule}] [Message:...]" for rule in (*rules, "MailboxRoleNotInstalled")]

@@ -29,7 +29,7 @@ PAIRS = " ".join(HASH[at : at + 2] for at in range(0, 64, 2))
         f"sha256:{HASH}",
     ],
 )
-def test_it_is_found(text: str) -> None:
+def test_the_hash_is_found_in_the_text(text: str) -> None:
     assert read_hash(text, file="E3SP2ENG.EXE") == HASH
 
 
@@ -42,6 +42,6 @@ def test_it_is_found(text: str) -> None:
         (f"{HASH} a.exe\n{OTHER} b.exe", "none with the name E3SP2ENG.EXE"),
     ],
 )
-def test_another_is_told(text: str, words: str) -> None:
+def test_text_without_a_matching_hash_is_refused(text: str, words: str) -> None:
     with pytest.raises(ValueError, match=words):
         read_hash(text, file="E3SP2ENG.EXE")

@@ -43,7 +43,7 @@ def test_the_file_beside_the_inventory_comes_before_the_one_in_the_working_folde
     assert find("a.yml", SETTING, folders(site)) == str(site / "inventory/a.yml")
 
 
-def test_a_file_that_is_nowhere_is_told_in_one_sentence(site: Path) -> None:
+def test_a_missing_file_is_reported_in_one_sentence(site: Path) -> None:
     error = refusal("a.yml", folders(site))
     assert error.message == (
         f"{SETTING} names a.yml, which is neither beside the inventory ({site}/inventory) nor in the working folder"

@@ -53,7 +53,7 @@ FORMS = pytest.mark.parametrize("make", [a_program, a_cabinet, pytest.param(a_pa
 @needs_osslsigncode
 @FORMS
 @pytest.mark.parametrize("options", [(), ("-add-msi-dse",)])
-def test_what_is_signed_is_sound(
+def test_a_signed_package_is_accepted(
     tmp_path: Path, authority: Authority, make: Callable[[Path], Path], options: tuple[str, ...]
 ) -> None:
     path = make(tmp_path)
@@ -64,7 +64,9 @@ def test_what_is_signed_is_sound(
 
 @needs_osslsigncode
 @FORMS
-def test_what_was_changed_afterwards_is_not(tmp_path: Path, authority: Authority, make: Callable[[Path], Path]) -> None:
+def test_a_package_changed_after_signing_is_rejected(
+    tmp_path: Path, authority: Authority, make: Callable[[Path], Path]
+) -> None:
     path = authority.sign(make(tmp_path))
     data = path.read_bytes()
     place = data.index("Exchange".encode("utf-16-le" if path.suffix == ".exe" else "ascii"))
@@ -98,7 +100,7 @@ def test_others_sign_too(tmp_path: Path, authority: Authority, monkeypatch: pyte
 
 
 @pytest.mark.parametrize("data", [b"", b"MZ", b"MZ" + bytes(200), b"no program at all"])
-def test_what_is_no_package(tmp_path: Path, data: bytes) -> None:
+def test_a_file_that_is_not_a_package_is_rejected(tmp_path: Path, data: bytes) -> None:
     path = tmp_path / "update.exe"
     path.write_bytes(data)
     assert signatures.signature_problem(path) == "is incomplete, or was changed after it was signed"
@@ -124,7 +126,7 @@ def test_a_package_says_what_it_is(tmp_path: Path) -> None:
 
 @needs_osslsigncode
 @pytest.mark.parametrize("named", [False, True], ids=["behind the table", "within it"])
-def test_nothing_can_be_hidden_behind_a_signature(tmp_path: Path, authority: Authority, named: bool) -> None:
+def test_data_hidden_behind_a_signature_is_rejected(tmp_path: Path, authority: Authority, named: bool) -> None:
     path = authority.sign(a_program(tmp_path))
     data = bytearray(path.read_bytes())
     head = int.from_bytes(data[60:64], "little")

@@ -24,7 +24,7 @@ CLEAN = {"sp2": {"minutes": 45, "package": {"path": "D:\\a b\\x.exe"}}}
         '{"sp2": {"minutes": 45, "package": {"path": "D:\\\\a\\u0020b\\\\x.exe"}}}',
     ],
 )
-def test_what_can_only_mean_one_thing(text: str) -> None:
+def test_unambiguous_yaml_variants_parse_to_the_same_data(text: str) -> None:
     assert parse(text).data == CLEAN
 
 

@@ -184,7 +184,7 @@ CLOSED = {
 
 
 @pytest.mark.parametrize("case", CLOSED)
-def test_one_gate_is_closed(tmp_path: Path, case: str) -> None:
+def test_each_estate_fails_exactly_one_preflight_check(tmp_path: Path, case: str) -> None:
     text, gate, seen, remedy = CLOSED[case]
     with running(tmp_path, written(text)) as lab:
         result = judged(lab, tmp_path)

@@ -81,7 +81,7 @@ def test_members_of_a_local_group(text: str, expected: list[str] | None) -> None
     assert machine.members(Output(2, text)) is None
 
 
-def test_instances_are_told_apart_by_a_property_that_comes_again() -> None:
+def test_instances_are_separated_by_a_repeated_property() -> None:
     text = "\r\r\n\r\r\nDeviceID=A:\r\r\nFreeSpace=\r\r\n\r\r\n\r\r\nDeviceID=C:\r\r\nFreeSpace=5000000\r\r\n\r\r\n"
     expected = [{"DeviceID": "A:", "FreeSpace": ""}, {"DeviceID": "C:", "FreeSpace": "5000000"}]
     assert machine.instances(text) == expected
@@ -187,7 +187,7 @@ def test_the_certificates_with_which_iis_serves_exchange(tmp_path: Path) -> None
             assert read_facts(session)["web_certificates"] == []
 
 
-def test_where_iis_is_bound_to_a_deleted_certificate(tmp_path: Path) -> None:
+def test_iis_bindings_to_a_deleted_certificate_are_listed(tmp_path: Path) -> None:
     stores = r"HKLM\SOFTWARE\Microsoft\SystemCertificates"
     with looked.running(tmp_path, looked.written("hosts: {ex1: {product: se}}")) as lab:
         registry = lab.world.hosts["ex1"].registry
@@ -280,7 +280,7 @@ def arguments(**changes: Any) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("check", [False, True])
-def test_the_action_opens_the_gates_or_refuses(check: bool) -> None:
+def test_the_action_passes_the_preflight_checks_or_refuses(check: bool) -> None:
     result = run(Preflight, arguments(), check=check)
     assert (result["verdict"], result["failed"], result["changed"]) == ("passed", False, False), result["problems"]
     result = run(Preflight, arguments(statements=[]), check=check)

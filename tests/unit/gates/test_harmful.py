@@ -49,7 +49,7 @@ def test_windows_of_october_2026(build: str | None, articles: list[str], value: 
         assert remedy.startswith("Install KB51310") and "EpmapSavedContextCap" in remedy
 
 
-def test_what_a_run_brings() -> None:
+def test_a_harmful_update_in_the_run_is_reported() -> None:
     known = load()
     ((what, remedy),) = of_run(harmful(), [known["exchangese-rtm-kb5121573"]])
     assert "published calendar" in what and remedy == "Install KB5128895 or a later update."

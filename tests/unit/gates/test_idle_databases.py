@@ -26,7 +26,7 @@ def rows(**databases: dict[str, Any]) -> list[tuple[str, str]]:
 @pytest.mark.parametrize(
     ("changes", "why"), [({"recovery": True}, "a recovery database"), ({"mounted": False}, "dismounted")]
 )
-def test_it_is_named_and_closes_no_gate(changes: dict[str, Any], why: str) -> None:
+def test_an_idle_database_is_reported_and_fails_no_check(changes: dict[str, Any], why: str) -> None:
     (information, passed) = rows(Other=changes)
     assert information == ("information", f"no backup is required for Other ({why})")
     assert passed[0] == "passed" and passed[1].startswith("the database backed up")

@@ -24,7 +24,7 @@ def beside(*, alone: bool = False) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("alone", [False, True])
-def test_nothing_is_asked_that_it_does_not_have(alone: bool) -> None:
+def test_server_checks_are_skipped_for_management_tools(alone: bool) -> None:
     given = beside(alone=alone)
     if alone:
         given["organization"] = None
@@ -52,7 +52,7 @@ def test_a_security_update_needs_no_account_of_the_domain() -> None:
     assert judged(given, statements=STATEMENTS)["problems"] == []
 
 
-def test_what_windows_for_a_desk_has_switched_off() -> None:
+def test_services_disabled_on_client_windows_fail_no_check() -> None:
     given = for_setup(*CU15)
     host = given["hosts"]["ex1"]
     host["facts"]["services"] = {"RemoteRegistry": {**RUNNING, "start_type": "disabled"}}

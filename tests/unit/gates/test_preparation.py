@@ -117,7 +117,7 @@ def test_a_directory_that_could_not_be_read_says_why() -> None:
         (True, None, ""),
     ],
 )
-def test_what_the_updates_since_may_2022_leave_to_a_person(
+def test_domain_preparation_for_updates_since_may_2022_is_reported_as_a_manual_task(
     hardened: bool | None, result: str | None, words: str
 ) -> None:
     given = behind([NEW])
@@ -133,7 +133,7 @@ def test_what_the_updates_since_may_2022_leave_to_a_person(
         assert "/PrepareAllDomains /IAccept" in each["remedy"] and "Enterprise Admins" in each["remedy"]
 
 
-def test_what_a_new_cumulative_update_asks_for_is_stated_once() -> None:
+def test_the_requirements_of_a_new_cumulative_update_are_confirmed_once() -> None:
     """No file has this information. The statement is only for that update, and obsolete once its versions are known."""
     given = estate(*CU15)
     given["updates"][0] |= {"id": "exchange2019-cu16", "title": "Exchange 2019 CU16", "directory": None}

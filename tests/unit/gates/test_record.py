@@ -22,7 +22,7 @@ def closed() -> dict[str, Any]:
     return judged(given, overrides=[{"gate": "pending_restart", "reason": "Fax & printer."}])
 
 
-def test_a_closed_gate_makes_the_record_refused() -> None:
+def test_a_failed_preflight_check_marks_the_record_as_refused() -> None:
     result = closed()
     record = Record(BEGIN, check_mode=False)
     record.gates_judged([{**result["gates"][0], "password": "secret"}, "no row"])

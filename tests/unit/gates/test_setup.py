@@ -47,7 +47,7 @@ def said(given: dict[str, Any], gate: str = "prerequisites", host: str = "ex1") 
 CU15, CU23 = ("exchange2019-cu15", "15.2.1544.25"), ("exchange2016-cu23", "15.1.2308.8")
 
 
-def test_what_is_asked_for_depends_on_product_and_role() -> None:
+def test_prerequisites_depend_on_product_and_role() -> None:
     assert closed(estate(*CU15)) == closed(estate(*CU23, "server2016")) == set()
     bare = estate(*CU15, found=[])
     assert said(bare).count("missing") == len(EVERYTHING)
@@ -101,7 +101,7 @@ def test_services_of_windows(name: str, change: dict[str, str], words: str) -> N
     assert closed(given) == set()
 
 
-def test_what_an_edge_transport_server_does_without() -> None:
+def test_an_edge_server_does_not_need_port_sharing() -> None:
     """Windows disables Net.Tcp Port Sharing by default, and Edge Transport does not need it."""
     given = estate(*CU15)
     host = given["hosts"]["ex1"]
@@ -119,7 +119,7 @@ def test_what_an_edge_transport_server_does_without() -> None:
         ({"deleted_services": ["MSExchangeRPC"]}, "MSExchangeRPC is marked for deletion"),
     ],
 )
-def test_what_one_value_of_the_registry_tells(seen: dict[str, Any], words: str) -> None:
+def test_a_registry_value_can_fail_the_prerequisites_check(seen: dict[str, Any], words: str) -> None:
     given = estate(*CU15, **seen)
     assert closed(given) == {"prerequisites"} and words in said(given)
 
@@ -222,7 +222,7 @@ def test_windows_that_the_product_does_not_run_on() -> None:
     assert closed(given) == {"windows_level"} and "server2016" in said(given, "windows_level")
 
 
-def test_what_was_not_read_is_a_warning() -> None:
+def test_unread_facts_give_a_warning() -> None:
     given = estate(*CU15)
     given["hosts"]["ex1"]["facts"] |= {"setup": None, "processes": None}
     assert closed(given) == set()

@@ -37,7 +37,7 @@ def unproved(*hosts: str) -> dict[str, Any]:
     return found
 
 
-def test_a_statement_stands_for_a_proof_and_is_kept() -> None:
+def test_a_confirmation_replaces_evidence_and_is_recorded() -> None:
     result = judged(unproved("mbx1"), [RELEASE_NOTES, BACKUP])
     assert failing(result) == set()
     found = row(result, "backup_system_state", "mbx1")
@@ -154,7 +154,7 @@ def test_an_override_without_gate_or_reason_is_refused(given: Any, words: str) -
 
 
 @pytest.mark.parametrize("given", [{"gate": "clock", "reason": "hurry"}, "all", True, 1])
-def test_what_is_no_list_is_refused(given: Any) -> None:
+def test_a_value_that_is_not_a_list_is_refused(given: Any) -> None:
     for read, name in (
         (read_overrides, "mailops_exchange_overrides"),
         (read_statements, "mailops_exchange_statements"),
@@ -172,7 +172,7 @@ def test_what_is_no_list_is_refused(given: Any) -> None:
         max_leaves=8,
     )
 )
-def test_nothing_but_a_known_gate_with_a_reason_overrides(entry: Any) -> None:
+def test_an_override_needs_a_known_check_and_a_reason(entry: Any) -> None:
     try:
         (found,) = read_overrides([entry])
     except Refused as error:

@@ -195,7 +195,7 @@ MISTAKES: list[tuple[str, str, Change, str]] = [
 @pytest.mark.parametrize(
     ("gate", "host", "change", "words"), MISTAKES, ids=[f"{m[0]}-{i}" for i, m in enumerate(MISTAKES)]
 )
-def test_a_mistake_closes_its_gate_alone(gate: str, host: str, change: Change, words: str) -> None:
+def test_each_problem_fails_only_its_own_check(gate: str, host: str, change: Change, words: str) -> None:
     given = estate()
     assert failing(judged(given, STATEMENTS)) == set()
     change(given)
@@ -223,7 +223,7 @@ WARNINGS: list[tuple[str, Change, str, str]] = [
 
 
 @pytest.mark.parametrize(("gate", "change", "result", "words"), WARNINGS)
-def test_what_closes_nothing_is_said(gate: str, change: Change, result: str, words: str) -> None:
+def test_findings_that_fail_no_check_are_reported(gate: str, change: Change, result: str, words: str) -> None:
     given = estate()
     change(given)
     judgement = judged(given, STATEMENTS)
@@ -232,7 +232,7 @@ def test_what_closes_nothing_is_said(gate: str, change: Change, result: str, wor
     assert words in found["observed"]
 
 
-def test_a_deleted_certificate_is_told_where_the_remote_shell_has_died_of_it() -> None:
+def test_a_deleted_certificate_is_reported_if_it_broke_the_remote_shell() -> None:
     given = estate()
     lost("0.0.0.0:444")(given)
     given.update(organization=None, organization_error="HTTP status 500")
@@ -272,7 +272,7 @@ def test_an_open_console_disturbs_older_versions_alone() -> None:
         (["msiexec.exe"], "passed", "no other setup"),
     ],
 )
-def test_which_installers_run(images: list[str], result: str, words: str) -> None:
+def test_running_installers_are_detected(images: list[str], result: str, words: str) -> None:
     given = estate()
     given["hosts"]["ex1"]["facts"]["processes"] += images
     found = row(judged(given), "setup_running", "ex1")
@@ -287,7 +287,7 @@ def test_maintenance_that_an_earlier_run_has_begun_is_gone_on_with() -> None:
     assert (found["result"], "an earlier run" in found["observed"]) == ("information", True)
 
 
-def test_nothing_speaks_of_programs_that_today_has_not() -> None:
+def test_messages_for_current_exchange_name_no_legacy_programs() -> None:
     result = judged(estate(), [])
     text = " ".join(f"{each['observed']} {each['remedy']}" for each in result["gates"] if each["host"] == "ex1")
     assert "wbadmin" in text

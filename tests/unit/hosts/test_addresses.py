@@ -54,7 +54,7 @@ def test_an_address_of_a_directory(uri: str, found: tuple[str, str, int]) -> Non
 
 
 @pytest.mark.parametrize("uri", ["dc1", "https://dc1", "ldaps://", "ldaps://dc1/x", "ldaps://dc1:x", "ldaps://a@dc1"])
-def test_what_is_no_address_of_a_directory(uri: str) -> None:
+def test_an_invalid_directory_address_is_refused(uri: str) -> None:
     with pytest.raises(ValueError, match=r"must|no host name|[Pp]ort"):
         addresses.split(uri, PORTS)
 

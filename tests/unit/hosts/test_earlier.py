@@ -86,7 +86,7 @@ def test_the_folder_is_not_listed_as_every_user_can_fill_it(lab: Lab, monkeypatc
         put_earlier_away(opened_now)
 
 
-def test_a_note_of_an_earlier_release_is_followed_and_put_away(lab: Lab) -> None:
+def test_a_state_file_of_an_earlier_release_is_used_and_moved(lab: Lab) -> None:
     write(lab, r"roll\services.json", NOTE)
     write(lab, r"roll\configuration.json", '{"folder": "x", "root": "y", "told": true, "update": "z"}')
     files = lab.world.hosts["n1"].files
@@ -114,7 +114,7 @@ def test_a_read_only_session_moves_nothing(lab: Lab) -> None:
     assert lab.world.hosts["n1"].files.exists(rf"{ROOT}\x.txt")
 
 
-def test_a_note_of_somebody_without_rights_is_not_believed(lab: Lab) -> None:
+def test_a_state_file_of_an_unprivileged_account_is_not_trusted(lab: Lab) -> None:
     write(lab, r"roll\maintenance.json", "{}")
     write(lab, r"roll\services.json", NOTE, SCANNER)
     said: list[str] = []
@@ -124,7 +124,7 @@ def test_a_note_of_somebody_without_rights_is_not_believed(lab: Lab) -> None:
     assert said == [rf"n1: {ROOT}\roll\services.json is not trusted: it is owned by {SCANNER}"]
 
 
-def test_a_note_of_the_own_account_is_believed(lab: Lab) -> None:
+def test_a_state_file_of_the_own_account_is_trusted(lab: Lab) -> None:
     """With this policy, an administrator owns the files that he creates, instead of the group."""
     lab.world.hosts["n1"].registry.set(*CREATOR_OWNS, "REG_DWORD", 1)
     write(lab, r"roll\services.json", NOTE)
@@ -147,7 +147,7 @@ def test_a_folder_of_somebody_else_has_nothing_that_counts(lab: Lab) -> None:
     assert said == [rf"n1: {ROOT} is not trusted: it is owned by {SCANNER}"]
 
 
-def test_what_lies_behind_a_link_is_not_believed(lab: Lab) -> None:
+def test_a_file_behind_a_link_is_not_trusted(lab: Lab) -> None:
     write(lab, r"roll\services.json", NOTE)
     host = lab.world.hosts["n1"]
     host.files.rename(ROOT, r"C:\else")
@@ -197,7 +197,7 @@ def test_an_exit_code_of_somebody_without_rights_is_none(lab: Lab) -> None:
         assert Job(found, found.own(JOB), f"mailops-{JOB}").observe().phase == "running"
 
 
-def test_a_job_that_has_ended_holds_nothing_up_when_the_turn_is_over(lab: Lab) -> None:
+def test_an_ended_job_blocks_nothing_after_the_update(lab: Lab) -> None:
     begin_job(lab, ["cmd /c exit 0"])
     files = lab.world.hosts["n1"].files
     with session(lab) as found:
@@ -216,7 +216,7 @@ def silence_wmi(lab: Lab) -> Host:
     return host
 
 
-def test_while_wmi_is_silent_a_job_is_waited_for_and_a_note_is_not_known(lab: Lab) -> None:
+def test_without_wmi_a_job_is_waited_for_and_a_state_file_is_unknown(lab: Lab) -> None:
     """While the setup of a cumulative update has stopped WMI, the owners of files are unknown."""
     begin_job(lab, ["ping -n 120 127.0.0.1 >nul"])
     write(lab, r"roll\services.json", NOTE)
@@ -229,7 +229,7 @@ def test_while_wmi_is_silent_a_job_is_waited_for_and_a_note_is_not_known(lab: La
         assert read_json(found, "services.json") is not None, "it is asked again"
 
 
-def test_nobody_without_rights_has_a_run_wait_while_wmi_is_silent(lab: Lab) -> None:
+def test_an_unprivileged_account_cannot_delay_a_run_while_wmi_does_not_respond(lab: Lab) -> None:
     """Files of a task that does not exist must not cause a wait after an interrupted setup."""
     write(lab, rf"{JOB}\started.txt", "", SCANNER)
     files = silence_wmi(lab).files

@@ -101,7 +101,7 @@ def test_no_logon_to_exchange_goes_elsewhere(site: Site, status: int, passing: i
 
 
 @pytest.mark.parametrize("auth", ["ntlm", "basic"])
-def test_nothing_goes_from_tls_into_the_clear(lab: Lab, certificate: Path, auth: str) -> None:
+def test_a_redirect_from_https_to_http_is_refused(lab: Lab, certificate: Path, auth: str) -> None:
     with Front(certificate=certificate) as front, Front(behind(lab)) as elsewhere:
         front.redirect = 307, f"http://127.0.0.1:{elsewhere.port}/wsman"
         options: dict[str, Any] = {"scheme": "https", "cert_validation": False, "auth": auth}
@@ -129,7 +129,7 @@ def test_a_front_that_passes_requests_on_is_none_the_worse(lab: Lab, site: Site)
         ("http://{there}/" + 500 * "x", "http://{there}/" + 79 * "x" + " ..."),
     ],
 )
-def test_where_it_leads_is_told_without_what_belongs_on_no_terminal(lab: Lab, address: str, told: str) -> None:
+def test_a_redirect_target_is_sanitized_before_it_is_reported(lab: Lab, address: str, told: str) -> None:
     with Front() as front, Front() as elsewhere:
         places = {"here": f"127.0.0.1:{front.port}", "there": f"127.0.0.1:{elsewhere.port}"}
         front.redirect = 302, address.format(**places)

@@ -50,12 +50,12 @@ def test_only_administrators_can_have_written_it(found: Rights) -> None:
         *((rights(Entry(USERS, right)), r"BUILTIN\Users can change it") for right in (0x10000, 0x40000, 0x80000)),
     ],
 )
-def test_somebody_else_can(found: Rights, why: str) -> None:
+def test_write_access_by_another_account_is_reported(found: Rights, why: str) -> None:
     assert found.doubt() == found.doubt(folder=True) == why
 
 
 @pytest.mark.parametrize("right", [ADD_FILE, ADD_FOLDER])
-def test_who_can_add_something_to_a_folder_has_not_written_what_is_in_it(right: int) -> None:
+def test_the_right_to_add_files_does_not_make_existing_files_untrusted(right: int) -> None:
     found = rights(Entry(USERS, right))
     assert found.doubt(folder=True) == ""
     assert found.doubt() == r"BUILTIN\Users can change it"

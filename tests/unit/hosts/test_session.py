@@ -207,7 +207,7 @@ def test_a_failed_change_shows_no_secret() -> None:
     assert "creating the task failed with exit code 1: ERROR: ******** is wrong" in caught.value.message
 
 
-def test_what_the_trace_gets_holds_no_secret() -> None:
+def test_the_trace_contains_no_secrets() -> None:
     seen: list[str] = []
     session = Scripted(answers(OK), trace=seen.append)
     session.run("net use /user:x Geheim1", changes=True, secrets=["Geheim1"])

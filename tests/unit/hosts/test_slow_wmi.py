@@ -43,7 +43,7 @@ def test_services_are_asked_of_another_program(lab: Lab) -> None:
         assert session.pending_services() == []
 
 
-def test_one_that_does_not_answer_at_all_is_no_host_that_is_away(lab: Lab) -> None:
+def test_unresponsive_wmi_is_not_an_unreachable_host(lab: Lab) -> None:
     lab.world.hosts["n1"].slow_wmi = {"win32_service": 9999.0}
     with opened(lab, WindowsSession) as session:
         with pytest.raises(Unreadable, match="WMI on n1 does not respond in time") as caught:

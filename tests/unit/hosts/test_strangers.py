@@ -65,7 +65,7 @@ def to_host(front: Front, lab: Lab, kind: type[WinrmSession] = WinrmSession) -> 
     ("status", "told"),
     [(200, "responds like a website and does not ask for a logon"), (404, "HTTP status 404"), (502, "HTTP status 502")],
 )
-def test_a_web_site_is_told_as_one(lab: Lab, status: int, told: str, page: str) -> None:
+def test_a_web_site_is_reported_as_a_web_site(lab: Lab, status: int, told: str, page: str) -> None:
     with Stranger() as front:
         front.redirect = (status, page)
         with to_host(front, lab, WindowsSession) as session:

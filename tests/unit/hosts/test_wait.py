@@ -45,13 +45,13 @@ def test_duration(seconds: float, words: str) -> None:
     assert duration(seconds) == words
 
 
-def test_it_returns_what_the_probe_found_at_once() -> None:
+def test_wait_for_returns_the_probe_result_at_once() -> None:
     clock = HandClock()
     assert wait_for(lambda: 0, what="x", timeout=0, clock=clock, interval=10) == 0
     assert clock.time == 1000.0
 
 
-def test_it_says_so_at_growing_distances() -> None:
+def test_progress_is_reported_at_growing_intervals() -> None:
     clock, said = HandClock(), []
     with pytest.raises(WaitTimeout) as caught:
         wait_for(lambda: None, what="the move", timeout=200, clock=clock, interval=10, progress=said.append)
@@ -62,7 +62,7 @@ def test_it_says_so_at_growing_distances() -> None:
     assert clock.time == 1200.0
 
 
-def test_what_lasts_long_is_looked_at_more_seldom() -> None:
+def test_a_long_wait_polls_less_often() -> None:
     clock, looks = HandClock(), []
 
     def probe() -> bool | None:
@@ -79,7 +79,7 @@ def test_what_lasts_long_is_looked_at_more_seldom() -> None:
 
 
 @pytest.mark.parametrize("lasts", [0.5, 3, 8, 20, 100])
-def test_what_users_wait_for_is_looked_at_soon(lasts: float) -> None:
+def test_a_wait_that_affects_users_polls_early(lasts: float) -> None:
     """The end is seen at once or after at most a quarter of the time, and the checks become less frequent."""
     clock, looks = HandClock(), []
 
@@ -101,7 +101,7 @@ def test_the_probe_is_asked_once_more_at_the_end() -> None:
     assert wait_for(lambda: next(times), what="x", timeout=0, clock=clock, interval=10) == "late"
 
 
-def test_tolerated_errors_count_as_not_yet_and_are_told_at_the_end() -> None:
+def test_tolerated_errors_are_retried_and_reported_at_the_end() -> None:
     clock, answers = HandClock(), iter([Unreachable("gone"), "back"])
 
     def probe() -> str:
@@ -146,7 +146,7 @@ def test_a_scale_must_be_positive() -> None:
         RehearsalClock(0)
 
 
-def test_an_estate_whose_time_stands_still_says_itself_what_a_wait_has_cost() -> None:
+def test_an_estate_with_a_frozen_clock_reports_the_duration_of_a_wait() -> None:
     """No time is extrapolated and nothing is displayed. The clock only counts waits without a response."""
     clock, said, estate = SteppedClock(), [], [5000.0]
 

@@ -64,7 +64,7 @@ def test_number_and_sentence(error: Exception, number: int, sentence: str) -> No
     assert of_wmi(error) == (None if number in NOT_EXECUTED else (number, f"error {number}, {sentence}"))
 
 
-def test_a_limit_of_todays_windows_is_explained(tmp_path: Path) -> None:
+def test_a_limit_of_current_windows_is_explained(tmp_path: Path) -> None:
     lab = begin(tmp_path, system=TODAY)
     sessions = [opened(lab, WinrmSession) for _each in range(31)]
     for session in sessions[:-1]:

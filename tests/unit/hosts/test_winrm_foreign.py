@@ -49,7 +49,7 @@ def taken(own: dict[str, Any] | None = None, **theirs: Any) -> dict[str, Any]:
         ({"transport": "", "scheme": None, "kinit_args": []}, {}),
     ],
 )
-def test_what_means_the_same_is_taken_over(theirs: dict[str, Any], means: dict[str, Any]) -> None:
+def test_equivalent_options_are_accepted(theirs: dict[str, Any], means: dict[str, Any]) -> None:
     assert taken(**theirs) == means
 
 
@@ -67,7 +67,7 @@ def test_what_means_the_same_is_taken_over(theirs: dict[str, Any], means: dict[s
         ({"server_cert_validaton": "ignore"}, "server_cert_validaton", "write ansible_winrm_server_cert_validation"),
     ],
 )
-def test_what_does_not_is_refused_by_its_name(theirs: dict[str, Any], name: str, words: str) -> None:
+def test_unsupported_options_are_refused_by_name(theirs: dict[str, Any], name: str, words: str) -> None:
     with pytest.raises(Refused) as refused:
         taken(**theirs)
     assert f"{PREFIX}{name} is not supported" in refused.value.message and words in refused.value.remedy

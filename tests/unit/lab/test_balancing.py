@@ -80,7 +80,7 @@ def test_a_suspended_member_takes_no_command_but_resume() -> None:
     assert world.balancing.start(one)
 
 
-def test_those_that_stay_agree_anew_and_serve_meanwhile() -> None:
+def test_remaining_members_converge_and_stay_in_service() -> None:
     world = two()
     one, other = member(world, "fe1"), member(world, "fe2")
     world.balancing.stop(one)
@@ -180,7 +180,7 @@ def test_versions_mixed_by_the_run_are_a_violation_and_those_found_are_none() ->
     assert len(rules(mixed)) == 1  # in between the set had a single version, so the run has caused this mix
 
 
-def test_what_nothing_takes_out_is_not_judged() -> None:
+def test_hosts_without_a_load_balancer_break_no_rule() -> None:
     world = two(balancer="none")
     install(world, "fe1")
     assert rules(world) == []

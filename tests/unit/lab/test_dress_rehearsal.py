@@ -28,7 +28,7 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, writ
         ("socket.gethostbyname", ("dc1.contoso.example",)),
     ],
 )
-def test_nobody_is_looked_up_or_spoken_to_outside(event: str, details: tuple[Any, ...]) -> None:
+def test_a_rehearsal_cannot_reach_outside_the_machine(event: str, details: tuple[Any, ...]) -> None:
     """The test raises only audit events; it opens no socket."""
     with pytest.raises(OSError, match="cannot connect outside this machine"):
         watch(event, details)
@@ -49,7 +49,7 @@ def test_an_estate_cannot_lead_a_run_to_a_server(tmp_path: Path, setting: str) -
             load_estate(write(tmp_path, "estate.yml", settings))
 
 
-def test_mishaps_can_strike_and_follow_from_their_seed(tmp_path: Path) -> None:
+def test_injected_faults_are_possible_and_determined_by_the_seed(tmp_path: Path) -> None:
     estate = load_estate(ESTATES / "mixed.yml")
     found = draw(estate, 12, 7)
     assert found == draw(estate, 12, 7) != draw(estate, 12, 8)
@@ -58,7 +58,7 @@ def test_mishaps_can_strike_and_follow_from_their_seed(tmp_path: Path) -> None:
     assert load_faults(write(tmp_path, "faults.yml", found), estate) == found
 
 
-def test_who_is_not_back_is_told_and_whose_users_have_no_mail() -> None:
+def test_unrecovered_servers_and_users_without_mail_are_reported() -> None:
     up = {"up": True, "services_down": [], "components": {}, "databases_down": []}
     dag = {"databases": {"DB1": "ex1", "DB2": "ex2"}, "paused": [], "core_owner": "ex1"}
     before = {

@@ -121,7 +121,7 @@ def test_the_format_as_it_is_documented(tmp_path: Path) -> None:
     assert estate["clusters"]["mail"]["virtual_servers"]["EVS1"]["service_pack"] == 1
 
 
-def test_todays_exchange(tmp_path: Path) -> None:
+def test_exchange_2013_and_later_get_matching_defaults(tmp_path: Path) -> None:
     """Exchange 2013 and later get fitting builds, Windows versions and roles by default, but no updates."""
     estate = load(
         tmp_path,
@@ -445,9 +445,7 @@ def test_a_file_that_is_not_there_or_no_text(tmp_path: Path) -> None:
         max_leaves=8,
     )
 )
-def test_whatever_is_written_gives_an_estate_or_messages(
-    tmp_path_factory: pytest.TempPathFactory, content: Any
-) -> None:
+def test_any_input_gives_an_estate_or_error_messages(tmp_path_factory: pytest.TempPathFactory, content: Any) -> None:
     """The loader never fails with another exception, whatever the file contains."""
     path = tmp_path_factory.mktemp("estate") / "any.yml"
     path.write_text(json.dumps(content), encoding="utf-8")
@@ -558,5 +556,5 @@ def test_a_file_is_read_as_people_and_editors_write_it(tmp_path: Path, saved: by
         ("```yaml\nhosts: {a: }\n```\n", "my.yml:1: .*Markdown"),
     ],
 )
-def test_what_people_type_and_yaml_takes_for_something_else(tmp_path: Path, text: str, said: str) -> None:
+def test_values_that_yaml_misreads_are_handled(tmp_path: Path, text: str, said: str) -> None:
     assert any(re.match(said, line) for line in mistakes(tmp_path, text))

@@ -69,7 +69,7 @@ def read(folder: Path, estate: str, row: str) -> list[dict[str, Any]]:
         (OLD, "cluster: fives, on: upgrade OLD1, do: error, code: 5", "Exchange 5.5 is never upgraded"),
     ],
 )
-def test_it_is_refused(tmp_path: Path, estate: str, row: str, said: str) -> None:
+def test_an_impossible_fault_is_refused(tmp_path: Path, estate: str, row: str, said: str) -> None:
     with pytest.raises(EstateError) as caught:
         read(tmp_path, estate, f"- {{{row}}}\n")
     assert len(caught.value.problems) == 1
@@ -87,7 +87,7 @@ def test_it_is_refused(tmp_path: Path, estate: str, row: str, said: str) -> None
         (OLD, ["cluster: mail, on: upgrade EVS1, do: error, code: 5", "host: n1, on: start_cluster_service, do: fail"]),
     ],
 )
-def test_it_is_taken(tmp_path: Path, estate: str, rows: list[str]) -> None:
+def test_a_possible_fault_is_accepted(tmp_path: Path, estate: str, rows: list[str]) -> None:
     assert len(read(tmp_path, estate, "".join(f"- {{{row}}}\n" for row in rows))) == len(rows)
 
 

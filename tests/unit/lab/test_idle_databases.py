@@ -33,7 +33,7 @@ def states(shell: Shell) -> dict[str, str]:
     return {row["Name"]: row["Status"].text for row in rows}
 
 
-def test_they_are_shown_like_others(shell: Shell) -> None:
+def test_idle_databases_are_listed_like_other_databases(shell: Shell) -> None:
     rows = {row["Name"]: row for row in shell("Get-MailboxDatabase", Status=True)}
     assert {name: (row["Mounted"], row["Recovery"]) for name, row in rows.items()} == {
         "DB01": (True, False),
@@ -78,7 +78,7 @@ def test_a_switchover_takes_it_along_as_it_is(shell: Shell) -> None:
     assert not [what for what in said if "OLD02" in what]
 
 
-def test_nobody_misses_them(shell: Shell) -> None:
+def test_idle_databases_cause_no_downtime(shell: Shell) -> None:
     shell.world.hosts["ex1"].shutdown()
     shell.passes(1800)
     report = shell.world.referee.report()
@@ -86,7 +86,7 @@ def test_nobody_misses_them(shell: Shell) -> None:
     assert not [each for each in report["violations"] if each["rule"] in (12, 14)]
 
 
-def test_whoever_mounts_one_lifts_what_somebody_else_has_set(shell: Shell) -> None:
+def test_mounting_an_idle_database_is_a_violation(shell: Shell) -> None:
     def mount(database: Database) -> None:
         database.dismounted, database.mounted = False, True
 
@@ -103,7 +103,9 @@ def test_whoever_mounts_one_lifts_what_somebody_else_has_set(shell: Shell) -> No
         ({}, {"R1": {"recovery": True, "copies": ["ex1", "ex2"]}}, "2 copies of a recovery database"),
     ],
 )
-def test_what_exchange_does_not_allow(databases: dict[str, Any], dag: dict[str, Any], said: str) -> None:
+def test_a_configuration_that_exchange_forbids_is_refused(
+    databases: dict[str, Any], dag: dict[str, Any], said: str
+) -> None:
     hosts = {name: {"product": "2019"} for name in ("ex1", "ex2")}
     group = {"members": ["ex1", "ex2"], "databases": dag}
     with pytest.raises(AssertionError, match=said):

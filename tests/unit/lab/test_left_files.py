@@ -50,7 +50,7 @@ def test_texts_folders_and_links() -> None:
     assert not host.is_administrator("CONTOSO\\scanner")
 
 
-def test_what_windows_has_can_belong_to_somebody_else() -> None:
+def test_a_windows_folder_can_have_another_owner() -> None:
     host = host_with({"C:\\Windows\\Temp": {"owner": "scanner"}, "C:\\Windows": None})
     assert owner(host, "C:\\Windows\\Temp") == "CONTOSO\\scanner"
     assert owner(host, "C:\\Windows") == "NT SERVICE\\TrustedInstaller"
@@ -63,6 +63,6 @@ def test_a_server_in_no_domain_has_an_account_of_its_own() -> None:
     assert owner(host, "C:\\mailops") == "EX1\\scanner"
 
 
-def test_nothing_else_in_the_estate_changes() -> None:
+def test_leftover_files_do_not_affect_the_random_sequence() -> None:
     plain, other = host_with({}), host_with({"C:\\mailops": {"owner": "scanner"}})
     assert plain.world.random.random() == other.world.random.random()

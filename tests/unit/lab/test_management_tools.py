@@ -35,7 +35,7 @@ def roles(host: Host) -> set[str]:
     return {name for name in host.registry.keys(V15) if name != "Setup"}
 
 
-def test_it_is_no_server() -> None:
+def test_a_management_tools_computer_has_no_exchange_services() -> None:
     world = site()
     computer, server = world.hosts["adm1"], world.hosts["ex1"]
     assert roles(computer) == {"AdminTools"}
@@ -71,12 +71,12 @@ def test_a_fault_breaks_its_setup_off() -> None:
 
 
 @pytest.mark.parametrize("key", ["internet_facing", "move_now"])
-def test_it_serves_nobody(key: str) -> None:
+def test_management_tools_are_not_accepted_as_a_server_role(key: str) -> None:
     with pytest.raises(AssertionError, match="which is not a server role"):
         site(**{key: True})
 
 
-def test_nobody_misses_a_backup_of_it() -> None:
+def test_a_management_tools_computer_needs_no_backup() -> None:
     """A missing backup is reported for a server, but not for a computer with the management tools."""
     hosts = {"ex1": {"product": "2019"}, "adm1": {"product": "2019", "role": "tools"}}
     world = make_world(estate(hosts=hosts, backups={"system_state": None}))

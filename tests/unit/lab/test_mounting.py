@@ -48,7 +48,7 @@ def down(shell: Shell, host: str) -> Any:
     return shell.world.referee.report()["final"][host]["databases_down"]
 
 
-def test_it_stays_dismounted_until_somebody_mounts_it() -> None:
+def test_a_database_stays_dismounted_until_it_is_mounted() -> None:
     shell = single()
     # The fault does not apply here, because the installer starts the store before the restart.
     for change in (shell.world.hosts["v1"].stop_service, shell.world.hosts["v1"].start_service):

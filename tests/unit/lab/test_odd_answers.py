@@ -84,7 +84,7 @@ def test_a_property_about_one_server(do: str | None, more: dict[str, Any], found
     assert all(isinstance(queue["MessageCount"], int) for queue in ask(shell, "Get-Queue", Server="EX2"))
 
 
-def test_of_several_servers_one_is_told_oddly() -> None:
+def test_an_odd_answer_affects_one_of_several_servers() -> None:
     shell = shell_with(on="answer Get-MailboxServer DatabaseCopyAutoActivationPolicy", do="other", times=9)
     told = {each["Name"]: each["DatabaseCopyAutoActivationPolicy"] for each in ask(shell, "Get-MailboxServer")}
     assert (told["EX2"], told["EX1"].text) == (7, "Unrestricted")
@@ -93,7 +93,7 @@ def test_of_several_servers_one_is_told_oddly() -> None:
     assert [each["MailboxServer"] for each in told] == ["EX1"]
 
 
-def test_what_is_about_no_server_is_about_each() -> None:
+def test_an_odd_answer_without_a_host_applies_to_all() -> None:
     shell = shell_with(on="answer Get-DatabaseAvailabilityGroup Servers", do="null")
     assert [each["Servers"] for each in ask(shell, "Get-DatabaseAvailabilityGroup")] == [None]
 
@@ -109,7 +109,7 @@ def test_refused_like_a_cmdlet_that_does_not_exist() -> None:
     assert states == {"ex1": "Draining", "ex2": "Active", "ex3": "Active"}
 
 
-def test_a_foreign_client_is_told_so() -> None:
+def test_a_third_party_client_gets_the_odd_answer() -> None:
     """A refusal is a response like any other over the network, and the shell stays open."""
     written = estate(hosts={"ex1": {"product": "2019"}})
     faults = [{"host": "ex1", "on": "answer Get-Queue", "do": "refused"}]
@@ -159,7 +159,7 @@ hosts: {ex1: {product: "2019"}, fe1: {product: "2003"}}
         ("on: answer Get-Queue, do: missing, after: noon", "expected one of out, install, restart"),
     ],
 )
-def test_one_that_can_never_be_given_is_a_mistake(tmp_path: Path, row: str, said: str) -> None:
+def test_an_impossible_odd_answer_is_refused(tmp_path: Path, row: str, said: str) -> None:
     with pytest.raises(EstateError) as caught:
         read(tmp_path, f"host: ex1, {row}")
     assert len(caught.value.problems) == 1
@@ -182,7 +182,7 @@ def test_no_cmdlet_tells_of_an_older_server(tmp_path: Path) -> None:
         "host: ex1, on: answer Mount-Database, do: refused",
     ],
 )
-def test_one_that_can(tmp_path: Path, row: str) -> None:
+def test_a_possible_odd_answer_is_accepted(tmp_path: Path, row: str) -> None:
     assert len(read(tmp_path, row)) == 1
 
 

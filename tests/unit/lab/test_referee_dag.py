@@ -116,7 +116,7 @@ class Site:
         return dict(self.world.referee.report()["final"]["DAG1"])
 
 
-def test_a_turn_as_it_should_be() -> None:
+def test_a_correct_update_of_a_member_breaks_no_rule() -> None:
     site = Site(moves_home_every=None)
     cluster = site.world.failover["DAG1"]
     site.move("DB01", "EX2")
@@ -219,7 +219,7 @@ def test_a_database_that_stays_away(monkeypatch: pytest.MonkeyPatch) -> None:
     assert site.said(13) == ["13 ex2: DB01 is still unavailable"]
 
 
-def test_what_is_left_behind() -> None:
+def test_leftover_maintenance_settings_are_a_violation() -> None:
     site = Site()
     site.call(lambda: setattr(site.server("EX1"), "activation_policy", "Blocked"))
     site.call(lambda: site.server("EX1").ask("HubTransport", "Maintenance", "Draining"))
@@ -240,7 +240,7 @@ def test_what_is_left_behind() -> None:
 @pytest.mark.parametrize(
     ("build", "said"), [("15.2.1748.24", []), ("15.2.1748.55", ["14 DAG1: DB03 was moved to EX1 and left there"])]
 )
-def test_a_database_that_is_not_brought_home(build: str, said: list[str]) -> None:
+def test_a_database_that_does_not_fail_back_is_a_violation(build: str, said: list[str]) -> None:
     """A moved database must be back once all members have the update.
 
     Before, a resumed roll may still need it elsewhere.
@@ -250,7 +250,7 @@ def test_a_database_that_is_not_brought_home(build: str, said: list[str]) -> Non
     assert site.said() == said
 
 
-def test_what_is_left_on_a_server_that_is_down() -> None:
+def test_leftovers_on_a_server_count_only_after_it_is_up_again() -> None:
     """A server that does not come back from its restart cannot be returned to service."""
     site = Site()
     site.hold("EX2")
@@ -262,7 +262,7 @@ def test_what_is_left_on_a_server_that_is_down() -> None:
     assert len(site.said(14)) == 5
 
 
-def test_what_others_had_set() -> None:
+def test_lifting_a_state_set_by_others_is_a_violation() -> None:
     """The run must not lift such a state even for a while."""
     found = {
         "ex1": {"activation_policy": "Blocked", "components": {"ImapProxy": {"Sidelined": "Inactive"}}},

@@ -67,7 +67,9 @@ def judged(leaving: str, at_once: int | str = 1, outer: str = "", dead: str = ""
         ("milan turin", "most", {"outer": "milan turin"}, ["the internet-facing sites"]),
     ],
 )
-def test_who_may_be_away_together(leaving: str, at_once: int | str, more: dict[str, Any], wrong: list[str]) -> None:
+def test_the_referee_checks_which_servers_may_be_down_together(
+    leaving: str, at_once: int | str, more: dict[str, Any], wrong: list[str]
+) -> None:
     found = judged(leaving, at_once, **more)
     assert len(found) == len(wrong) and all(text in said for text, said in zip(wrong, found, strict=True)), found
 

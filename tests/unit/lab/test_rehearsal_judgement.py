@@ -26,7 +26,7 @@ def said(world: World, out: Path) -> list[tuple[int, str, str]]:
     return [(found.rule, found.host, found.what) for found in find_secrets(world, out)]
 
 
-def test_nothing_to_find(world: World, tmp_path: Path) -> None:
+def test_a_clean_run_has_no_findings(world: World, tmp_path: Path) -> None:
     secret = world.accounts["contoso\\exsetup"].password
     world.end_call(world.begin_call("n1", "winrm", f"schtasks /create /rp {secret} /tn x"), 0, True)
     (tmp_path / "record.json").write_text('{"outcome": "done"}')

@@ -53,7 +53,7 @@ def test_other_folders_are_others(other: str) -> None:
     assert book({"program": f'dir "{BESIDE}"'}).program("ex1", f'dir "{other}"') is None
 
 
-def test_nothing_is_left_of_an_earlier_release() -> None:
+def test_a_replay_reports_no_files_of_an_earlier_release() -> None:
     found = book({"program": READ.format(BESIDE), "output": ["{}"]})
     line = 'echo Mabcabcabcabcroot%SystemRoot%& (if exist "C:\\mailops\\" echo Mabcabcabcableft)'
     assert replay_console.run(found, "ex1", line)[:2] == (0, "Mabcabcabcabcroot%SystemRoot%\n")
@@ -82,7 +82,7 @@ def test_the_runs_own_folder_is_there_where_its_rights_were_asked() -> None:
         (r'reg query "HKCU\Software\Microsoft\Command Processor"', (1, "", "")),
     ],
 )
-def test_what_only_later_releases_ask_for_is_not_there_and_told(line: str, expected: tuple[int, str, str]) -> None:
+def test_data_that_only_later_releases_query_is_absent_and_reported(line: str, expected: tuple[int, str, str]) -> None:
     found = book()
     assert replay_console.run(found, "ex1", line)[:3] == expected
     assert list(found.unanswered) == [f"ex1: {line}"]

@@ -52,7 +52,7 @@ def test_a_restart_leaves_all_services_as_they_were_but_for_those_of_a_user() ->
     assert (now, told(estate)) == (renamed, [])
 
 
-def test_what_starts_late_comes_after_the_others() -> None:
+def test_delayed_services_start_after_the_others() -> None:
     host = world().hosts["ex1"]
     host.crash()
     wait(host.world, lambda: host.service_running("MSExchangeTransport"))
@@ -96,7 +96,7 @@ def test_the_referee_names_whatever_is_set_otherwise() -> None:
     ]
 
 
-def test_what_takes_no_order_to_stop_says_so() -> None:
+def test_a_service_that_cannot_be_stopped_returns_error_1052() -> None:
     host = world().hosts["ex1"]
     with pytest.raises(Win32Error) as caught:
         host.stop_service("rpcss", dependents=True)

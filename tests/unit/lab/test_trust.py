@@ -66,7 +66,7 @@ def test_a_folder_that_lets_others_in_is_full_of_their_files() -> None:
     assert rf"{PLACE}\x\run.cmd is run, and every user of the server can write into {PLACE}" in broken(made)
 
 
-def test_what_users_can_read_is_told_at_the_end() -> None:
+def test_files_that_users_can_read_are_reported_at_the_end() -> None:
     made, host = world()
     put(host, rf"{PLACE}\configuration\web.config", "a key")
     assert broken(made) == [rf"every user of the server can read {PLACE}\configuration\web.config"]

@@ -84,7 +84,7 @@ def test_an_estate_says_how_it_is() -> None:
 
 @pytest.mark.rehearsals(2)
 @pytest.mark.parametrize("kind", weather._OF_WINRM)
-def test_nothing_is_told_otherwise(lab: Lab, monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
+def test_weather_does_not_change_the_facts(lab: Lab, monkeypatch: pytest.MonkeyPatch, kind: str) -> None:
     lab.world.weather = None
     calm = look(lab)
     monkeypatch.setattr(
@@ -112,7 +112,7 @@ def test_a_client_without_the_cookie_finds_no_shell(lab: Lab, monkeypatch: pytes
     assert "session affinity" in lost.value.remedy
 
 
-def test_a_cookie_for_https_alone_is_told(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_cookie_for_https_only_is_reported(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     """The client does not return the cookie over http, as the specification of cookies demands."""
     never = dict.fromkeys(weather._BETWEEN, (10**6, 10**6))
     monkeypatch.setattr(weather, "_BETWEEN", {**never, weather.BOUND: (0, 0)})

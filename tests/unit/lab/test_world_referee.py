@@ -440,7 +440,7 @@ def test_rule_9_an_installer_elsewhere_after_a_failure_is_known(fault: dict[str,
     assert (9, "n2") in rules(world)
 
 
-def test_rule_9_the_same_host_may_be_tried_again_and_a_new_run_begins_anew() -> None:
+def test_rule_9_allows_a_retry_on_the_same_host_and_resets_for_a_new_run() -> None:
     world = failed({"do": "exit", "code": 1603})
     known(world, "mbx1")
     world.clock.sleep(60)

@@ -33,7 +33,7 @@ def headings(page: Path) -> set[str]:
 
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
-def test_what_a_page_names_is_there(page: Path) -> None:
+def test_everything_that_a_page_refers_to_exists(page: Path) -> None:
     text = page.read_text(encoding="utf-8")
     lost = []
     for link in re.findall(r"\]\(\s*([^)\s]+)\s*\)", text):

@@ -59,7 +59,7 @@ def test_the_files_are_those_that_the_inventory_needs(files: dict[str, str]) -> 
     assert asked == set(re.findall(r"^(\w+):", files["group_vars/all/vault.yml"], re.MULTILINE))
 
 
-def test_its_inventory_is_right_as_it_stands(files: dict[str, str], folder: Path) -> None:
+def test_the_readme_inventory_is_valid_as_written(files: dict[str, str], folder: Path) -> None:
     result = run(folder, files["inventory.yml"])
     assert result["msg"] == "The settings are valid."
 

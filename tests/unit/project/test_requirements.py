@@ -57,7 +57,7 @@ def functions(path: str) -> frozenset[str]:
 
 
 @pytest.mark.parametrize(("page", "numbers"), PAGES.items())
-def test_every_requirement_stands_there_once(page: str, numbers: dict[str, int]) -> None:
+def test_every_requirement_is_listed_once(page: str, numbers: dict[str, int]) -> None:
     ids = [f"{part}{number}" for part, most in numbers.items() for number in range(1, most + 1)]
     assert sorted(row.id for row in read_rows(page)) == sorted(ids)
 
@@ -75,7 +75,7 @@ def test_a_row_is_complete_and_names_what_there_is(row: Row) -> None:
         assert paths(row.code) and paths(row.test)
 
 
-def test_what_is_not_there_yet_stands_in_the_readme() -> None:
+def test_unmet_requirements_are_listed_in_the_readme() -> None:
     text = (ROOT / "README.md").read_text(encoding="utf-8")
     found = re.search(r"^## What is not there yet\n(.*?)^## ", text, re.MULTILINE | re.DOTALL)
     assert found

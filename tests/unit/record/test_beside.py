@@ -29,7 +29,7 @@ def test_when_each_is_done_and_what_is_to_be_seen_to() -> None:
     assert "Pause them on" in made["plan.md"]
 
 
-def test_where_nothing_is_done_there_is_nothing_to_see_to() -> None:
+def test_a_run_without_changes_has_no_follow_up_tasks() -> None:
     world = DagWorld()
     world.dag("DAG1", plain(2, {"DB01": "12"}), updated=2)
     plan = world.plan(copies_left=0)

@@ -70,11 +70,11 @@ def test_a_database_is_away_while_it_moves(plan: dict[str, Any]) -> None:
     assert seconds(found["DAG1/Archive"]["outages"]) == [plan["databases"]["DAG1/Archive"]["seconds"]]
 
 
-def test_one_that_does_not_move_stays_mounted(plan: dict[str, Any]) -> None:
+def test_a_database_whose_switchover_fails_has_no_outage(plan: dict[str, Any]) -> None:
     assert recorded(plan, fails="DB01")["databases"]["DAG1/DB01"] == {"outages": [], "moves": 0}
 
 
-def test_nothing_is_away_in_check_mode(plan: dict[str, Any]) -> None:
+def test_check_mode_records_no_outages(plan: dict[str, Any]) -> None:
     record = recorded(plan, check_mode=True)
     assert not any(each["outages"] for each in record["databases"].values())
     assert "  6 switchovers planned: DAG1/DB01, DAG1/DB02, DAG1/DB03" in summary(record, "here")

@@ -45,7 +45,7 @@ def disk(monkeypatch: pytest.MonkeyPatch) -> Disk:
     return Disk(monkeypatch)
 
 
-def test_it_is_made_with_the_folders_above_it(tmp_path: Path) -> None:
+def test_the_folder_is_created_with_its_parents(tmp_path: Path) -> None:
     folder = RecordFolder(str(tmp_path / "a" / "b"))
     folder.write(FILES)
     assert (folder.complete, folder.describe_location()) == (True, str(tmp_path / "a" / "b" / "record.html"))
@@ -155,7 +155,7 @@ def one(run_id: str, **more: Any) -> dict[str, str]:
     }
 
 
-def test_the_record_of_the_night_keeps_its_name(tmp_path: Path) -> None:
+def test_the_record_of_a_run_keeps_its_name(tmp_path: Path) -> None:
     """Checks of the gates come before it, a read-only start belongs to it, and a verification follows."""
     RecordFolder(str(tmp_path)).write(one("preflight", changed=False), changed=False)
     assert written(tmp_path) == {"record.json": "preflight"}
@@ -190,7 +190,9 @@ def test_runs_side_by_side_have_a_record_each(tmp_path: Path) -> None:
     assert {folder.describe_location() for folder in runs.values()} == set(map(str, tmp_path.glob("*.html")))
 
 
-def test_no_home_and_no_working_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_record_is_written_without_a_home_or_working_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     def gone() -> str:
         raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT))
 
@@ -201,7 +203,7 @@ def test_no_home_and_no_working_folder(tmp_path: Path, monkeypatch: pytest.Monke
     assert folder.complete
 
 
-def test_who_keeps_the_folder_locked_stops_no_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_locked_folder_does_not_stop_a_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pauses = list[float]()
     monkeypatch.setattr(module, "PATIENCE", 0.1)
     monkeypatch.setattr(time, "sleep", pauses.append)

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_comma
         ("preflight plan", ""),
     ],
 )
-def test_what_follows(typed: str, follows: str) -> None:
+def test_the_next_command_follows_from_the_typed_command(typed: str, follows: str) -> None:
     assert next_command(line(typed)) == (shlex.join(line(follows)) if follows else "")
 
 

@@ -48,7 +48,7 @@ def rows(today: str = "2026-10-20", known: dict[str, Any] | None = None) -> dict
     return {row["host"]: row for row in found}
 
 
-def test_what_each_server_lacks() -> None:
+def test_missing_updates_are_listed_per_server() -> None:
     found = rows()
     assert {name: row["state"] for name, row in found.items()} == {
         "away": "unknown",
@@ -70,7 +70,7 @@ def test_the_newest_of_a_product_wants_no_newer_one(build: str) -> None:
     assert (row["state"], row["remarks"]) == ("current", [])
 
 
-def test_what_an_update_has_left_behind() -> None:
+def test_disabled_services_and_pending_restarts_are_reported() -> None:
     disabled, restart = rows()["ex3"]["remarks"]
     assert "MSExchangeIS" in disabled
     assert "restart" in restart
@@ -98,7 +98,7 @@ def test_the_table_begins_with_what_wants_a_person() -> None:
     assert lines[-1] == ("2 of 6 servers up to date, 2 behind, 2 could not be read, 2 in need of attention.")
 
 
-def test_what_several_servers_lack_is_to_be_got_once() -> None:
+def test_an_update_missing_on_several_servers_is_listed_once_for_download() -> None:
     hosts = {name: HOSTS["ex1"] for name in ("ex1", "ex9")}
     lines = table(patch_rows(hosts, hosts, catalogue.load(), "2026-10-20"), 80)
     (to_get,) = (line for line in lines if "Download from Microsoft" in line)
@@ -155,7 +155,7 @@ def test_a_folder_that_cannot_be_written_to_is_named(tmp_path: Path) -> None:
     assert "cannot be written" in found["msg"]
 
 
-def test_what_is_lacking_is_said_as_one_looks_for_it() -> None:
+def test_a_missing_update_is_listed_by_its_searchable_name() -> None:
     """The text has name, article and file, or says that there are no more updates."""
     hosts = {
         "new": server("se", "15.2.2562.56", cumulative_update="RTM"),

@@ -57,7 +57,7 @@ def names(folder: Path) -> list[str]:
     return sorted(path.name.split("-")[0].split(".")[0] + path.suffix for path in folder.iterdir())
 
 
-def test_who_approves_reads_what_happens_when_and_what_nobody_has_proved() -> None:
+def test_the_plan_shows_the_approver_the_schedule_and_unverified_items() -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     schedule = make_schedule(plan, {})
     signed = [{"who": "A. Rossi", "when": "2026-11-20", "what": "Read them."}]
@@ -100,7 +100,7 @@ def test_no_answer_of_a_survey_adds_a_line_for_the_approver() -> None:
     assert lines and all(line.isprintable() for line in lines)
 
 
-def test_it_says_who_made_it_and_what_the_gates_said(tmp_path: Path, write: Any) -> None:
+def test_the_plan_names_its_author_and_the_preflight_results(tmp_path: Path, write: Any) -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     write(plan, gates=[gate("n1"), gate("n2", "failed", overridden="the driver is known", observed="slow")])
     made = json.loads((tmp_path / "plan.json").read_text())
@@ -130,7 +130,7 @@ def test_the_plan_has_the_verdict_of_the_preflight_run_before_it(
     assert ["not run yet" in page, "not checked yet" in page] == [not found, not found]
 
 
-def test_an_approved_plan_is_not_written_anew(tmp_path: Path, write: Any) -> None:
+def test_an_approved_plan_is_not_rewritten(tmp_path: Path, write: Any) -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     write(plan)
     before = {path.name: path.read_bytes() for path in tmp_path.iterdir()}
@@ -203,7 +203,7 @@ def test_the_verdict_in_words() -> None:
 
 
 @pytest.mark.parametrize(("owner", "named", "warned"), [(54321, "", True), (0, "", False), (54321, "here", False)])
-def test_a_folder_of_somebody_else_that_nobody_has_named_is_told(
+def test_a_default_folder_owned_by_another_user_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, owner: int, named: str, warned: bool
 ) -> None:
     stat = Path.stat
@@ -244,7 +244,7 @@ def test_a_plan_that_was_read_a_moment_ago_is_one_line(tmp_path: Path, write: An
     assert said() == ""
 
 
-def test_it_was_shown_when_it_was_shown_as_a_whole(tmp_path: Path, write: Any) -> None:
+def test_the_plan_time_changes_only_when_the_whole_plan_is_shown(tmp_path: Path, write: Any) -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     write(plan)
     file = tmp_path / "plan.json"

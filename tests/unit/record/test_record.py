@@ -91,7 +91,7 @@ def test_no_backup_is_due_after_a_hotfix() -> None:
     assert "  KB912442 installed: n1, n2" in summary(found, "x")
 
 
-def test_what_test_messages_have_shown() -> None:
+def test_the_record_shows_the_results_of_test_messages() -> None:
     """Only the last message counts, and a mere query is no message. Without a reason, no server is listed."""
     record = rolled(two_nodes())
     row = {"server": "mail/EVS1", "address": "192.0.2.9", "result": "closed", "why": "it answers 550", "waiting": None}
@@ -292,7 +292,7 @@ def test_a_run_that_ends_early_says_which_step_is_missing() -> None:
     assert "resumes where it stopped" in found["problems"][0]["remedy"]
 
 
-def test_the_same_plan_told_twice_is_one_plan() -> None:
+def test_the_same_plan_reported_twice_is_one_plan() -> None:
     record = rolled(two_nodes())
     record.plan_made(make_plan(two_nodes().estate(), [SP2], {}))
     assert ended(record)["outcome"] == "done"
@@ -307,7 +307,7 @@ def test_a_step_that_failed_is_not_taken() -> None:
     assert found["steps"][-1]["msg"] == "denied"
 
 
-def test_problems_are_told_once() -> None:
+def test_problems_are_reported_once() -> None:
     record = rolled(two_nodes(), steps=0)
     record.task_failed("n1", "It broke.")
     record.task_failed("n1", "The update of n1 failed: It broke.")
@@ -331,7 +331,7 @@ def test_the_rule_that_holds_a_server_is_named() -> None:
     assert "quorum: EX2" in " ".join(failure_lines("ex2", "Leave", {"msg": "EX2 must stay.", "rule": "quorum"}))
 
 
-def test_what_several_need_is_said_once_below_them() -> None:
+def test_a_shared_remedy_is_printed_once_below_its_problems() -> None:
     problems = [{"host": f"ex{number}", "what": "It is silent.", "remedy": "Look."} for number in (1, 2)]
     said = {"msg": "No plan: 3 problems. The first: ex1: It is silent.", "problems": [*problems, {"what": "No disk."}]}
     assert failure_lines("", "Make the plan", said) == [
@@ -528,7 +528,7 @@ def test_the_version_at_the_end_is_said_as_the_article_says_it() -> None:
     assert f"  {levels[1][2]}: mbx1" in summary(record.to_dict(), "x")
 
 
-def test_the_summary_names_the_version_of_virtual_servers_and_who_went_home() -> None:
+def test_the_summary_names_virtual_server_versions_and_failbacks() -> None:
     """It is the version in the directory, which KB 328839 says to check for each virtual server."""
     record = rolled(two_nodes(), steps=0)
     shown = "Version 6.5 (build 7638.2: Service Pack 2)"

@@ -62,7 +62,7 @@ def test_each_service_pack_is_named_with_its_own_servers() -> None:
     assert "Service Pack 4" not in rollback_words([old, SP2], {SP2["id"]: {"mbx1"}})[0]
 
 
-def test_nothing_is_said_without_updates() -> None:
+def test_there_is_no_rollback_text_without_updates() -> None:
     assert rollback_words([]) == []
 
 
@@ -121,7 +121,7 @@ def test_every_updated_server_has_a_backup_due() -> None:
     assert all("full backup due" in text and SP2["title"] in text for text in found)
 
 
-def test_what_is_due_of_several_servers_is_said_once() -> None:
+def test_a_follow_up_task_of_several_servers_is_listed_once() -> None:
     backup = "full backup due of all Exchange databases. It was installed: backups are old."
     due = [
         f"mbx1: {backup}",

@@ -39,7 +39,7 @@ def taken(record: Record, word: str, host: str) -> dict[str, Any]:
     return next(step for step in record.to_dict()["steps"] if (step["step"], step["host"]) == (word, host))
 
 
-def test_nobody_of_a_set_serves_from_the_last_that_leaves_to_the_first_that_joins() -> None:
+def test_a_pool_is_down_from_the_last_member_leaving_to_the_first_joining() -> None:
     world = with_set(two_nodes(), "in", "in")
     world.server("mbx1")
     plan = make_plan(world.estate(), [SP2], {})
@@ -124,7 +124,7 @@ def test_another_plan_in_the_same_run_keeps_what_was_seen() -> None:
     assert record.to_dict()["sets"] == before
 
 
-def test_what_comes_next_is_said_as_it_begins() -> None:
+def test_the_next_outage_is_announced_when_it_begins() -> None:
     world = with_set(two_nodes(), "in", "in")
     plan = make_plan(world.estate(), [SP2], {})
     schedule = make_schedule(plan, {})

@@ -35,7 +35,7 @@ def told(answers: dict[str, Any], hosts: list[str], sets: dict[str, list[str]] |
     return standing_lines(found.to_dict(hosts, servers, sets or {}, ["n1", "n2"]))
 
 
-def test_nobody_was_asked() -> None:
+def test_there_is_no_status_if_no_server_was_queried() -> None:
     assert Standing().to_dict(["n1"], ["c/EVS1"], {}) is None
     assert standing_lines(None) == []
 
@@ -113,7 +113,7 @@ def test_terminal_page_and_record_have_it() -> None:
     assert "NO MAIL: c/EVS1." in render(found)
 
 
-def test_what_was_put_back_stands_among_the_steps() -> None:
+def test_recovery_steps_are_listed_among_the_steps() -> None:
     record = Record(AT)
     step = {"step": "bring_online", "host": "n2", "cluster": "c", "object": "EVS1", "phase": "put_back"}
     record.step_done("n2", {"step": step, "changed": True, "after": {"state": "online", "owner": "N1"}}, AT)
@@ -133,7 +133,7 @@ def test_a_database_with_one_copy_left_is_served() -> None:
     assert first.endswith("DOWN TO ONE HEALTHY COPY: DB01. Mail is available."), first
 
 
-def test_what_was_not_told_hides_nothing_of_what_was() -> None:
+def test_a_failed_query_does_not_hide_the_known_status() -> None:
     """It is the only server, and its installer has stopped Exchange, so the cmdlets do not respond."""
     said = told({"ex1": single("stopped", problem="Exchange could not be queried: no answer.")}, ["ex1"])
     assert said[0].endswith(": NO MAIL: ex1."), said
@@ -141,7 +141,7 @@ def test_what_was_not_told_hides_nothing_of_what_was() -> None:
 
 
 @pytest.mark.parametrize(("exchange", "first"), [("running", ""), ("stopped", ", once its services run")])
-def test_what_ends_the_maintenance_by_hand_starts_no_services(exchange: str, first: str) -> None:
+def test_manual_commands_to_end_maintenance_mode_start_no_services(exchange: str, first: str) -> None:
     out = {"service": "out", "by_hand": ["Set-ServerComponentState EX1"]}
     said = told({"ex1": single(exchange, today=out)}, ["ex1"])
     assert f"To return ex1 to service manually{first}: Set-ServerComponentState EX1" in said

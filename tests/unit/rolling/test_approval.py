@@ -103,7 +103,7 @@ def another_server(world: World) -> None:
 @pytest.mark.parametrize(
     ("change", "named"), [(group_moved, "EVS-east"), (home_changed, "EVS-west"), (another_server, "mbx3")]
 )
-def test_whatever_was_approved_and_is_different_now(change: Callable[[World], None], named: str) -> None:
+def test_every_difference_from_the_approved_plan_is_reported(change: Callable[[World], None], named: str) -> None:
     world = mail()
     approved = kept(make_plan(world.estate(), [SP2], {}))
     change(world)
@@ -120,7 +120,7 @@ def test_other_updates_and_another_order(updates: list[Any], options: dict[str, 
     assert any(line.startswith(words) for line in lines)
 
 
-def test_who_is_out_with_whom() -> None:
+def test_changed_waves_differ_from_the_approved_plan() -> None:
     """Servers that are out of service in parallel instead of in turn are reported, but not the reverse."""
     plan = make_plan(mail().estate(), [SP2], {"lanes": 1})
     first, second, *others = plan["waves"]
@@ -159,7 +159,7 @@ def test_a_group_that_no_run_has_begun_with_has_to_be_as_approved_also_when_the_
     assert any("DB01" in line for line in plan_differences(approved, world.plan()))
 
 
-def test_a_night_begun_with_a_release_that_chose_other_ways_goes_on() -> None:
+def test_a_run_begun_by_a_release_with_other_switchovers_continues() -> None:
     """The remaining group follows the new release, unless that moves a database more often than approved."""
     world = two_groups()
     plan = world.plan()
@@ -210,7 +210,7 @@ def written(path: Path, plan: dict[str, Any], mode: int = 0o644) -> Path:
 
 
 @pytest.mark.parametrize("world", [one_group, two_groups, cluster])
-def test_who_can_write_to_the_folder_approves_nothing(tmp_path: Path, world: Any) -> None:
+def test_write_access_to_the_folder_cannot_approve_a_plan(tmp_path: Path, world: Any) -> None:
     """A file that other users can write to counts only if its content matches the digest."""
     approved = kept(world().plan())
     plan, digest = tmp_path / "plan.json", approved["digest"]

@@ -98,7 +98,7 @@ def test_a_hotfix_after_its_service_pack() -> None:
     assert len([step for step in plan["steps"] if step["step"] == "stage_package"]) == 4
 
 
-def test_a_hotfix_of_the_same_number_is_installed_anew_after_the_service_pack() -> None:
+def test_a_hotfix_of_the_same_number_is_reinstalled_after_the_service_pack() -> None:
     world = World()
     world.server("mbx1")["exchange"]["hotfixes"].append("KB912442")
     plan = make_plan(world.estate(), [SP2, FOR_SP2], {})
@@ -124,7 +124,7 @@ def test_one_hotfix_for_servers_of_two_levels() -> None:
     assert "needs at least service pack 2" in problem(world, [FOR_SP2])
 
 
-def test_who_else_is_away_during_a_certain_restart() -> None:
+def test_a_certain_restart_names_the_other_roles_of_the_server() -> None:
     """The notice names the other roles of a computer if its restart is certain, but not if it is only possible."""
     world = two_nodes()
     world.server("mbx1")["other_work"] = ["domain controller", "DNS server"]
@@ -182,7 +182,7 @@ def test_cut_off_in_the_middle_of_a_chain(done: int) -> None:
     assert make_plan(world.estate(), [WITH_FIX, NEEDED], {})["changes"] is False
 
 
-def test_what_an_update_requires_may_be_named() -> None:
+def test_a_prerequisite_update_may_be_specified() -> None:
     """If it is named, every host with its Windows version gets it, still before the update that requires it."""
     world = without_fix(two_nodes())
     world.server("mbx1")["exchange"].update(hotfixes=[], os={"name": "server2003", "service_pack": 0})

@@ -147,7 +147,7 @@ def test_the_member_with_the_fewest_active_databases_comes_first() -> None:
     ]
 
 
-def test_what_operators_have_set_is_said_with_how_it_is_kept() -> None:
+def test_operator_settings_are_reported_with_how_they_are_kept() -> None:
     world = small({"DB01": "123", "DB02": "213"})
     members, databases = world.dags["DAG1"]["members"], world.dags["DAG1"]["databases"]
     members["EX3"] |= {"policy": "Blocked"}
@@ -164,7 +164,7 @@ def test_what_operators_have_set_is_said_with_how_it_is_kept() -> None:
     assert not [step for step in plan["steps"] if step.get("node") == "EX3"]
 
 
-def test_they_stay_in_their_site_and_go_by_preference() -> None:
+def test_databases_stay_in_their_site_and_move_by_preference() -> None:
     """A member whose site is unknown counts as one of the same site."""
     world = small({f"DB{number}": digits for number, digits in enumerate(["4123", "4312", "4213"])}, 4)
     members = world.dags["DAG1"]["members"]
@@ -180,7 +180,7 @@ def test_they_stay_in_their_site_and_go_by_preference() -> None:
     assert sorted(goals().values()) == ["EX2", "EX3", "EX3"]
 
 
-def test_they_go_where_they_were_found_by_the_word_of_the_operator() -> None:
+def test_databases_return_to_their_original_server_if_the_operator_chooses_so() -> None:
     world = small({"DB01": "12"})
     world.dags["DAG1"]["databases"]["DB01"]["copies"]["EX1"]["preference"] = 2
     world.dags["DAG1"]["databases"]["DB01"]["copies"]["EX2"]["preference"] = 1
@@ -237,7 +237,7 @@ def test_a_member_that_is_away_comes_back_before_the_witness_is_updated() -> Non
     assert "mbx1 is the witness server of DAG1" in problem["what"] and problem["rule"] == "witness"
 
 
-def test_what_an_administrator_has_blocked_stays_so_for_a_run_that_goes_on() -> None:
+def test_an_activation_block_is_kept_on_a_rerun() -> None:
     """EX3 is already blocked by the first run when the second begins. The original setting is still restored."""
     world = small({"DB01": "123", "DB02": "213"})
     world.dags["DAG1"]["members"]["EX3"]["policy"] = "Blocked"
@@ -259,7 +259,7 @@ def refused(world: DagWorld, **options: Any) -> list[dict[str, str]]:
     return error.value.problems
 
 
-def test_what_is_in_the_way_is_named_with_what_opens_it() -> None:
+def test_an_obstacle_is_reported_with_its_remedy() -> None:
     world = small({"DB01": "12", "DB02": "123"})
     world.dags["DAG1"]["members"]["EX3"]["node"] = "down"
     (problem, *others) = refused(world)
@@ -317,7 +317,7 @@ def test_sites_that_are_reached_from_the_internet_go_first() -> None:
 
 
 @pytest.mark.parametrize("changes", [{"mounted": False}, {"recovery": True, "mounted": True}])
-def test_what_serves_nobody_stays_where_it_is(changes: dict[str, Any]) -> None:
+def test_an_idle_database_is_not_switched_over(changes: dict[str, Any]) -> None:
     """The plan ignores the copies and the existence of such databases."""
     without = small({"DB01": "12"}).plan()
     world = small({"DB01": "12"})
@@ -337,7 +337,7 @@ def test_what_serves_nobody_stays_where_it_is(changes: dict[str, Any]) -> None:
     assert [step for step in world.plan()["steps"] if step["object"] == "Old"] == []
 
 
-def test_a_database_is_known_by_its_note_however_it_was_written() -> None:
+def test_a_database_is_found_in_its_state_file_in_any_spelling() -> None:
     world = small({"DB01": "12"})
     for host in world.hosts.values():
         host["dag_note"] = {"dag": "DAG1", "databases": {"db01": "ex2.contoso.example"}, "moves_home_every": 3600.0}

@@ -49,7 +49,7 @@ SITES = {"EDGE1": "Rome", "EDGE2": "Rome", "EDGE3": "Bonn"}
         ({"canary": True}, [["ex1"], ["edge1", "edge3", "ex2"], ["edge2"]]),
     ],
 )
-def test_they_go_beside_others_and_one_after_the_other_in_a_site(options: dict[str, Any], waves: list[Any]) -> None:
+def test_edge_servers_run_beside_others_and_one_at_a_time_per_site(options: dict[str, Any], waves: list[Any]) -> None:
     made = plan(MIXED, SITES, **options)
     assert made["waves"] == waves
     assert made["turns"]["edge1"]["role"] == "exchange_edge"
@@ -57,7 +57,7 @@ def test_they_go_beside_others_and_one_after_the_other_in_a_site(options: dict[s
     assert made["turns"]["ex1"]["shells"] == ["ex1"]
 
 
-def test_one_that_is_not_subscribed_may_stand_for_any_other() -> None:
+def test_an_unsubscribed_edge_server_may_cover_for_any_other() -> None:
     made = plan(MIXED, {"EDGE1": "Rome", "EDGE3": "Bonn"})
     assert made["waves"] == [["edge1", "ex1"], ["edge2", "ex2"], ["edge3"]]
     assert not [text for text in made["notices"] if "queues at the senders" in text]
@@ -85,12 +85,12 @@ def test_the_organisation_always_has_one_that_takes_mail(sites: dict[str, str], 
     assert made["waves"] == waves
 
 
-def test_one_that_is_not_in_the_run_counts_in_its_site() -> None:
+def test_an_edge_server_outside_the_run_counts_in_its_site() -> None:
     sites = {"EDGE1": "Rome", "EDGE2": "Bonn", "ELSE1": "Rome", "ELSE2": "Bonn"}
     assert plan({name: server(name) for name in ("edge1", "edge2")}, sites)["waves"] == [["edge1", "edge2"]]
 
 
-def test_who_takes_the_mail_for_the_only_one_of_a_site_is_said() -> None:
+def test_the_plan_says_where_mail_goes_for_the_only_edge_server_of_a_site() -> None:
     made = plan({name: server(name) for name in ("edge1", "edge2")}, {"EDGE1": "Rome", "EDGE2": "Bonn"})
     first, second = made["notices"]
     assert "for the site Rome" in first and "EDGE2 must accept its mail (MX records)" in first
@@ -104,7 +104,7 @@ def test_the_first_one_shows_how_it_goes_where_there_is_no_other_server() -> Non
     assert [name for name, turn in made["turns"].items() if turn["canary"]] == ["edge3"]
 
 
-def test_one_that_takes_no_mail_comes_first() -> None:
+def test_an_edge_server_that_accepts_no_mail_goes_first() -> None:
     """An earlier run was interrupted there. The other server of the site accepts mail meanwhile."""
     begun = server("edge2", maintenance={"offline": True})
     assert plan({"edge1": server("edge1"), "edge2": begun})["waves"] == [["edge2"], ["edge1"]]

@@ -136,7 +136,7 @@ def test_b2_members_of_a_set_go_one_after_the_other() -> None:
     assert plan["notices"] == []
 
 
-def test_who_was_left_out_of_the_rotation_comes_back_first() -> None:
+def test_a_server_left_out_of_the_rotation_is_returned_first() -> None:
     world = World("2000")
     balanced(world, "web1", "web2", "web3")
     plan = make_plan(world.estate(), [SP3_2000], {})

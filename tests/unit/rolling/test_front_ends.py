@@ -138,7 +138,7 @@ def test_an_updated_member_that_cannot_be_seen_is_left_alone() -> None:
     assert any("web1" in notice and "It is unknown whether" in notice for notice in plan["notices"])
 
 
-def test_who_is_a_front_end() -> None:
+def test_front_ends_are_identified_by_setting_then_directory_then_facts() -> None:
     """The setting of the operator decides, then the directory, then the load-balanced set."""
     world = World()
     world.server("mbx1", front_end=True)["front_end"] = False
@@ -265,7 +265,7 @@ def test_a_front_end_of_another_organisation_does_not_matter() -> None:
 
 
 @pytest.mark.parametrize("done", [[], ["fe1"]])
-def test_what_a_front_end_elsewhere_says_itself_counts_most(done: list[str]) -> None:
+def test_facts_of_a_front_end_outside_the_run_take_precedence(done: list[str]) -> None:
     """Its own data outweigh the directory and the operator's statement."""
     for pack, updates in ((1, [SP2]), (2, [HOTFIX]), (2, [SP2, FOR_SP2])):
         estate = limited(pack)
@@ -315,7 +315,7 @@ def test_a_part_of_a_set_is_not_updated() -> None:
     assert problems(parted(), [SP2], front_ends_done=["web2"]) == {}
 
 
-def test_a_member_that_never_comes_back() -> None:
+def test_a_member_declared_dead_does_not_block_the_plan() -> None:
     """It delays neither its set nor the back-ends, and needs no statement that it is updated."""
     assert "mailops_exchange_dead_members: [web2]" in problems(parted(), [SP2])["web2"][1]
     plan = make_plan(parted(), [SP2], {"dead_members": ["WEB2"]})
@@ -342,7 +342,7 @@ def test_a_set_of_two_versions() -> None:
     assert "The load-balanced pool web has members with Exchange 2000 and 2003: web1, web2." in found[""][0]
 
 
-def test_what_is_known_of_the_member_outside() -> None:
+def test_the_version_of_a_member_outside_the_run_is_checked() -> None:
     world = two_nodes()
     read = world.server("web2", 2)["exchange"]
     estate = parted()

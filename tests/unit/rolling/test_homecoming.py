@@ -39,7 +39,7 @@ def clusters() -> World:
 
 
 @pytest.mark.parametrize(("world", "small", "large"), [(groups(), "SMALL", "LARGE"), (clusters(), "small", "wide")])
-def test_the_end_of_a_group_comes_with_its_last_turn(world: DagWorld | World, small: str, large: str) -> None:
+def test_a_dag_is_finalized_with_its_last_member(world: DagWorld | World, small: str, large: str) -> None:
     plan = world.plan() if isinstance(world, DagWorld) else make_plan(world.estate(), [SP2], {})
     first, last = plan["finish"][small], plan["finish"][large]
     assert (first["wave"], last["wave"]) == (1, 3)
@@ -53,7 +53,7 @@ def test_the_end_of_a_group_comes_with_its_last_turn(world: DagWorld | World, sm
     assert ends[0] < text.index("Wave 3 of 4") < ends[1]
 
 
-def test_what_an_earlier_run_has_not_brought_home_comes_before_everything_else() -> None:
+def test_a_failback_left_by_an_earlier_run_comes_first() -> None:
     world = groups()
     plan = world.plan()
     for step in plan["steps"]:
@@ -69,7 +69,7 @@ def test_what_an_earlier_run_has_not_brought_home_comes_before_everything_else()
     assert world.active() == {"SMALL/DB-SMALL": "EX1", "LARGE/DB-LARGE": "EX3"} and not world.plan()["changes"]
 
 
-def test_a_member_that_has_its_note_gives_the_group_back_what_was_held() -> None:
+def test_a_member_with_a_state_file_restores_the_dag_settings() -> None:
     """The run was killed while it removed the notes."""
     world = groups()
     for step in world.plan()["steps"]:

@@ -40,14 +40,16 @@ def plan(*names: str, **options: Any) -> dict[str, Any]:
         (("adm1", "adm2"), {"canary": True}, [["adm1"], ["adm2"]]),
     ],
 )
-def test_they_go_beside_the_last_servers(names: tuple[str, ...], options: dict[str, Any], waves: list[Any]) -> None:
+def test_management_tools_are_updated_with_the_last_servers(
+    names: tuple[str, ...], options: dict[str, Any], waves: list[Any]
+) -> None:
     made = plan(*names, **options)
     assert made["waves"] == waves
     canaries = [name for name, turn in made["turns"].items() if turn["canary"]]
     assert canaries == (waves[0] if options.get("canary") else [])
 
 
-def test_nothing_goes_out_of_service() -> None:
+def test_management_tools_need_no_maintenance_mode() -> None:
     made = plan("adm1", "ex1")
     own = {name: {step["step"] for step in made["steps"] if step["host"] == name} for name in made["turns"]}
     assert own["ex1"] - own["adm1"] == {"begin_maintenance", "end_maintenance"}
@@ -66,7 +68,7 @@ def test_a_load_balanced_set_that_is_said_for_all_hosts_is_not_for_them() -> Non
     assert made["load_balanced"] == {"web": ["ex1"]}
 
 
-def test_what_is_asked_once_is_asked_of_a_server() -> None:
+def test_run_once_queries_go_to_a_server() -> None:
     """This also holds if such a computer is first in the inventory. It may have a local account."""
     found = {name: {"exchange": {**server(name, role)["exchange"], "build": "15.2.1748.24"}} for name, role in ROLES}
     assert domain_host(found, "adm1") == shell_host(found, "adm1") == "ex1"
@@ -94,7 +96,7 @@ def test_no_server_waits_for_one_that_has_failed() -> None:
 
 
 @pytest.mark.parametrize(("beside", "told"), [({}, True), ({"ex1": server("ex1", "mailbox")}, False)])
-def test_where_no_server_is_left_a_script_is_due_again(beside: dict[str, Any], told: bool) -> None:
+def test_the_cleanup_script_is_a_follow_up_task_if_no_server_is_left(beside: dict[str, Any], told: bool) -> None:
     """The preparation of Active Directory restores the objects that the script had removed."""
     older = server("adm1", "tools")
     older["exchange"] |= {"build": "15.2.1544.25", "cumulative_update": "CU14"}

@@ -215,7 +215,7 @@ def test_the_stages_of_a_node_can_be_run_alone() -> None:
     ]
 
 
-def test_checks_and_hooks_stand_around_the_procedure(tmp_path: Path) -> None:
+def test_checks_and_hooks_surround_the_procedure(tmp_path: Path) -> None:
     places = ("before_turn", "before_installation", "after_installation", "after_turn")
     hooks = {place: mark(tmp_path, place) for place in places}
     run = Run(PLANS["exchange_edge"](), mailops_exchange_hooks=hooks, mailops_exchange_mail_test="a@contoso.example")

@@ -54,14 +54,14 @@ def test_a_wave_is_held_by_everybody_before_it() -> None:
     assert seen["begun"] is True
 
 
-def test_what_is_left_for_another_night_is_not_broken() -> None:
+def test_servers_left_for_another_run_do_not_count_as_failed() -> None:
     left = {"exchange_roll_left_out": True}
     seen = stands(LATER, fe1=DONE, fe2=DONE, mbx1=DONE, n1=left, n2=left)
     assert set(seen["left"]) == {"n1", "n2"}
     assert seen["broken"] == [] and seen["blockers"] != []
 
 
-def test_who_is_not_prepared_or_was_lost_holds_everybody() -> None:
+def test_an_unprepared_or_lost_host_blocks_all_others() -> None:
     variables: dict[str, dict[str, Any]] = {host: {"exchange_roll_prepared": True} for host in HOSTS}
     variables["mbx1"] = {}
     seen = progress(PLAN, "fe1", variables, HOSTS, [host for host in HOSTS if host != "n2"])
@@ -104,7 +104,7 @@ def test_a_checked_version_counts_whatever_fails_then(result: Any, more: dict[st
     assert stands("fe2", fe1={"exchange_roll_verified": result, **more})["updated"] == updated
 
 
-def test_what_took_no_mail_before_is_told_once() -> None:
+def test_a_server_that_accepted_no_mail_before_is_reported_once() -> None:
     rows = [{"server": "EVS1", "result": "closed"}, {"server": "MBX1", "result": "open"}]
     asked = {"exchange_roll_mail_asked": {"mail": rows}}
     assert stands("fe1", n1=asked, n2=asked, mbx1={"exchange_roll_mail_asked": {"skipped": True}})["mail_closed"] == [
@@ -120,13 +120,13 @@ def test_a_wave_waits_for_its_first_host() -> None:
     assert stands("fe2", there=["fe2"])["wave_pending"] is False
 
 
-def test_a_host_without_a_turn_sees_the_same_run() -> None:
+def test_a_host_without_an_update_sees_the_same_run() -> None:
     plan = {**PLAN, "turns": {}, "waves": [], "prepare": {}}
     seen = progress(plan, "mbx1", {host: {} for host in HOSTS}, HOSTS, HOSTS)
     assert (seen["open"], seen["wave_first"], seen["wave_pending"]) == (seen["open_finish"], None, False)
 
 
-def test_everything_goes_home_when_its_own_group_is_complete() -> None:
+def test_failback_happens_when_the_own_group_is_complete() -> None:
     plan = two_groups().plan()
     ends = {name: each["by"] for name, each in plan["finish"].items()}
     hosts = sorted(plan["turns"])
@@ -149,7 +149,7 @@ def test_a_cluster_is_finished_while_other_servers_wait() -> None:
     assert not stands(end, n1=DONE)["finishes"] or not stands(end, n2=DONE)["finishes"]
 
 
-def test_nothing_begins_when_a_virtual_server_did_not_come_online_at_the_end() -> None:
+def test_no_update_begins_if_a_virtual_server_did_not_come_online_at_the_end() -> None:
     end = PLAN["finish"]["mail"]["by"]
     failed = {"exchange_roll_finish_failed": True, "exchange_roll_stopped": "why"}
     seen = stands("mbx1", fe1=DONE, fe2=DONE, **{end: {**DONE, **failed}})

@@ -358,7 +358,7 @@ def test_broken_estates_are_refused_never_crash(product: str, data: st.DataObjec
         assert all(problem["what"] and problem["remedy"] for problem in refusal.problems)
 
 
-def test_active_passive_ends_at_home() -> None:
+def test_an_active_passive_cluster_ends_on_its_home_node() -> None:
     """This is the plan that other tests vary: one outage for the upgrade, one for the failover test."""
     plan = make_plan(two_nodes().estate(), [SP2], {})
     assert plan["waves"] == [["n2"], ["n1"]]

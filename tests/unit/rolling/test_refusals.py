@@ -312,7 +312,7 @@ def test_cluster_without_virtual_servers() -> None:
     has(refused(world), "mail", "no Exchange virtual server")
 
 
-def test_notes_that_differ() -> None:
+def test_conflicting_state_files_are_refused() -> None:
     world = two_nodes()
     world.hosts["n1"]["note"] = {"owners": {"EVS1": "N1"}, "possible_owners": {}}
     world.hosts["n2"]["note"] = {"owners": {"EVS1": "N2"}, "possible_owners": {}}
@@ -395,7 +395,7 @@ def test_a_limit_that_leaves_no_way_says_what_would_open_one() -> None:
         assert max(owners.count(owner) for owner in owners) == 2
 
 
-def test_nodes_of_different_levels_that_cannot_stand_in_for_each_other() -> None:
+def test_nodes_of_different_levels_that_cannot_replace_each_other_are_refused() -> None:
     """EVS2 has service pack 1 and can move to n1 only after its update, EVS1 to n2 likewise. No node can be first."""
     world = World()
     world.cluster("mail", ["n1", "n2"], quorum="n1")

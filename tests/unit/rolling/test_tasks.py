@@ -59,7 +59,7 @@ def take(monkeypatch: pytest.MonkeyPatch, run: Conductor, file: str) -> Conducto
 
 
 @pytest.mark.parametrize(("place", "silent"), [("before_run", NAMES), ("before_turn", ("n1",))])
-def test_what_is_done_for_the_whole_run_may_last_for_all_of_its_servers(
+def test_the_locks_of_all_servers_may_stay_silent_during_a_run_wide_hook(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, place: str, silent: tuple[str, ...]
 ) -> None:
     hook = tmp_path / "snapshots.yml"
@@ -71,7 +71,7 @@ def test_what_is_done_for_the_whole_run_may_last_for_all_of_its_servers(
     assert asked == [*((host, True) for host in silent), ("n1", None), *((host, False) for host in silent)]
 
 
-def test_who_waits_for_a_wave_to_begin_may_be_silent(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_lock_of_a_host_waiting_for_its_wave_may_stay_silent(monkeypatch: pytest.MonkeyPatch) -> None:
     doer = Doer(lambda *unused: {"other": None})
     first = {"exchange_roll_progress": {"wave_first": "n1", "wave_pending": False}}
     run = conduct(
@@ -81,7 +81,7 @@ def test_who_waits_for_a_wave_to_begin_may_be_silent(monkeypatch: pytest.MonkeyP
     assert [options["silent"] for unused, host, options in doer.asked if host == "n2"] == [True, False]
 
 
-def test_whoever_pages_somebody_leaves_a_server_that_was_taken_over(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_paging_fails_for_a_server_that_another_run_took_over(monkeypatch: pytest.MonkeyPatch) -> None:
     called = [{"computer": "N1", "task": "install"}]
     run = conduct(Doer(lambda *unused: ROSSI), exchange_roll_called=called, exchange_roll_already_called=True)
     assert take(monkeypatch, run, "notify_operator").failed == {*NAMES}

@@ -133,7 +133,7 @@ def three_nodes_half_way() -> World:
     return world
 
 
-def test_upgraded_on_a_node_whose_own_turn_is_still_to_come() -> None:
+def test_a_virtual_server_can_be_upgraded_on_a_node_that_is_updated_later() -> None:
     """Each host has one turn. So the owners are limited in the turn of the first node, before that node is freed."""
     world = three_nodes_half_way()
     plan = make_plan(world.estate(), [SP2, FOR_SP2], {})
@@ -150,7 +150,7 @@ def test_upgraded_on_a_node_whose_own_turn_is_still_to_come() -> None:
     assert make_plan(world.estate(), [SP2, FOR_SP2], {})["changes"] is False
 
 
-def test_where_a_virtual_server_goes_back_to_when_a_turn_fails() -> None:
+def test_after_a_failure_a_virtual_server_returns_to_its_node_unless_that_is_newer() -> None:
     """It goes back to the node that it leaves, unless that node is newer than the virtual server."""
     plan = make_plan(two_nodes().estate(), [SP2], {})
     assert [server["back"] for server in plan["turns"]["n2"]["virtual_servers"]] == ["N1"]
@@ -225,7 +225,7 @@ def with_services(world: World, name: str) -> dict[str, Any]:
     return world.hosts[name]["interfering"]  # type: ignore[no-any-return]
 
 
-def test_interfering_services_are_stopped_for_the_turn() -> None:
+def test_interfering_services_are_stopped_for_the_update() -> None:
     world = two_nodes()
     world.server("mbx1")
     for name in ("n1", "mbx1"):
@@ -337,7 +337,7 @@ def test_a_backup_is_due_after_a_service_pack_only() -> None:
     assert "note_backup_due" not in words(make_plan(world.estate(), [HOTFIX], {})["steps"])
 
 
-def test_a_note_that_was_only_begun_is_completed() -> None:
+def test_an_incomplete_state_file_is_completed() -> None:
     world = World()
     world.server("mbx1", 2)["backup_due"] = {"update": SP2["id"], "noted": False}
     assert words(make_plan(world.estate(), [SP2], {})["steps"]) == ["note_backup_due"]
@@ -348,7 +348,7 @@ def test_a_note_that_was_only_begun_is_completed() -> None:
     assert words(make_plan(world.estate(), [SP2], {})["turns"]["mbx2"]["after"]) == ["note_backup_due"]
 
 
-def test_without_the_note_a_host_that_has_more_to_do_notes_it() -> None:
+def test_a_host_with_remaining_work_saves_a_missing_state_file() -> None:
     world = World()
     entry = world.server("mbx1", 2)
     entry["installations"][SP2["id"]] = {"phase": "finished", "restart_pending": True}

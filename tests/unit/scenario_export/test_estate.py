@@ -76,7 +76,7 @@ def test_the_file_says_what_the_estate_does() -> None:
     assert yaml.safe_load(document(ESTATE, ["A difference."], when="now", name="estate.yml")) == ESTATE
 
 
-def test_what_a_server_says_stays_a_text() -> None:
+def test_server_data_stays_plain_text_in_the_export() -> None:
     class Unsafe(str):
         """Text that is no template, as ansible-core 2.18 marks it."""
 
@@ -100,7 +100,7 @@ def test_names_of_the_inventory_lead_to_those_of_the_computers() -> None:
     assert plain("a" * 20) == "a" * 15
 
 
-def test_a_member_that_was_not_read_is_left_out_and_told() -> None:
+def test_an_unread_member_is_left_out_and_reported() -> None:
     """As with --limit, the group continues without it, and so do the databases with copies elsewhere."""
     copy = {"preference": 1, "status": "Healthy", "activation_suspended": False, "lag": 0}
     databases = {
@@ -129,7 +129,7 @@ def test_no_secret_and_no_way_to_a_server_goes_along() -> None:
     assert {f"{PREFIX}{name}" for name in (*SAID_OTHERWISE, *REPLACED)} <= set(settings())
 
 
-def test_what_cannot_be_stopped_cannot_be_stopped_on_the_model() -> None:
+def test_an_unstoppable_service_is_unstoppable_on_the_model_too() -> None:
     def found(display: str) -> dict[str, str]:
         return {"display_name": display, "state": "running", "start_type": "auto"}
 

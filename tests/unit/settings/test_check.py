@@ -57,7 +57,7 @@ def test_only_our_variables_are_looked_at() -> None:
     )
 
 
-def test_a_mistake_of_several_hosts_is_told_once() -> None:
+def test_a_mistake_of_several_hosts_is_reported_once() -> None:
     wrong, right = [Given("mailops_exchange_home", "west", "a.yml")], [Given("mailops_exchange_home", "stay")]
     assert [found["what"] for found in check({"n1": wrong, "n2": wrong})] == ["mailops_exchange_home is 'west' (a.yml)"]
     (some,) = check({"n1": wrong, "n2": wrong, "n3": right})
@@ -78,7 +78,7 @@ def test_a_template_that_is_none_names_the_variable_and_how_to_write_it() -> Non
     assert found["what"] == "mailops_exchange_setup_password holds {{" and "{% raw %}" in found["remedy"]
 
 
-def test_what_values_mean_together_is_asked_of_right_ones_only() -> None:
+def test_only_valid_values_are_checked_in_combination() -> None:
     asked = []
 
     def meaning(values: object) -> list[tuple[str, Mistake]]:
@@ -95,12 +95,12 @@ def test_what_values_mean_together_is_asked_of_right_ones_only() -> None:
     assert [each["what"] for each in found] == ["mailops_exchange_home is 'west'", "no lanes (a.yml)"]
 
 
-def test_nothing_like_it_is_nothing() -> None:
+def test_no_name_is_suggested_without_a_close_match() -> None:
     assert nearest("window", ["lanes", "home"]) is None
     assert nearest("x", []) is None
 
 
-def test_each_mistake_in_a_list_is_told_with_its_own_line() -> None:
+def test_each_mistake_in_a_list_is_reported_with_its_line() -> None:
     """This includes items that are valid by themselves, while another one is not."""
     rows = [{"gate": "rollback", "who": "A", "when": "today"}, {"gate": "no_gate", "reason": "x"}, 3]
     name = "mailops_exchange_overrides"

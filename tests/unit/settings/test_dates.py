@@ -83,7 +83,7 @@ def test_24_hours_are_the_beginning_of_the_next_day(written: str, means: str) ->
         (True, ""),
     ],
 )
-def test_what_never_comes_is_refused(written: object, why: str) -> None:
+def test_an_impossible_date_is_refused(written: object, why: str) -> None:
     with pytest.raises(dates.InvalidDate) as caught:
         dates.window(written)
     assert why in str(caught.value)
@@ -100,7 +100,7 @@ def test_a_time_that_comes_twice_is_the_first_one() -> None:
 @given(
     st.datetimes(datetime(1971, 1, 1), datetime(2100, 1, 1)), st.sampled_from(["%Y-%m-%d %H:%M", "%Y-%m-%dT%H:%M:%S"])
 )
-def test_what_a_program_writes_is_read(moment: datetime, form: str) -> None:
+def test_machine_written_dates_are_parsed(moment: datetime, form: str) -> None:
     text = moment.strftime(form)
     assert dates.read(text).at == datetime.strptime(text, form)
 
@@ -108,6 +108,6 @@ def test_what_a_program_writes_is_read(moment: datetime, form: str) -> None:
 @given(
     st.text(max_size=24) | st.from_regex(r"\d{4}-\d{1,2}-\d{1,2}[T ]\d{1,2}:\d\d([+-]\d\d(:\d\d)?)?", fullmatch=True)
 )
-def test_nothing_but_a_date_or_why_it_is_none(text: str) -> None:
+def test_any_text_gives_a_date_or_an_invalid_date_error(text: str) -> None:
     with suppress(dates.InvalidDate):
         assert isinstance(dates.window(text), float)

@@ -40,7 +40,7 @@ def written(*servers: dict[str, Any], user: str = "exadmin@contoso.example", ker
     return first.inventory(named, "ldaps://dc1", user, authority=True, day="2026-12-22", kerberos=kerberos)
 
 
-def test_it_is_an_inventory() -> None:
+def test_the_output_is_a_valid_inventory() -> None:
     content = yaml.safe_load(written(server("EX1"), server("EX2")))["exchange_servers"]
     assert content["hosts"] == {name: {"ansible_host": f"{name}.contoso.example"} for name in ("ex1", "ex2")}
     assert content["vars"] == {
@@ -61,7 +61,7 @@ def test_older_servers_are_in_a_group_of_their_version() -> None:
     assert list(content["hosts"]) == ["x"] and content["vars"]["ansible_connection"] == "mailops.exchange.winrm"
 
 
-def test_it_logs_on_by_kerberos_where_that_is_possible() -> None:
+def test_the_inventory_uses_kerberos_where_possible() -> None:
     """NTLM does not authenticate the server. Exchange 2003 and earlier has no remote shell that would need Kerberos."""
     for servers, kerberos, transport in (([server("EX1")], True, "kerberos"), ([server("MBX1", **OLDER)], True, None)):
         variables = yaml.safe_load(written(*servers, kerberos=kerberos))["exchange_servers"]["vars"]
@@ -76,7 +76,7 @@ def test_an_edge_server_waits_for_an_account_of_its_own() -> None:
     assert edge["ansible_psrp_auth"] == "ntlm" and "-k -J" in text
 
 
-def test_what_a_server_is() -> None:
+def test_a_server_is_described_by_version_and_role() -> None:
     assert (
         first.describe_server(server("EX1", site="Rome", dag="DAG1")) == "Exchange 2019 CU15, site Rome, member of DAG1"
     )
@@ -86,7 +86,7 @@ def test_what_a_server_is() -> None:
     assert first.describe_server(server("X", **{**OLDER, "product": None})) == "unknown version"
 
 
-def test_which_servers_are_new() -> None:
+def test_servers_missing_from_the_inventory_are_listed_as_new() -> None:
     known = yaml.safe_load("""
         all:
           children:
@@ -123,7 +123,7 @@ def test_an_address_that_is_none_is_no_template(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", HOSTILE)
-def test_a_name_that_is_none_is_told_and_no_host(text: str) -> None:
+def test_an_invalid_host_name_is_reported_and_left_out(text: str) -> None:
     lost = written(server(text, fqdn=text), server("EX2"))
     assert list(yaml.safe_load(lost)["exchange_servers"]["hosts"]) == ["ex2"]
     assert "    # Left out: " in lost and "{{" not in lost
@@ -141,7 +141,7 @@ def test_a_person_learns_of_a_server_without_an_address() -> None:
     assert remark in " ".join(line.strip(" #") for line in written(*servers.values()).splitlines())
 
 
-def test_what_was_left_out_is_told_again() -> None:
+def test_a_skipped_server_is_reported_again() -> None:
     """It is left out only if the inventory has this name, which an earlier release may have written."""
     lost = {"R&D": server("R&D", fqdn=None)}
     assert first.new_servers(lost, {"all": {"hosts": {"ex1": None}}}) == [lost["R&D"]]

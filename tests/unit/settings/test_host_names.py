@@ -34,7 +34,7 @@ def test_names_of_real_servers(name: str) -> None:
         *("a." * 127 + "a" * 3, None, "ex\u200b1", "\uff5b\uff5b7\uff5d\uff5d", "ex\u00a01"),
     ],
 )
-def test_what_is_no_name_of_a_host(name: str | None) -> None:
+def test_an_invalid_host_name_is_rejected(name: str | None) -> None:
     assert host_name(name) is None
 
 
@@ -53,13 +53,15 @@ def test_a_name_in_dns_may_end_with_a_dot() -> None:
         ("{{ 7 * 6 }}", None, (None, None), '"(( 7 * 6 ))"'),
     ],
 )
-def test_what_a_server_is_called(name: str, fqdn: str | None, found: tuple[str | None, str | None], word: str) -> None:
+def test_the_inventory_name_is_derived_from_name_and_fqdn(
+    name: str, fqdn: str | None, found: tuple[str | None, str | None], word: str
+) -> None:
     told = inventory_name({"name": name, "fqdn": fqdn})
     assert told[:2] == found
     assert word in told.remark and bool(told.remark) is bool(word)
 
 
-def test_an_address_elsewhere_is_told_and_not_taken() -> None:
+def test_an_address_outside_the_forest_is_reported_and_not_used() -> None:
     told = inventory_name({"name": "EX1", "fqdn": None, "elsewhere": "ex1.elsewhere.example"})
     assert told[:2] == ("ex1", None)
     assert 'has "ex1.elsewhere.example" as the address of ex1, which is not in a domain of the forest.' in told.remark

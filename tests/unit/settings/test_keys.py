@@ -69,7 +69,7 @@ def test_another_one_is_refused_with_those_of_its_product(written: str, meant: s
         ("exchangese-rtm-2026-12-sux", "Did you mean exchangese-rtm-2026-12-su? "),
     ],
 )
-def test_nobody_is_offered_another_month(written: str, meant: str) -> None:
+def test_an_update_of_another_month_is_never_suggested(written: str, meant: str) -> None:
     with pytest.raises(Refused) as caught:
         update_keys(written, catalogue.load())
     question = caught.value.remedy.partition("? ")

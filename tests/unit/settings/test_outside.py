@@ -41,7 +41,7 @@ def test_cmdlets_are_asked_of_the_servers_that_have_them() -> None:
     assert away["servers"] == ["10.1.2.3", "ex2", "Ex1"]
 
 
-def test_what_is_asked_once_is_asked_with_the_account_of_a_server_that_answers() -> None:
+def test_run_once_queries_use_the_account_of_a_reachable_server() -> None:
     older, edge, today = {"build": 7638}, {"build": "15.2.1748.24", "role": "edge"}, {"build": "15.2.1748.24"}
     found = {"a": None, "b": {"exchange": older}, "c": {"exchange": edge}, "d": {"exchange": today}}
     assert (shell_host(found, "a"), shell_host({"a": {"unreachable": "gone"}}, "a")) == ("d", "a")

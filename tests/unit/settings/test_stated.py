@@ -38,12 +38,12 @@ def test_a_statement_does_not_become_younger_while_the_run_waits() -> None:
     assert moment(found.when)[0] == given
 
 
-def test_nothing_is_stated_where_nothing_is_written() -> None:
+def test_blank_text_confirms_nothing() -> None:
     assert statement_text.read("  ", NOW) == []
 
 
 @pytest.mark.parametrize("text", ["release_notes", ": release_notes", "A. Rossi:", "A. Rossi: ,"])
-def test_who_and_what_are_needed(text: str) -> None:
+def test_a_confirmation_needs_a_name_and_a_check(text: str) -> None:
     with pytest.raises(ValueError, match="does not say who confirms what; NAME: GATE GATE is expected"):
         statement_text.read(text, NOW)
 

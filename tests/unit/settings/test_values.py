@@ -73,7 +73,7 @@ def test_blank_is_not_given_for_every_setting(name: str) -> None:
         ("stop_after", "2026-11-22 24:00", "2026-11-22 24:00"),
     ],
 )
-def test_text_stands_for_what_is_meant(name: str, value: Any, expected: Any) -> None:
+def test_strings_are_converted_to_the_expected_type(name: str, value: Any, expected: Any) -> None:
     assert means(name, value) == expected
 
 
@@ -104,7 +104,7 @@ def test_a_mistake_names_the_variable_and_what_was_typed(name: str, value: Any, 
     assert remedy in found.remedy
 
 
-def test_all_mistakes_of_a_value_are_told() -> None:
+def test_all_mistakes_of_a_value_are_reported() -> None:
     assert len(mistakes("statements", [{**SIGNED, "when": "2026-02-30"}, {**SIGNED, "what": ""}, "x"])) == 3
 
 
@@ -126,7 +126,7 @@ anything = st.recursive(
 
 
 @given(st.sampled_from(sorted(settings())), anything)
-def test_whatever_is_given_is_read_or_a_mistake_and_read_again_it_is_the_same(name: str, value: Any) -> None:
+def test_any_value_is_parsed_idempotently_or_refused(name: str, value: Any) -> None:
     setting = settings()[name]
     found, wrong = read(setting, value)
     if not wrong:
@@ -156,7 +156,7 @@ def test_a_path_of_the_server_in_another_spelling(name: str, written: str, means
         ("share", "\\files\\updates", r"'\files\updates'"),
     ],
 )
-def test_whose_path_it_is_and_what_double_quotes_made_of_it(name: str, written: str, shown: str) -> None:
+def test_an_invalid_path_is_shown_with_a_hint_to_use_single_quotes(name: str, written: str, shown: str) -> None:
     found, (mistake,) = read(settings()[f"mailops_exchange_{name}"], written)
     assert found is None
     assert shown in mistake.what

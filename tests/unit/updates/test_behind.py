@@ -47,7 +47,7 @@ def plan(found: dict[str, Any], *names: str, **others: dict[str, Any]) -> dict[s
         (server("2013", "15.0.1497.48"), "new servers with Exchange 2019 CU14"),
     ],
 )
-def test_who_stays_on_an_older_exchange_is_said_with_what_is_to_be_done(
+def test_a_server_that_stays_on_an_older_exchange_is_reported_with_a_remedy(
     found: dict[str, Any], instead: str, names: tuple[str, ...]
 ) -> None:
     other = server("2019", "15.2.1748.10")
@@ -78,7 +78,7 @@ def test_a_run_that_can_update_no_server_is_refused() -> None:
         (server("2016", "15.1.2507.6"), ("exchange-2026-10-su",)),
     ],
 )
-def test_who_gets_what_was_named_or_has_it_is_no_such_case(found: dict[str, Any], names: tuple[str, ...]) -> None:
+def test_a_server_that_gets_or_has_the_update_is_not_behind(found: dict[str, Any], names: tuple[str, ...]) -> None:
     assert plan(found, *names)["staying"] == []
 
 
@@ -87,7 +87,7 @@ def test_the_own_cumulative_update_does_not_lead_on_to_subscription_edition() ->
     assert plan(server("2016", "15.1.2507.6"), "exchange2016-cu23", *ALL_ON_SE)["staying"]
 
 
-def test_who_could_get_it_after_another_update_is_refused() -> None:
+def test_a_server_that_needs_another_update_first_is_refused() -> None:
     with pytest.raises(NoPlan) as refused:
         plan(server("2019", "15.2.1258.28"), *ALL_ON_SE)
     words = "Also specify the newest cumulative update of the server's current version, before it"

@@ -81,7 +81,7 @@ def test_a_way_that_begins_with_another_update(product: str, build: str, keys: l
         ("se", "15.2.2562.17", "exchange2016-cu23"),
     ],
 )
-def test_who_cannot_get_it_keeps_it_from_nobody(product: str, build: str, key: str) -> None:
+def test_an_ineligible_server_does_not_block_the_others(product: str, build: str, key: str) -> None:
     """The plan has the remedy, see test_behind.py. If Exchange is out of service there, the other servers wait."""
     assert needs(product, build, key) == ((), [])
     (said,) = needs(product, build, key, unfinished_setup="upgrade")[1]
@@ -94,7 +94,7 @@ def test_management_tools_are_gone_on_with_whoever_has_begun() -> None:
         assert len(needs("2019", "15.2.1544.25", "exchange2019-cu15", **broken)[1]) == chain
 
 
-def test_what_the_operator_has_not_decided_is_asked_for_once() -> None:
+def test_a_missing_operator_decision_is_requested_once() -> None:
     (said,) = needs("2019", "15.2.1544.25", "exchange2019-cu15", chosen=False)[1]
     assert "diagnostic data" in said and "Extended Protection" in said and "choices of exchange2019-cu15" in said
 

@@ -74,7 +74,7 @@ def test_the_newest_exchange_of_the_organisation_does_it() -> None:
     assert outside.elsewhere == "NEW1" and "on NEW1, if it has" in outside.how
 
 
-def test_it_is_owed_on_each_server_that_can_do_it() -> None:
+def test_domain_preparation_is_listed_for_each_server_that_can_do_it() -> None:
     given = directory(domain(HOME, False), domain(CHILD, False))
     texts = preparation_reminders(given, {"ex1": OF_2019, "ex2": OF_2019, "done": []})
     assert [text.partition(": ")[0] for text in texts] == ["ex1", "ex2"]
@@ -83,7 +83,7 @@ def test_it_is_owed_on_each_server_that_can_do_it() -> None:
         assert words in same
 
 
-def test_where_nothing_is_owed() -> None:
+def test_no_reminder_is_given_if_domains_are_prepared_or_unknown() -> None:
     chains = {"ex1": OF_2019}
     assert preparation_reminders(directory(domain(HOME, True)), chains) == [], "it is shown"
     assert preparation_reminders(directory(domain(HOME, None)), chains) == [], "what is not known is not missing"
@@ -95,7 +95,7 @@ def test_where_nothing_is_owed() -> None:
 
 
 @pytest.mark.parametrize(("update", "texts"), [("exchange2019-cu15", 0), ("exchange2016-cu23", 1)])
-def test_what_the_run_prepares_itself_is_not_owed(update: str, texts: int) -> None:
+def test_preparation_done_by_the_run_needs_no_reminder(update: str, texts: int) -> None:
     """A cumulative update after May 2022 includes the preparation, an earlier one does not."""
     old = {"schema": 15332, "organization": 16221, "domain": 13241}
     master = {"name": f"dc1.{HOME}", "domain": HOME, "site": "Rome"}

@@ -36,7 +36,7 @@ def test_an_entry_of_a_plan_has_the_row_of_the_catalogue() -> None:
     assert [key for key, each in KNOWN.items() if kind_of({name: each[name] for name in kept}) != kind_of(each)] == []
 
 
-def test_what_a_site_has_half_written_has_no_row() -> None:
+def test_an_incomplete_custom_update_has_no_kind() -> None:
     assert kind_of({"package": {"path": "x"}}).name == kind_of({"kind": "patch"}).name == ""
 
 

@@ -66,7 +66,7 @@ def test_a_server_on_an_older_cumulative_update_does_not_hold_up_the_others() ->
     assert "exchange2019-cu13-kb5049233" in two and "exchange2019-cu12-kb5032146" in three
 
 
-def test_what_a_run_has_left_out_of_service_comes_back() -> None:
+def test_a_server_left_out_of_service_by_a_run_is_returned() -> None:
     left = {**server("15.2.1748.55"), "maintenance": {"offline": True}}
     assert [step["step"] for step in plan(ex1=left)["steps"]] == ["end_maintenance"]
     newest = make_plan({"hosts": {"ex1": left}}, with_required(KNOWN, update_keys("exchange-newest-su", KNOWN)))
@@ -81,7 +81,7 @@ def test_what_a_run_has_left_out_of_service_comes_back() -> None:
         (server("15.2.1748.24", clustered=True), "does not update clusters of Exchange 2019", "from this run"),
     ],
 )
-def test_what_does_not_fit_is_refused(host: dict[str, Any], what: str, remedy: str) -> None:
+def test_an_update_that_does_not_fit_is_refused(host: dict[str, Any], what: str, remedy: str) -> None:
     with pytest.raises(NoPlan) as refused:
         plan(ex1=host)
     (problem,) = refused.value.problems

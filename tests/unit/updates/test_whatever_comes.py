@@ -85,20 +85,20 @@ def test_a_server_without_a_way_in_place_does_not_keep_the_others_from_theirs() 
     assert [text.partition(".")[0] for text in made["staying"]] == ["ex2: stays on Exchange 2016"]
 
 
-def test_of_several_updates_the_one_that_is_in_reach_is_told() -> None:
+def test_the_reachable_one_of_several_updates_is_reported() -> None:
     """CU2 cannot upgrade Exchange 2019 at all, RTM can do so from CU14 on."""
     way, missing = find_way([KNOWN["exchangese-rtm"], CU2], "2019", "15.2.1258.28")
     assert not way and missing and "Also specify the newest cumulative update" in missing[1]
 
 
-def test_who_is_newer_is_left_as_it_is() -> None:
+def test_a_newer_server_is_skipped() -> None:
     made = plan(site(SE_SU), "exchange-2026-10-su", ex1="15.2.2562.17", ex2="15.2.3311.5")
     assert brought(made) == {"ex1": SE_SU}
     assert any("ex2: skipped, because its Exchange is newer" in notice for notice in made["notices"])
 
 
 @pytest.mark.parametrize("build", ["15.2.2562.57", "15.2.1258.12"])
-def test_whoever_only_looks_is_content_with_newer_ones_and_with_those_out_of_support(build: str) -> None:
+def test_a_read_only_run_accepts_newer_and_unsupported_servers(build: str) -> None:
     with pytest.raises(NoPlan):
         plan(site(SE_SU, SU_2019), "exchange-2026-10-su", ex1=build)
     assert not plan(site(SE_SU, SU_2019), "exchange-2026-10-su", looked=True, ex1=build)["changes"]
@@ -111,7 +111,7 @@ def test_another_packages_name_is_no_newer_exchange() -> None:
     assert [is_newer_than_updates([entry], build) for build in ("15.2.1748.10", "15.2.2000.1")] == [False, True]
 
 
-def test_who_asks_for_the_newest_is_content_with_one_that_nobody_knows_yet() -> None:
+def test_newest_accepts_a_build_that_is_not_in_the_catalogue() -> None:
     assert [is_newest(name) for name in ("newest", "Exchange newest SU", "exchange-2026-10-su")] == [True, True, False]
     known = site(SE_SU)
     known |= {key: {**known[key], OR_NEWER: True} for key in update_keys("newest", known)}

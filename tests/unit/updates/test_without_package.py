@@ -119,7 +119,7 @@ def test_a_pending_restart_is_all_that_happens_or_comes_first() -> None:
     assert not plan([RESTART], {RESTART: {"answer": {"needed": False}}})["changes"]
 
 
-def test_they_are_not_for_exchange_2003() -> None:
+def test_updates_without_a_package_are_refused_for_exchange_2003() -> None:
     world = World()
     world.server("mbx1")
     with pytest.raises(NoPlan, match="none of the updates"):

@@ -160,7 +160,7 @@ def test_its_time_is_not_endless() -> None:
     assert "Let it finish" in raised.value.remedy
 
 
-def test_nothing_is_waited_for_where_nothing_starts() -> None:
+def test_there_is_no_wait_if_no_service_is_starting() -> None:
     said: list[str] = []
     with lab_of({"mbx1": {}}) as lab, opened(lab, "mbx1", said) as session:
         assert read_started(session, 600)["services"]["MSExchangeIS"]["state"] == "running"

@@ -120,7 +120,7 @@ def test_another_product_has_none_of_it(lab: Lab) -> None:
         (OPTIMIZER_NOTE, {"optimizer": None, "tuning_saved": False, "stopped": {"X": {}}, "update": None}),
     ],
 )
-def test_a_note_that_is_none_of_ours(lab: Lab, path: str, content: dict[str, Any]) -> None:
+def test_an_invalid_state_file_is_refused(lab: Lab, path: str, content: dict[str, Any]) -> None:
     with opened(lab) as session:
         write_json(session, path, content)
     with pytest.raises(Unreadable, match=r"roll.*json o[fn] mbx1 does not") as caught:
@@ -180,7 +180,7 @@ def test_a_directory_that_takes_its_time(tmp_path: Path, language: str) -> None:
         assert down(lab) == []
 
 
-def test_what_others_have_that_depends_on_exchange_comes_back_too(tmp_path: Path) -> None:
+def test_third_party_services_that_depend_on_exchange_are_restarted(tmp_path: Path) -> None:
     with lab_of(tmp_path, "    services: {FaxGate: running}\n") as lab:
         with lab.world.clock.lock:
             lab.world.hosts["mbx1"].services["FaxGate"].after = ["MSExchangeIS"]
@@ -199,7 +199,7 @@ def test_check_mode_sends_nothing(lab: Lab) -> None:
     assert down(lab) == []
 
 
-def test_one_that_does_not_start_keeps_no_other_from_it(lab: Lab) -> None:
+def test_a_service_that_fails_to_start_does_not_block_the_others(lab: Lab) -> None:
     with opened(lab) as session:
         services55.stop(session, 600)
         session.set_start_type("MSExchangeIMC", "disabled")
@@ -220,7 +220,7 @@ def test_a_service_that_is_gone_is_left_out(lab: Lab) -> None:
         assert services55.restore(session, 600)["gone"] == ["MSExchangeOld"]
 
 
-def test_what_cannot_be_stopped_is_started_again(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_services_are_restarted_if_one_cannot_be_stopped(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(services55, "_LINES", 0)
     with opened(lab) as session:
         with pytest.raises(CommandFailed, match="did not stop; everything that was stopped is running again"):

@@ -76,7 +76,9 @@ def test_raw(lab: Lab, tmp_path: Path) -> None:
         ({"mailops_exchange_signing": "always"}, "signing"),
     ],
 )
-def test_what_goes_wrong_is_one_sentence(lab: Lab, tmp_path: Path, changes: dict[str, Any], message: str) -> None:
+def test_connection_errors_are_reported_in_one_sentence(
+    lab: Lab, tmp_path: Path, changes: dict[str, Any], message: str
+) -> None:
     done = ansible(lab, tmp_path, "-m", "raw", "-a", "ver", **changes)
     said = done.stdout + done.stderr
     assert done.returncode != 0
@@ -124,7 +126,7 @@ def test_one_line_and_no_become(connection: Any) -> None:
     connection.set_become_plugin(None)
 
 
-def test_what_a_host_says_is_text_to_a_terminal(connection: Any) -> None:
+def test_host_output_is_sanitized_for_the_terminal(connection: Any) -> None:
     for error in (CommandFailed, Unreachable):
         with pytest.raises(AnsibleError) as caught, connection.translate_errors():
             raise error("the host says \x1b[2Jall is well\x9b1m")

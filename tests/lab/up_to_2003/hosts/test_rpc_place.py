@@ -65,7 +65,7 @@ def others(lab: Lab, path: str) -> int:
     return rights.granted(files.lineage(path, itself=True), files.system, token.sids)
 
 
-def test_what_is_made_is_the_administrators_alone(lab: Lab, place: str) -> None:
+def test_a_new_working_folder_is_restricted_to_administrators(lab: Lab, place: str) -> None:
     with opened(lab) as session:
         session.make_dir(session.own(r"exchange\medium"))
         session.write_text(session.own(r"exchange\run.cmd"), ["a site's own command line"])
@@ -127,7 +127,7 @@ def test_a_link_is_refused(lab: Lab, place: str) -> None:
     assert files.listdir(r"C:\theirs") == []
 
 
-def test_one_that_was_made_and_not_closed_is_closed_when_a_run_goes_on(lab: Lab, place: str) -> None:
+def test_a_folder_left_unrestricted_is_restricted_on_a_rerun(lab: Lab, place: str) -> None:
     files_of(lab).make_dirs(place)
     with opened(lab) as session:
         session.make_dir(session.own("roll"))
@@ -158,7 +158,7 @@ def test_a_server_that_takes_no_rights_with_a_new_folder(
             assert others(lab, rf"{place}\roll") == 0
 
 
-def test_what_others_put_into_one_that_was_not_closed_yet(
+def test_a_folder_that_others_wrote_to_before_it_was_restricted_is_refused(
     lab: Lab, place: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The files are created between the check of the empty folder and its closing."""
@@ -177,7 +177,7 @@ def test_what_others_put_into_one_that_was_not_closed_yet(
         session.read_text(session.own("started.txt"))
 
 
-def test_a_drive_without_rights_is_told_once_a_run(lab: Lab, place: str, tmp_path: Path) -> None:
+def test_a_drive_without_permissions_is_reported_once_per_run(lab: Lab, place: str, tmp_path: Path) -> None:
     volume = files_of(lab).volumes["C:"]
     volume.format, said = "FAT", []
     try:
@@ -192,7 +192,7 @@ def test_a_drive_without_rights_is_told_once_a_run(lab: Lab, place: str, tmp_pat
     assert len(said) == 1
 
 
-def test_it_is_proved_once_a_run(lab: Lab, place: str, tmp_path: Path) -> None:
+def test_the_working_folder_is_checked_once_per_run(lab: Lab, place: str, tmp_path: Path) -> None:
     asked = []
     for unused in range(3):
         before = len(lab.world.journal.entries)
@@ -234,7 +234,7 @@ def readable(lab: Lab, place: str, names: list[str]) -> list[str]:
     return found
 
 
-def test_nobody_else_reads_what_was_put_away(lab: Lab, place: str, put_there: list[str]) -> None:
+def test_moved_files_are_readable_only_by_administrators(lab: Lab, place: str, put_there: list[str]) -> None:
     """A file keeps its rights when it is moved, including inherited ones."""
     with opened(lab) as session:
         put_earlier_away(session)
@@ -243,7 +243,7 @@ def test_nobody_else_reads_what_was_put_away(lab: Lab, place: str, put_there: li
 
 
 @pytest.mark.parametrize("calls", [0, 1, 3])
-def test_what_was_put_away_and_not_closed_is_closed_by_the_next_run(
+def test_moved_files_left_unrestricted_are_restricted_by_the_next_run(
     lab: Lab, place: str, put_there: list[str], monkeypatch: pytest.MonkeyPatch, calls: int
 ) -> None:
     """The first release that archived the folder left it open, and so does a run that is killed meanwhile."""
@@ -266,7 +266,7 @@ def test_what_was_put_away_and_not_closed_is_closed_by_the_next_run(
     assert readable(lab, place, put_there) == []
 
 
-def test_what_administrators_cannot_close_is_told(
+def test_a_file_that_administrators_cannot_restrict_is_reported(
     lab: Lab, place: str, put_there: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     protect, said = SmbFiles.protect, list[str]()
@@ -284,9 +284,7 @@ def test_what_administrators_cannot_close_is_told(
     assert r"theirs.txt, which an earlier release has left: delete" in text
 
 
-def test_what_an_earlier_release_has_left_is_followed_where_nobody_else_can_have_written_it(
-    lab: Lab, place: str
-) -> None:
+def test_files_of_an_earlier_release_are_used_if_no_other_account_can_write_them(lab: Lab, place: str) -> None:
     """On Windows 2000 and NT 4.0 every user can write to C:, so an operator has to check a note there."""
     files = files_of(lab)
     files.make_dirs(r"C:\mailops\roll")

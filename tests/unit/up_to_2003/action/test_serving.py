@@ -104,7 +104,7 @@ class Directory:
         return {}
 
 
-def test_what_is_online_is_left_alone(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_online_virtual_server_is_left_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(monkeypatch, "N1", "online", False)
     assert (cluster.serve()["changed"], cluster.did) == (False, [])
 
@@ -120,7 +120,7 @@ def test_a_virtual_server_of_the_old_version_goes_back(monkeypatch: pytest.Monke
     assert [event["event"] for event in result["events"]] == ["moved", "online"]
 
 
-def test_one_that_a_person_upgrades_meanwhile_returns_to_the_updated_node(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_virtual_server_upgraded_manually_returns_to_the_updated_node(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(monkeypatch, "N2", "partially_online", False, True)
     result = cluster.serve()
     assert cluster.did == ["move N1", "online", "move N2", "online"]
@@ -128,7 +128,7 @@ def test_one_that_a_person_upgrades_meanwhile_returns_to_the_updated_node(monkey
     assert [event["event"] for event in result["events"]] == ["moved", "offline", "moved", "online"]
 
 
-def test_one_that_comes_online_nowhere_is_a_failure_with_its_events(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_virtual_server_that_comes_online_nowhere_fails_with_its_events(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = Cluster(monkeypatch, "N2", "partially_online", False)
     monkeypatch.setattr(virtual_server_recovery.operations, "bring_online", _fails)
     with pytest.raises(CommandFailed) as caught:

@@ -192,7 +192,7 @@ def test_dependent_resources_go_offline_before_those_that_they_need(session: Lab
         assert not set(state.resources[name].depends_on) & set(order[:index])
 
 
-def test_nothing_is_taken_offline_where_nobody_could_tell_that_it_is() -> None:
+def test_a_group_is_not_taken_offline_if_its_state_cannot_be_verified() -> None:
     """On a French cluster the word for "online" is learnt, but the next session would not know that for "offline"."""
 
     class French(LabSession):

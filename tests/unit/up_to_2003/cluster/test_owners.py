@@ -49,7 +49,7 @@ def test_one_resource_holds_the_whole_group() -> None:
     assert len(session.changes) == changes
 
 
-def test_what_lacks_is_added_before_anything_is_taken_away() -> None:
+def test_missing_owners_are_added_before_any_are_removed() -> None:
     session = three_nodes()
     set_owners(session, ATTENDANT, ["N1", "N2"], 300)
     set_owners(session, ATTENDANT, ["N1", "N3"], 300)
@@ -85,7 +85,7 @@ def test_a_group_that_nobody_else_may_own_stays_down_with_its_node() -> None:
         ("nosuch", ["N1"], "no resource nosuch"),
     ],
 )
-def test_what_would_leave_it_without_a_place_is_refused(resource: str, nodes: list[str], message: str) -> None:
+def test_a_change_that_leaves_no_possible_owner_is_refused(resource: str, nodes: list[str], message: str) -> None:
     session = three_nodes()
     with pytest.raises(Refused, match=message):
         set_owners(session, resource, nodes, 300)

@@ -149,7 +149,7 @@ def test_a_language_that_nobody_knows(session: Altered) -> None:
     assert group_row(session, "EVS1", state.words) == ("N2", "online")
 
 
-def test_an_unknown_state_is_refused_and_told(session: Altered) -> None:
+def test_an_unknown_state_is_refused_and_reported(session: Altered) -> None:
     session.alter = in_french
     session.run('cluster res "EVS1 IP Address" /off /wait:60', changes=True)
     state = read_cluster(session, settle=30)

@@ -65,13 +65,13 @@ def test_from_the_staged_package(lab: Lab, name: str, options: dict[str, Any]) -
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_one_that_is_not_installed(tmp_path: Path, name: str) -> None:
+def test_an_add_on_that_is_not_installed_is_skipped(tmp_path: Path, name: str) -> None:
     with lab_of(tmp_path) as lab:
         assert upgrade(lab, name)["changed"] is False
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_what_the_package_lacks_is_said(lab: Lab, name: str) -> None:
+def test_an_add_on_missing_from_the_package_is_reported(lab: Lab, name: str) -> None:
     for source in (None, r"C:\elsewhere"):
         with pytest.raises(Refused, match=r"there is no .* in the unpacked Exchange 5\.5 Service Pack 4") as caught:
             upgrade(lab, name, source=source)
@@ -86,7 +86,7 @@ def test_files_that_somebody_unpacked_elsewhere(lab: Lab) -> None:
     assert down(lab) == []
 
 
-def test_a_setup_that_fails_is_reported_and_begun_anew(lab: Lab) -> None:
+def test_a_failed_setup_is_reported_and_rerun(lab: Lab) -> None:
     package = staged(lab)
     result = upgrade(lab, "mailbox_manager", method="command", line=r"cmd /c exit 1603", package=package)
     assert result["success"] is False and "fatal error" in result["problems"][0]["what"]
@@ -94,7 +94,7 @@ def test_a_setup_that_fails_is_reported_and_begun_anew(lab: Lab) -> None:
     assert down(lab) == []
 
 
-def test_nobody_who_runs_the_setup(tmp_path: Path) -> None:
+def test_a_manual_setup_times_out_without_an_operator(tmp_path: Path) -> None:
     with lab_of(tmp_path, f"{MORE}operator: null\n") as lab:
         package = staged(lab)
         with pytest.raises(WaitTimeout) as caught:
@@ -113,7 +113,9 @@ def test_nobody_who_runs_the_setup(tmp_path: Path) -> None:
         ({"account": None}, "an account and its password"),
     ],
 )
-def test_what_cannot_begin(lab: Lab, options: dict[str, Any], message: str) -> None:
+def test_a_setup_that_cannot_start_is_refused_before_services_stop(
+    lab: Lab, options: dict[str, Any], message: str
+) -> None:
     with pytest.raises(Refused, match=message):
         upgrade(lab, "mailbox_manager", package="C:\\none.exe", **options)
     assert down(lab) == []

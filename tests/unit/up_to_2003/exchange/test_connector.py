@@ -127,7 +127,7 @@ def test_one_of_the_service_pack_is_not_due() -> None:
     assert found is not None and found["due"] is False
 
 
-def test_nothing_is_due_for_a_hotfix() -> None:
+def test_a_hotfix_needs_no_connector_upgrade() -> None:
     found = read_connector(session_to(make()), [FIX], HASHES)
     assert found is not None and (found["due"], found["update"]) == (False, None)
 

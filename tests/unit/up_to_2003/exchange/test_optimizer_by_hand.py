@@ -59,7 +59,7 @@ def seen(host: Host) -> dict[str, Any] | None:
 
 
 @pytest.mark.parametrize(("before", "after"), [(None, 70), (500, 570), (500, 60)])
-def test_it_is_due_until_its_log_changes(before: int | None, after: int) -> None:
+def test_the_optimizer_is_required_until_its_log_changes(before: int | None, after: int) -> None:
     host = Host(before)
     assert seen(host) is None
     assert optimizer_by_hand.mark(cast("Any", host), SP4) is True
@@ -73,7 +73,7 @@ def test_it_is_due_until_its_log_changes(before: int | None, after: int) -> None
     assert seen(host) is None
 
 
-def test_another_file_is_no_note() -> None:
+def test_an_invalid_state_file_is_refused() -> None:
     host = Host()
     host.files[host.own(rf"roll\{optimizer_by_hand.NOTE}")] = '{"update": "exchange55-sp4", "log": null}'
     with pytest.raises(Unreadable, match="requires the Performance Optimizer") as caught:
@@ -83,7 +83,7 @@ def test_another_file_is_no_note() -> None:
 
 @pytest.mark.parametrize("state", ["due", "seen"])
 @pytest.mark.parametrize(("ran", "elsewhere"), [(False, False), (True, False), (False, True)])
-def test_it_is_listed_beside_the_backup(
+def test_the_optimizer_is_listed_beside_the_backup(
     monkeypatch: pytest.MonkeyPatch, state: str, ran: bool, elsewhere: bool
 ) -> None:
     """One run on any node is enough, because the cluster copies its registry to the other nodes."""

@@ -131,7 +131,7 @@ def test_both_attributes_are_read(lab: Lab, options: dict[str, Any]) -> None:
     assert set(maps) == {ONE, TWO} and b"Custom-Employee" in maps[TWO][0]
 
 
-def test_no_policy_is_told(options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_policy_is_reported(options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(schema_maps.facts(), "policy", "CN=Nothing,CN=Services")
     with pytest.raises(DirectoryError, match="CN=Nothing"):
         schema_maps.read(Directory(**options["directory"]))
@@ -153,7 +153,9 @@ def test_an_export_that_notepad_has_saved_again(options: dict[str, Any], policy:
     assert act(options, "compared")["differences"] == []
 
 
-def test_what_differs_is_due_with_the_way_back(options: dict[str, Any], policy: dict[str, Any]) -> None:
+def test_a_difference_becomes_a_follow_up_task_with_a_restore_command(
+    options: dict[str, Any], policy: dict[str, Any]
+) -> None:
     act(options, "exported")
     policy[TWO] = [policy[TWO][0].replace("Custom-Employee", "Standard")]
     compared = act(options, "compared")
@@ -162,7 +164,7 @@ def test_what_differs_is_due_with_the_way_back(options: dict[str, Any], policy: 
     assert "ldapmodify -f" in compared["due"][0] and "connector-maps-mbx1.ldif" in compared["due"][0]
 
 
-def test_nobody_is_told_to_apply_what_somebody_else_can_have_written(
+def test_an_export_that_others_could_have_written_is_not_recommended(
     options: dict[str, Any], policy: dict[str, Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path, back = map(Path, act(options, "exported")["files"])
@@ -214,7 +216,7 @@ def test_an_export_of_another_person_counts_once_the_setup_was_begun(
     assert "someone else may have written it" in due and "ldapmodify" not in due
 
 
-def test_an_export_that_comes_too_late_is_told(options: dict[str, Any]) -> None:
+def test_a_late_export_is_reported(options: dict[str, Any]) -> None:
     assert "only after Setup had started" in act(options, "exported", begun=True)["due"][0]
 
 
@@ -229,7 +231,7 @@ def test_a_step_says_the_same_in_a_run_that_goes_on(options: dict[str, Any]) -> 
     assert act(options, "exported", step=STEP)["changed"] is True
 
 
-def test_nothing_can_be_compared_without_an_export(options: dict[str, Any]) -> None:
+def test_a_comparison_without_an_export_fails(options: dict[str, Any]) -> None:
     result = act(options, "compared")
     assert result["failed"] is True and "no export" in result["msg"]
 

@@ -55,7 +55,7 @@ def test_the_optimizer_is_not_started_while_the_store_is_stopped(updated: Lab) -
     optimizer_is_refused(updated, "MSExchangeIS on mbx1 is not running")
 
 
-def test_nothing_is_stopped_for_an_optimizer_that_is_missing(updated: Lab) -> None:
+def test_no_service_is_stopped_if_the_optimizer_is_missing(updated: Lab) -> None:
     host = updated.world.hosts["mbx1"]
     with updated.world.clock.lock:
         host.files.delete(rf"{host.exchange_root}\bin\perfwiz.exe")

@@ -84,7 +84,7 @@ def test_the_sites_tool_upgrades_it() -> None:
     assert session.world.referee.violations == []
 
 
-def test_nobody_upgrades_it() -> None:
+def test_a_manual_upgrade_times_out_without_an_operator() -> None:
     with pytest.raises(WaitTimeout) as caught:
         run(ready(), timeout=600)
     assert "Upgrade Exchange Virtual Server" in caught.value.remedy
@@ -124,7 +124,7 @@ def test_a_tool_that_meets_other_versions_is_explained() -> None:
     assert run(session, method="command", command=TOOL)["changed"] is True
 
 
-def test_preconditions_are_told_together() -> None:
+def test_unmet_preconditions_are_reported_together() -> None:
     session = LabSession(world_of(CLUSTER), "n2")
     with pytest.raises(Refused) as caught:
         run(session)
@@ -151,7 +151,7 @@ def test_each_precondition() -> None:
     assert any("System Attendant" in entry.what for entry in unmet(state, "Cluster Group", "N1", True))
 
 
-def test_it_stands_on_the_other_node() -> None:
+def test_a_virtual_server_on_the_other_node_is_refused() -> None:
     session = ready()
     move_group(session, "EVS1", "N2", 600)
     with pytest.raises(Refused, match="it is on N2"):
@@ -168,7 +168,7 @@ def test_it_stands_on_the_other_node() -> None:
         ({"method": "command", "command": "x", "account": None}, "an account"),
     ],
 )
-def test_what_is_missing_is_told_before_anything_is_sent(options: dict[str, Any], message: str) -> None:
+def test_missing_input_is_reported_before_anything_is_sent(options: dict[str, Any], message: str) -> None:
     session = ready()
     with pytest.raises(Refused, match=message):
         run(session, **options)

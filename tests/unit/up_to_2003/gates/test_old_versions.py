@@ -37,7 +37,7 @@ SUITE: dict[str, Any] = {
 PACK_2000 = {**SUITE, "id": "exchange2000-sp3", "edition": None, "result": {"service_pack": 3, "build": 6249}}
 
 
-def test_every_gate_is_open() -> None:
+def test_a_healthy_legacy_estate_passes_all_checks() -> None:
     result = judged(old_estate())
     assert failing(result) == set()
     assert "Exchange 5.5 has its own directory" in row(result, "directory")["observed"]
@@ -93,7 +93,7 @@ def test_a_server_monitor_anywhere(machine: str) -> None:
     assert failing(judged(given | {"keep_services": ["admin.exe"]})) == set()
 
 
-def test_the_performance_monitor_is_told_once() -> None:
+def test_the_performance_monitor_is_reported_once() -> None:
     given = old_estate()
     given["hosts"]["old1"]["facts"]["processes"] = ["perfmon.exe"]
     assert failing(judged(given)) == {("interfering_services", "old1")}
@@ -118,7 +118,7 @@ def test_an_application_server_is_a_warning() -> None:
 
 
 @pytest.mark.parametrize("left", [{"note": {"MSExchangeSA": {}}}, {"optimizer": "due"}])
-def test_a_turn_of_55_that_was_cut_off_is_brought_to_its_end(left: dict[str, Any]) -> None:
+def test_an_interrupted_update_of_exchange_55_is_finished(left: dict[str, Any]) -> None:
     given = old_estate()
     given["hosts"]["old1"]["facts"]["backup"] = {"engine": None, "system_state": None, "problem": None}
     assert failing(judged(given)) == {("backup_databases", "old1"), ("backup_system_state", "old1")}
@@ -235,7 +235,7 @@ def test_a_hotfix_after_the_service_pack_of_the_same_run() -> None:
         ("setup.exe", "5.5", "en", ""),
     ],
 )
-def test_what_the_name_of_a_package_says(name: str, product: str, language: str, wrong: str) -> None:
+def test_a_package_name_that_does_not_match_is_reported(name: str, product: str, language: str, wrong: str) -> None:
     given = old_estate() | {"language": {"old1": language}}
     found = _wrong_name(View(**given), "old1", name, product)
     assert (wrong in found[0]) if found and wrong else (found is None and not wrong)

@@ -111,7 +111,7 @@ def test_map_files_come_in_the_same_way(lab: Lab, data: bytes) -> None:
         (r"\\dc1\C$\E3SP2ENG.EXE", None, "access is denied", "its right to read the share"),
     ],
 )
-def test_what_is_wrong_is_one_sentence(
+def test_share_errors_are_reported_in_one_sentence(
     lab: Lab, data: bytes, path: str, password: str | None, said: str, remedy: str
 ) -> None:
     user, right = account(lab)

@@ -87,7 +87,7 @@ def test_the_passive_node_may_go_on_serving() -> None:
     assert plan["options"]["passive_cluster_service"] == "running"
 
 
-def test_other_groups_leave_the_passive_node_and_come_home() -> None:
+def test_other_groups_leave_the_passive_node_and_fail_back() -> None:
     """The quorum's group has no Exchange. It moves because the Cluster service of its node stops."""
     world = cluster55(quorum="n2")
     world.group("mail", "File Share", "n2", ["n2"])
@@ -200,7 +200,7 @@ def test_service_packs_in_waves_with_other_servers() -> None:
 # The hotfix
 
 
-def test_the_hotfix_is_one_outage_over_two_turns() -> None:
+def test_the_hotfix_is_one_outage_across_both_nodes() -> None:
     plan = plan_of(from_lab("exchange55_cluster_hotfix"))
     assert plan["waves"] == [["n1"], ["n2"]]
     assert words(plan["prepare"]["n1"]) == words(plan["prepare"]["n2"]) == ["stage_package", "note_owners"]
@@ -237,7 +237,7 @@ def test_the_hotfix_is_one_outage_over_two_turns() -> None:
 @pytest.mark.parametrize(
     ("home", "preferred", "ends"), [("preferred", "N2", "N2"), ("as_found", "N2", "N1"), ("stay", "N1", "N2")]
 )
-def test_where_the_group_goes_after_a_hotfix(home: str, preferred: str, ends: str) -> None:
+def test_the_group_ends_on_the_expected_node_after_a_hotfix(home: str, preferred: str, ends: str) -> None:
     world = hotfix_world()
     row(world)["preferred_owners"] = [preferred]
     plan = plan_of(world, home=home)
@@ -310,7 +310,7 @@ def test_an_installer_of_the_hotfix_is_waited_for() -> None:
     )
 
 
-def test_what_was_half_taken_offline_is_taken_offline() -> None:
+def test_a_partly_offline_group_is_taken_fully_offline() -> None:
     world = done_until("install_update", "n1")
     world.park("mail", GROUP, but="Information Store")
     plan = plan_of(world)
@@ -321,7 +321,7 @@ def test_what_was_half_taken_offline_is_taken_offline() -> None:
     assert words(turn_steps(plan_of(world)["turns"]["n1"])) == ["bring_online", "verify_virtual_server"]
 
 
-def test_somebody_has_brought_the_group_online_in_between() -> None:
+def test_a_group_brought_online_in_between_is_taken_offline_again() -> None:
     """Another outage is unavoidable, because the node without the hotfix has to get it."""
     world = done_until("move_group")
     world.unpark("mail", GROUP)
@@ -333,7 +333,7 @@ def test_somebody_has_brought_the_group_online_in_between() -> None:
 
 
 @pytest.mark.parametrize("fixed", ["n1", "n2"])
-def test_somebody_has_moved_the_group_in_between(fixed: str) -> None:
+def test_the_hotfix_is_finished_if_the_group_was_moved_in_between(fixed: str) -> None:
     """Whichever node has the hotfix, the other one gets it, and the group moves home."""
     world = hotfix_world()
     has_fix(world, fixed)
@@ -347,7 +347,7 @@ def test_somebody_has_moved_the_group_in_between(fixed: str) -> None:
     assert plan_of(world)["changes"] is False
 
 
-def test_only_the_note_is_left() -> None:
+def test_a_leftover_state_file_is_removed() -> None:
     world = hotfix_world()
     has_fix(world, "n1", "n2")
     noted(world)
@@ -368,7 +368,7 @@ def test_only_the_note_is_left() -> None:
     assert words(plan_of(world)["steps"]) == ["remove_note", "remove_note"]
 
 
-def test_nobody_stands_beside_a_group_that_is_offline_between_turns() -> None:
+def test_no_update_runs_between_two_nodes_of_an_offline_group_in_the_same_lane() -> None:
     world = hotfix_world()
     world.server55("mbx1", 4)
     world.cluster55("post", ["o1", "o2"], "o2", "o2", service_pack=4)
@@ -390,7 +390,7 @@ def test_a_group_that_is_offline_comes_first() -> None:
         assert plan["waves"][-1] == ["mbx1"]
 
 
-def test_what_people_read() -> None:
+def test_the_runbook_describes_the_outage_and_the_steps() -> None:
     plan = plan_of(cluster55())
     text = runbook(plan, make_schedule(plan, {SP4["id"]: 30}))
     assert "0:05  mail/Exchange, for 30 min: no mail, the virtual server is offline" in text

@@ -137,7 +137,7 @@ def test_the_move_that_upgrades_says_so() -> None:
     assert "Upgrade Exchange Virtual Server" not in text + " ".join(rollback_words(plan["entries"], plan["turns"]))
 
 
-def test_what_an_upgrading_move_took_says_nothing_of_the_others() -> None:
+def test_upgrading_moves_are_timed_separately_from_other_moves() -> None:
     plan = make_plan(two_nodes("2000").estate(), [SP3_2000], {})
     move = next(step for step in plan["steps"] if step.get("upgrades"))
     known = {"move_group": 40.0, "failover_test": 50.0}
@@ -321,7 +321,7 @@ def test_all_in_one_run() -> None:
     assert make_plan(world.estate(), [SP3_2000, ROLLUP, AFTER_ROLLUP], {})["changes"] is False
 
 
-def test_what_a_hotfix_lacks_is_told() -> None:
+def test_a_missing_prerequisite_of_a_hotfix_is_reported() -> None:
     """The service pack of the same run does not replace the required hotfix."""
     asks = {**AFTER_ROLLUP, "requires": []}
     found = problems(two_nodes("2000"), SP3_2000, asks)["n1"]

@@ -142,7 +142,7 @@ def test_a_service_pack_and_a_hotfix_in_one_run() -> None:
     assert plan_of(world)["changes"] is False
 
 
-def test_nothing_runs_so_nothing_is_stopped() -> None:
+def test_no_stop_step_is_planned_if_no_service_runs() -> None:
     world = one_server(addons=False)
     world.hosts["mbx1"]["exchange55"]["running"] = {}
     assert words(plan_of(world)["turns"]["mbx1"]["steps"]) == ["install_update", "verify_host", "optimize"]
@@ -175,7 +175,7 @@ def test_add_ons_of_an_updated_server() -> None:
 
 
 @pytest.mark.parametrize(("commands", "by_hand"), [([], True), (["mailbox_manager"], False)])
-def test_who_runs_the_setup_of_an_add_on(commands: list[str], by_hand: bool) -> None:
+def test_a_manual_add_on_setup_is_marked_in_the_plan(commands: list[str], by_hand: bool) -> None:
     plan = plan_of(one_server(), addon_commands=commands)
     step = next(step for step in plan["steps"] if step["object"] == "mailbox_manager")
     assert step["by_hand"] is by_hand
@@ -318,7 +318,7 @@ def test_services_that_were_not_read() -> None:
     assert "mbx1: The state of the Exchange 5.5 services on the host is unknown" in refused(world)
 
 
-def test_a_note_that_is_not_understood() -> None:
+def test_an_invalid_state_file_is_refused() -> None:
     world = one_server()
     world.hosts["mbx1"]["exchange55"]["optimizer"] = "sleeping"
     assert "'sleeping'" in refused(world)
@@ -353,7 +353,7 @@ def test_options_that_are_not_understood() -> None:
 # Texts
 
 
-def test_what_people_read() -> None:
+def test_the_runbook_describes_the_outages_and_the_steps() -> None:
     plan = plan_of(from_lab("exchange55_single"))
     text = runbook(plan)
     assert text.count(", for 10 min: no mail, the Exchange services are stopped") == 2, "once more for the optimizer"
@@ -371,7 +371,7 @@ def test_what_people_read() -> None:
     assert [text for text in backups_due(plan, done) if "may no longer be usable" in text and "mbx1" in text]
 
 
-def test_how_a_hotfix_is_taken_back() -> None:
+def test_the_rollback_of_a_hotfix_is_described() -> None:
     words_back = " ".join(rollback_words(plan_of(one_server([FIX], 4))["entries"]))
     assert "uninst.exe" in words_back and "Control Panel" not in words_back
     mixed = " ".join(rollback_words(plan_of(from_lab("mixed"))["entries"]))

@@ -212,7 +212,7 @@ def test_refusals_for_a_hotfix(change: Callable[[World55], None], texts: tuple[s
     assert all(each in text for each in texts), text
 
 
-def test_what_cannot_be_seen_of_a_cluster_in_which_nothing_is_to_be_done() -> None:
+def test_offline_resources_of_an_updated_cluster_only_give_a_notice() -> None:
     world = cluster55()
     has_sp4(world, "n1", "n2")
     assert plan_of(world)["changes"] is False

@@ -203,7 +203,7 @@ def test_a_failed_group() -> None:
     assert "waiting for its upgrade" not in remedy and "not been upgraded yet" not in remedy
 
 
-def test_offline_altogether_and_nobody_has_noted_anything() -> None:
+def test_an_offline_virtual_server_without_a_state_file_is_refused() -> None:
     world = two_nodes("2000")
     world.park("mail", "EVS1")
     world.clusters["mail"]["groups"]["EVS1"]["state"] = "offline"
