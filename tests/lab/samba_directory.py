@@ -22,7 +22,8 @@ from typing import Any
 import ldap3
 from ldap3.protocol.formatters.formatters import format_sid
 
-ADDRESS = "127.90.1.1"
+#: The ports are fixed, so each worker of pytest needs an address of its own.
+ADDRESS = f"127.90.{os.getpid() // 250 % 250}.{os.getpid() % 250 + 1}"
 DOMAIN = "contoso.example"
 BASE = "DC=contoso,DC=example"
 CONFIGURATION = f"CN=Configuration,{BASE}"
