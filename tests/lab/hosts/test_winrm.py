@@ -241,7 +241,7 @@ def test_a_refused_connection_is_reported(lab: Lab) -> None:
 
 def test_certificate_and_path_errors_are_reported(lab: Lab) -> None:
     untrusted = refusal(lab, scheme="https", port=lab.https_port)
-    assert "not trusted" in untrusted.message
+    assert "untrusted CA" in untrusted.message
     assert "ca_trust_path" in untrusted.remedy
     assert "404" in refusal(lab, path="elsewhere").message
     assert isinstance(refusal(lab, scheme="https", port=lab.https_port, cert_validation="/nix"), Refused)
