@@ -453,7 +453,8 @@ def test_a_waiting_job_says_that_it_blocks_others_and_can_be_cancelled(tmp_path:
     with serving(tmp_path, two_nodes()) as lab:
         templates = Templates(configured(exported), Jobs(lab, tmp_path))
         cancel = User("boris", ADMINISTRATOR.team), lambda event: "stay pending" in event["stdout"]
-        job = templates.launch(ADMINISTRATOR, "Exchange apply", {WINDOW: in_hours(0.05)}, cancel=cancel)
+        answers = {"mailops_exchange_update": "exchange2003-sp2", WINDOW: in_hours(0.05)}
+        job = templates.launch(ADMINISTRATOR, "Exchange apply", answers, cancel=cancel)
     assert job.status == "canceled", job.output
 
 
