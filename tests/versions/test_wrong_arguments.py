@@ -70,7 +70,7 @@ def test_one_command_with_a_slip(core: str, tmp_path: Path) -> None:
     """Of which a log of CI may have the output without the command."""
     module = ("ansible", "localhost", "-m", "mailops.exchange.dag_info")
     for slip, options, words in (
-        ("transprt=ntlm", ["--tree", "results"], "transprt is not known"),
+        ("transprt=ntlm", ["--tree", "results"], "transprt is unknown"),
         ("transport=ntlm", ["-vvv"], "transport is 'ntlm'"),
         ("", ["-B", "5"], "does not support async"),
         ("transport=basic", [], "needs user and password"),
