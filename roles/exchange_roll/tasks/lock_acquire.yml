@@ -68,6 +68,7 @@
         state: released
       loop: "{{ exchange_roll_locked }}"
       delegate_to: "{{ item }}"
+      register: exchange_roll_ignored
       ignore_errors: true # The lock expires after a while.
       ignore_unreachable: true
       run_once: true

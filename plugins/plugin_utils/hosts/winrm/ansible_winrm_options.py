@@ -83,8 +83,7 @@ def translate_options(
                 continue
             except _Unsupported as error:
                 raise Refused(f"{prefix}{name} is not supported with this value", remedy=str(error)) from None
-            strict = found.get(option) in _STRICT.get(option, ())
-            if strict and option in adopted and adopted[option] != found.get(option):
+            if option in adopted and found.get(option) in _STRICT.get(option, ()) and adopted[option] != found[option]:
                 raise Refused(
                     f"{prefix}{name} contradicts a variable {PSRP}* that asks for {found[option]}",
                     remedy=f"set mailops_exchange_{option}",
