@@ -12,6 +12,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.plugins.action import organization_info
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.tests.lab.driven import lab_runs, topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
@@ -151,7 +153,7 @@ def test_maintenance_returns_the_server_to_its_pool_after_a_failure(tmp_path: Pa
     with bench(estate("ex1"), tmp_path, extra=extra) as lab:
         run = maintain(lab, "ex1", "restarted")
     assert printed(run) == ["join owa owa", "always"]
-    assert printed(run, "outcome")[0].startswith("stopped ex1 has to be out of")
+    assert printed(run, "outcome")[0].startswith("stopped ex1 should be out of")
 
 
 def test_maintenance_refuses_the_last_server_of_a_site(tmp_path: Path) -> None:
@@ -163,6 +165,19 @@ def test_maintenance_refuses_the_last_server_of_a_site(tmp_path: Path) -> None:
         assert "last Mailbox server" in refused.record["problems"][0]["what"]
         assert refused.outcome == "refused"
         assert maintain(lab, "ex1", "entered", mailops_exchange_dead_members="ex2").outcome == "done"
+
+
+def test_maintenance_refuses_if_the_servers_of_the_site_cannot_be_read(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail(*unused: Any) -> None:
+        raise HostError("Get-ExchangeServer did not answer")
+
+    monkeypatch.setattr(organization_info, "read_organization", fail)
+    with bench(estate("ex1", "ex2"), tmp_path) as lab:
+        refused = maintain(lab, "ex1", "entered")
+        assert (refused.outcome, refused.steps) == ("refused", [])
+        assert "Get-ExchangeServer did not answer" in refused.record["problems"][0]["what"]
 
 
 @pytest.mark.parametrize(("name", "time"), [("stop_after", "2020-01-01 04:00"), ("start_after", "2999-01-01 22:00")])

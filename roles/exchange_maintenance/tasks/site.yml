@@ -2,8 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# As in an update: if an Active Directory site has several Mailbox servers, one of them stays in service. If the cmdlets
-# do not answer, the task that enters maintenance mode reports why.
+# As in an update: if an Active Directory site has several Mailbox servers, one of them stays in service.
 
 - name: Check the other Mailbox servers of the site
   module_defaults:
@@ -11,7 +10,7 @@
   when: exchange_maintenance_shell.servers | length > 0
   vars:
     exchange_maintenance_name: "{{ exchange_maintenance_exchange.computer_name | upper }}"
-    exchange_maintenance_listed: "{{ exchange_maintenance_organization.organization.servers | default({}) }}"
+    exchange_maintenance_listed: "{{ exchange_maintenance_organization.organization.servers }}"
     exchange_maintenance_site: "{{ exchange_maintenance_listed[exchange_maintenance_name].site | default('', true) }}"
     exchange_maintenance_dead: "{{ mailops_exchange_dead_members | default(none) | mailops.exchange.setting('dead_members') }}"
     exchange_maintenance_excluded: "{{ [exchange_maintenance_name] + exchange_maintenance_dead | map('upper') | map('regex_replace', '[.].*', '') | list }}"
@@ -24,7 +23,6 @@
       mailops.exchange.organization_info:
         aspects: []
       register: exchange_maintenance_organization
-      ignore_errors: true
 
     - name: Read which Mailbox servers of the site are in service
       mailops.exchange.organization_info:
