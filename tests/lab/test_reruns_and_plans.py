@@ -69,14 +69,37 @@ def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_p
         wait(lab, 1800)
         run = lab.run(extra={"approved_plan": killed.plan["digest"]})
         problems = str(run.record["problems"])
+        assert (run.outcome, server(lab, "bergen").offline) == ("stopped", False), problems
+        assert not run.record["out_of_service"]
         if has_plan:
-            assert (run.outcome, server(lab, "bergen").offline) == ("stopped", False), problems
             assert "oslo" in problems and "approved" not in problems
         else:
             # A digest alone does not show that this is the rest of its plan.
             assert "The approved plan is not in the record folder" in problems
-            assert (run.outcome, list(run.record["out_of_service"])) == ("refused", ["bergen"])
+            assert "Copy the approved plan.json into the record folder" in problems
         assert lab.world.hosts["oslo"].exchange_build != UPDATED
+
+
+@pytest.mark.parametrize("moment", ["installer_started", "shutdown"])
+def test_a_rerun_without_its_approved_plan_restores_service_and_updates_no_other_server(
+    tmp_path: Path, moment: str
+) -> None:
+    with lab_of(tmp_path, hosts=SITES) as lab:
+        after(lab, moment, 30)
+        killed = lab.run()
+        wait(lab, 1800)
+        approval = {"approved_plan": killed.plan["digest"]}
+        for playbook, check in (("plan", False), ("apply", True)):
+            lab.run(playbook, check=check, extra=approval)
+            assert server(lab, "bergen").offline
+        refused = lab.run(extra=approval)
+        assert ["not the plan that was approved" in each["what"] for each in refused.record["problems"]] == [True]
+        assert not server(lab, "bergen").offline
+        assert [name for name in SITES if lab.world.hosts[name].exchange_build == UPDATED] == ["bergen"]
+
+        (tmp_path / "plan.json").write_text(json.dumps(killed.plan))
+        assert lab.run(extra=approval).outcome == "done"
+        assert lab.world.referee.report()["violations"] == []
 
 
 def test_a_plan_leaves_the_plan_files_of_a_running_update_alone(

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Returns a server to service that an interrupted run has left without mail, while this run has yet to wait for its
-# maintenance window. No update is begun. Health checks, hooks and failback follow in the window.
+# maintenance window, or lacks the approval. No update is begun. Health checks, hooks and failback follow with the update.
 
 - name: Lock the server
   mailops.exchange.server_claim:

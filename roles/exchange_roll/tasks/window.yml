@@ -2,10 +2,6 @@
 # Before the preflight checks, because the state of the servers at the beginning of the window counts.
 - name: Check the servers before the wait
   ansible.builtin.include_tasks: before_window.yml
-  vars:
-    exchange_roll_without_mail: >-
-      {{ (exchange_roll_found.maintenance.offline | default(false) or exchange_roll_found.maintenance.leaving | default(false)
-      or exchange_roll_looked.lacking | default([]) | length > 0) and exchange_roll_found.at_work.over | default(true) }}
   when: exchange_roll_wait | float > 0
 
 - name: Wait for the maintenance window to start
