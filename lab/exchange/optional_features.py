@@ -46,7 +46,8 @@ class Additions:
 
     def restarted(self, host: Host) -> None:
         """Apply the changes that waited for the start of Windows."""
-        host.hotfixes += self.hotfixes_after_restart
+        replaced = self.update_client.replaced_by(self.hotfixes_after_restart) if self.update_client else set()
+        host.hotfixes = [each for each in (*host.hotfixes, *self.hotfixes_after_restart) if each not in replaced]
         self.hotfixes_after_restart = []
         self.restart_mark = "servicing"
         if self.update_client is not None:

@@ -4,15 +4,15 @@
 """The stand-in for ansible.windows.win_updates and for a site's own patch tool, because the lab runs no PowerShell.
 
 Arguments, filters, results and the refusal while a restart is pending follow the module's documentation and source [V,
-ansible.windows 3.6.1]. That an update is offered until its restart, and that a cumulative one replaces its predecessor
-among the hotfixes: [R].
+ansible.windows 3.6.1]. That an update is offered until its restart: [R]. A cumulative one replaces its predecessor among
+the hotfixes [I, wazuh/wazuh#14134].
 """
 
 from __future__ import annotations
 
 import re
 import uuid
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import TYPE_CHECKING, Any
 
 from ..tables import table
@@ -48,6 +48,10 @@ class UpdateClient:
         """Return the updates that a search finds."""
         there = {None, *self.installed}
         return [each for each in self._offers if each["kb"] not in there and each["after"] in there]
+
+    def replaced_by(self, articles: Collection[str]) -> set[str]:
+        """Return the hotfixes that Windows no longer lists once these updates have taken effect."""
+        return {each["replaces"] for each in self._offers if each["kb"] in articles and each["replaces"]}
 
     def restarted(self) -> None:
         """Let the updates take effect that have waited for the start of Windows."""

@@ -144,6 +144,24 @@ def test_a_superseded_windows_update_is_skipped_and_not_tried_again(tmp_path: Pa
         assert ("mx1", "install_update", WINDOWS, True) in lab.run(check=True).steps
 
 
+@pytest.mark.parametrize("rolls_back", [False, True], ids=["takes effect", "rolls back"])
+def test_a_cumulative_windows_update_replaces_its_predecessor(tmp_path: Path, *, rolls_back: bool) -> None:
+    server = MEMBER | {"hotfixes": ["KB5065428"], "windows_updates": [{"kb": "KB5066586", "replaces": "KB5065428"}]}
+    with bench(estate({"mx1": server, "mx2": server}, WINDOWS, databases={"Staff": {}}), tmp_path) as lab:
+
+        def roll_back(kind: str, facts: dict[str, Any]) -> None:
+            if kind == "shutdown" and rolls_back:
+                facts["host"].more.hotfixes_after_restart.clear()
+
+        lab.world.observers.append(roll_back)
+        run = lab.run()
+        listed = [lab.world.hosts[name].hotfixes for name in ("mx1", "mx2")]
+    if rolls_back:
+        assert "hotfix KB5066586 is missing" in str(run.record["problems"]) and listed == [["KB5065428"]] * 2
+    else:
+        assert (run.outcome, listed) == ("done", [["KB5066586"]] * 2), run.record["problems"]
+
+
 def test_a_declined_windows_update_fails_without_a_newer_one(tmp_path: Path) -> None:
     with bench(estate({"mx1": MEMBER | {"superseded": ["KB5066586"]}}, WINDOWS), tmp_path) as lab:
         run = lab.run()

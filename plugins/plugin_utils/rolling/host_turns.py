@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from ..updates import levels
+from ..updates import levels, security
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
 from .data_format import Turn
@@ -224,7 +224,8 @@ def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:
 
     minutes: how long the store may upgrade its databases before that, or None if it does not.
     """
-    level = draft.model.hosts[name].level.words
+    reached = draft.model.hosts[name].level
+    level = (draft.updates.promised(reached) if security.parts(reached.build) else reached).words
     reason = "The server has to report the new build."
     if minutes is None:
         return draft.on_host("verify_host", name, "update", reason, level, level, turn=name)

@@ -114,10 +114,13 @@ class Updates:
         entries = self.of(str(exchange.get("product")))
         suite = any(levels.is_suite(entry) and levels.for_edition(entry, exchange) for entry in entries)
         level = Level.of(exchange, suite=suite)
-        if all(kind_of(entry).has_package for entry in entries):
-            return level
-        # Windows no longer lists a cumulative update once a later one has taken effect [R]. So a plan that does not
-        # know which ones come promises only the hotfixes that it names.
+        return level if all(kind_of(entry).has_package for entry in entries) else self.promised(level)
+
+    def promised(self, level: Level) -> Level:
+        """Return a level with only the hotfixes that this run names.
+
+        Windows no longer lists a cumulative update once a later one has taken effect [I, wazuh/wazuh#14134].
+        """
         named = {each for entry in self.entries for each in (entry.get("kb"), entry["result"].get("hotfix"))}
         return replace(level, hotfixes=level.hotfixes & named)
 

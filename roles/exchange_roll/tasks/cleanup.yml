@@ -83,9 +83,10 @@
         module: "{{ 'update_install' if item is string else 'exchange_info' }}"
         options: >-
           {{ {'update': item, 'state': 'cleared'} if item is string
-          else {'expect': exchange_roll_current.predicted.hosts[inventory_hostname]} }}
+          else {'expect': exchange_roll_current.predicted.hosts[inventory_hostname] | combine(exchange_roll_promised)} }}
       vars:
         exchange_roll_installs: "{{ (exchange_roll_current.turns[inventory_hostname] | default({})).steps | default([]) }}"
+        exchange_roll_promised: "{{ exchange_roll_installs | selectattr('step', 'eq', 'verify_host') | map(attribute='after') | list }}"
         # An installer that has ended while no run was watching is in no plan
         exchange_roll_ended: >-
           {{ exchange_roll_found.installations | default({}) | dict2items | rejectattr('value.phase', 'in', ['none', 'running'])
