@@ -101,6 +101,14 @@ def remove_json(session: Session, name: str) -> None:
         put_earlier_away(session, judged=False)
 
 
+def replace_json(session: Session, name: str, content: Mapping[str, Any]) -> None:
+    """Write a state file, or remove it if it has no content."""
+    if content:
+        write_json(session, name, content)
+    else:
+        remove_json(session, name)
+
+
 def _forget_earlier(session: Session, name: str) -> bool:
     return session.earlier is not None and session.earlier.delete(rf"{_FOLDER}\{name}")
 

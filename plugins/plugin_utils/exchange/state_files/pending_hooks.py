@@ -13,7 +13,7 @@ from collections.abc import Collection
 
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
-from .note_files import path_of, read_json, remove_json, write_json
+from .note_files import path_of, read_json, replace_json
 
 NOTE = "hooks.json"
 
@@ -39,8 +39,6 @@ def update(session: Session, add: Collection[str], remove: Collection[str]) -> l
     before = read(session)
     kept = [each for each in before if each not in remove and each.partition(" ")[0] not in remove]
     after = list(dict.fromkeys([*kept, *add]))
-    if after and after != before:
-        write_json(session, NOTE, {"pending": after})
-    elif before and not after:
-        remove_json(session, NOTE)
+    if after != before:
+        replace_json(session, NOTE, {"pending": after} if after else {})
     return after

@@ -10,7 +10,7 @@ An entry counts only while the server has the same updates as then: another one 
 from __future__ import annotations
 
 from ...hosts.session import Session
-from .note_files import read_json, remove_json, write_json
+from .note_files import read_json, replace_json
 
 NOTE = "superseded.json"
 """KB article -> the Windows updates that the server had when it was declined."""
@@ -33,7 +33,5 @@ def save(session: Session, article: str, *, superseded: bool) -> None:
     after = {name: then for name, then in before.items() if name != article}
     if superseded:
         after[article] = sorted(session.windows_updates())
-    if after and after != before:
-        write_json(session, NOTE, after)
-    elif before and not after:
-        remove_json(session, NOTE)
+    if after != before:
+        replace_json(session, NOTE, after)
