@@ -22,7 +22,7 @@
   retries: "{{ ((load_balancing_drain_timeout | float) / 15) | round(0, 'ceil') | int }}"
   # At speed 0 the lab's time does not wait for anybody.
   delay: "{{ 15 / (mailops_exchange_time_scale | default(1) | float or 1000) }}"
-  failed_when: false
+  failed_when: false # The next task ends the connections that are left.
   delegate_to: localhost
 
 - name: End what is left

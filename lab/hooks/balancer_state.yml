@@ -10,7 +10,7 @@
     url: "{{ lab_balancer }}/sets/{{ load_balancing_pool | urlencode | replace('/', '%2F') }}/members/{{ inventory_hostname }}"
     return_content: true
   register: lab_balancer_answer
-  check_mode: false
+  check_mode: false # A plan needs the answer, too.
   changed_when: false
   delegate_to: localhost
 

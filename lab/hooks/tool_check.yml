@@ -12,7 +12,7 @@
     mailops_exchange_command_timeout: 7200
   register: lab_tool
   changed_when: false
-  check_mode: false
+  check_mode: false # A plan needs the answer, too.
 
 - name: Report whether the server needs the update
   ansible.builtin.set_fact:

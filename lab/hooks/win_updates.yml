@@ -12,8 +12,8 @@
     mailops_exchange_command_timeout: 7200
   register: lab_windows_update
   changed_when: update_tasks_windows_arguments.state != 'searched'
-  check_mode: false
-  ignore_errors: true
+  check_mode: false # A plan needs the search, too.
+  ignore_errors: true # The next task reports the result.
   ignore_unreachable: true
 
 - name: Report its result as the module does

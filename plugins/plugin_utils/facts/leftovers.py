@@ -35,7 +35,7 @@ def without_leftovers(
         found["unwell"] = None
     rows = found["installations"]
     due = _due_while_in_service(found, updates)
-    # An installer that has failed unobserved starts anew. One that was cut off may need an administrator first.
+    # An installer that has failed unobserved is started again. One that was cut off may need an administrator first.
     again = [
         key
         for key in due or ()

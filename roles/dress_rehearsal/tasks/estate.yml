@@ -16,4 +16,4 @@
     gates: "{{ preflight_judged.gates | default([]) }}"
   register: dress_rehearsal_estate
   run_once: true
-  check_mode: false
+  check_mode: false # This only writes to the control node.

@@ -16,7 +16,7 @@
   delegate_to: localhost
   register: dress_rehearsal_played
   run_once: true
-  check_mode: false
+  check_mode: false # This only changes the model.
 
 # In AWX this is an artifact of the job. The approver of the plan sees it, and the job that carries out the plan reads
 # it.

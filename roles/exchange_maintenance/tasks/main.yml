@@ -43,14 +43,13 @@
     exchange_maintenance_stop: "{{ mailops_exchange_stop_after | default(none) | mailops.exchange.setting('stop_after') }}"
   when: exchange_maintenance_state != 'left' and not ansible_check_mode
 
-# Unreachable servers are left out. If the server itself has a problem, its own tasks report that.
 - name: Read the servers that may have a remote shell
   mailops.exchange.exchange_info:
     reach_timeout: 0
   loop: "{{ exchange_maintenance_others + [inventory_hostname] }}"
   delegate_to: "{{ item }}"
   register: exchange_maintenance_read
-  ignore_errors: true
+  ignore_errors: true # Unreachable servers are left out. The tasks for the server itself report its errors.
   ignore_unreachable: true
 
 # The other members of its DAG cover for it, and must not enter maintenance mode now.

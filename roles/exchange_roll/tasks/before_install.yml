@@ -48,7 +48,6 @@
     exchange_roll_steps: ["{{ exchange_roll_one.install_update }}"]
   when: exchange_roll_one.install_update is defined and 'before_installation' in exchange_roll_hooks
 
-# If one of them does not respond, update_install refuses to start.
 - name: Read what the other nodes of an Exchange 5.5 cluster are doing
   mailops.exchange.update_install:
     update: "{{ exchange_roll_one.install_update.object }}"
@@ -56,7 +55,7 @@
   loop: "{{ exchange_roll_turn.beside if exchange_roll_one.install_update is defined and not exchange_roll_rehearsal else [] }}"
   register: exchange_roll_peer_states
   delegate_to: "{{ item }}"
-  ignore_errors: true
+  ignore_errors: true # If one of them does not respond, update_install refuses to start.
   ignore_unreachable: true
 
 - name: Page the operator, if Setup is run by hand

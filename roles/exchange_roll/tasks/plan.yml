@@ -13,7 +13,7 @@
   loop: "{{ exchange_roll_outside.wanted }}"
   register: exchange_roll_elsewhere
   run_once: true
-  ignore_errors: true
+  ignore_errors: true # The plan refuses what it cannot prove without them.
   ignore_unreachable: true
 
 - name: Record what was found on them

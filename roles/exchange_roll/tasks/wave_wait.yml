@@ -7,7 +7,7 @@
   delegate_to: localhost
   vars:
     ansible_become: false # The keyword loses against group_vars/all.
-  check_mode: false
+  check_mode: false # The custom tasks run in check mode, too.
   when: exchange_roll_progress.wave_pending
 
 - name: Check again whether the wave has begun

@@ -9,7 +9,7 @@
     lookback: "{{ preflight_lookback }}"
     reach_timeout: "{{ preflight_controller_timeout }}"
   register: preflight_facts
-  ignore_errors: true
+  ignore_errors: true # The preflight checks report it.
   ignore_unreachable: true
 
 - name: Save the facts of the domain controller

@@ -13,7 +13,7 @@
   loop: "{{ preflight_controllers_elsewhere }}"
   register: preflight_elsewhere
   run_once: true
-  ignore_errors: true
+  ignore_errors: true # The preflight checks report it.
   ignore_unreachable: true
 
 - name: Save the facts of these domain controllers

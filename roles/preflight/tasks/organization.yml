@@ -18,5 +18,5 @@
       delegate_to: "{{ preflight_speaker if preflight_speaker != inventory_hostname else omit }}"
       register: preflight_organization
       run_once: true
-      ignore_errors: true
+      ignore_errors: true # The preflight checks report it.
       when: preflight_today | length > 0

@@ -10,12 +10,12 @@
 
 - name: Run the check of the update
   block:
-    # It also runs for a plan, which is in check mode. Ansible's own setting decides whether its results are hidden.
+    # Ansible's own setting decides whether its results are hidden.
     - name: Run the check of the update
       ansible.builtin.include_tasks:
         file: "{{ exchange_roll_found.update_tasks[update_tasks_key].check }}"
         apply:
-          check_mode: false
+          check_mode: false # A plan needs the answer, too.
           no_log: "{{ lookup('ansible.builtin.config', 'DEFAULT_NO_LOG') }}"
           ignore_unreachable: "{{ (inventory_hostname | mailops.exchange.unreachable_task is not none) | int }}"
           when: not inventory_hostname | mailops.exchange.unreachable_task

@@ -16,5 +16,5 @@
   until: "'0x80240016' not in update_tasks_windows | string or update_tasks_windows.reboot_required | default(false)"
   retries: 60
   delay: "{{ update_tasks_windows_pause }}"
-  ignore_errors: true
+  ignore_errors: true # The caller evaluates the result.
   ignore_unreachable: true
