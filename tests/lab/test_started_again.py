@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -175,7 +176,7 @@ def test_messages_about_a_service_that_blocks_copies_give_the_same_remedy(tmp_pa
             for problem in run.record["problems"]:
                 said = f"{problem['what']} {problem['remedy']}"
                 before, _, after = said.partition(line)
-                assert "apply" not in before and "nly then" in after, said
+                assert "apply" not in before and re.search("Only then|rerun only when", after), said
         lab.world.faults.faults.clear()
         lab.world.hosts[ill].service_manager.start("MSExchangeIS")
         with lab.world.clock.lock:

@@ -10,7 +10,7 @@ The plan checks the same again for the state that it finds.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from ..dag.activation import has_no_index
@@ -111,7 +111,7 @@ def dag_majority(view: View) -> Iterator[Finding]:
             found = [Objection(what, VOTES, "quorum")]
         return found
 
-    yield from _each(view, check, "the cluster keeps quorum without any one member")
+    yield from _each(view, _open_groups(view), check, "the cluster keeps quorum without any one member")
 
 
 def dag_copies(view: View) -> Iterator[Finding]:
@@ -124,6 +124,7 @@ def dag_copies(view: View) -> Iterator[Finding]:
     def check(group: _Group, member: str) -> list[Objection]:
         return few_copies(group.dag, member, view.limits.copies_left)
 
+    counted = []
     for group in _open_groups(view):
         if idle := group.dag.recovery_databases:
             yield Finding(
@@ -134,9 +135,12 @@ def dag_copies(view: View) -> Iterator[Finding]:
             yield Finding(group.dag.name, WARNING, words, mount_databases(down), group.members)
         since_update = list(_unhealthy_since_update(view, group))
         yield from since_update
+        # The count of the copies would add the advice to wait or to accept fewer, and neither helps here.
+        if not any(finding.result == FAILED for finding in since_update):
+            counted.append(group)
         if not since_update and not any(check(group, member) for member in group.due):
             yield from _tolerated_problems(group)
-    yield from _each(view, check, "every database stays available without any one member")
+    yield from _each(view, counted, check, "every database stays available without any one member")
 
 
 def _tolerated_problems(group: _Group) -> Iterator[Finding]:
@@ -181,9 +185,11 @@ def _unhealthy_since_update(view: View, group: _Group) -> Iterator[Finding]:
         )
 
 
-def _each(view: View, check: Callable[[_Group, str], list[Objection]], well: str) -> Iterator[Finding]:
+def _each(
+    view: View, groups: Iterable[_Group], check: Callable[[_Group, str], list[Objection]], well: str
+) -> Iterator[Finding]:
     """Yield the objections to the turns of a group's members: one finding for each rule, without repeated reasons."""
-    for group in _open_groups(view):
+    for group in groups:
         found = list(dict.fromkeys(each for name in group.due for each in check(group, name)))
         for rule in dict.fromkeys(each.rule for each in found):
             of_rule = {each.what: each.remedy for each in found if each.rule == rule}
