@@ -350,7 +350,9 @@ class Conductor:
         except AnsibleError as error:
             result = {"failed": True, "changed": False, "msg": str(error), **getattr(error, "_result", {})}
         if "changed_when" in node:
-            result["changed"] = holds(node["changed_when"], scope)
+            own = {node["register"]: result} if "register" in node else {}
+            after = Scope(self, scope.host, scope.place, scope.own, scope.item | own)
+            result["changed"] = holds(node["changed_when"], after)
         if delegated:
             result["_ansible_delegated_vars"] = {"ansible_delegated_host": delegated}
         return result

@@ -125,6 +125,10 @@ def final_as_planned(lab: Bench, run: Ended) -> None:
     final, found = run.plan["final"], lab.world.referee.report()["final"]
     for name, level in final["hosts"].items():
         there = found[name]
+        # The plan lists what task files install as the articles of their step, and not as a part of the level.
+        steps = [step for step in run.plan["steps"] if step["host"] == name]
+        announced = {article["kb"] for step in steps for article in step.get("articles", ())}
+        there["hotfixes"] = [each for each in there["hotfixes"] if each not in announced]
         for key, value in level.items():
             if key in there:
                 now = set(there[key]) if isinstance(value, list) else there[key]

@@ -11,3 +11,9 @@
       if exchange_roll_step.get('update') else exchange_roll_step.before.restart_pending }}
     boot_time: "{{ exchange_roll_installed.boot_time | default(omit) if exchange_roll_step.get('update') else omit }}"
     step: "{{ exchange_roll_step }}"
+  register: exchange_roll_restarted
+  # Windows updates may have had the planned restart between two of their rounds.
+  changed_when: >-
+    exchange_roll_restarted is changed
+    or ('update' in exchange_roll_step and not exchange_roll_step.get('unpredictable')
+    and exchange_roll_installed.after.restarts | default(0) > 0)
