@@ -537,7 +537,7 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
             request = templates.page(APPROVER, rehearsal).partition("TO BE APPROVED")[2]
             assert "Start: 2026-01-10 22:00+01:00" in request and "confirmed by A. Rossi" in request
             assert "User downtime (" in request and "Cannot be undone" in request
-            assert f"The model: {mounted}/rehearsal/estate.yml" in rehearsal.page
+            assert f"The model: {mounted}/rehearsal/estate.yml" in " ".join(rehearsal.page.split())
             assert (mounted / "rehearsal/night/record.html").exists()
         cut_off = night["apply"]
         assert cut_off.variables["stated_at"] == night["preflight"].artifacts["stated_at"]

@@ -53,6 +53,8 @@ def change_on_purpose(lab: Bench, seed: int) -> None:
             # Long enough that the DAG does not fail the database back by itself.
             dag.moves_home_every = 48 * 86400.0
             carry_out(lab.world, dag.moving(dag.databases[0], active.upper()))
+            # No run moves the primary active manager back, and it decides between equally good orders.
+            lab.world.failover[dag.name].move_core(lab.world.hosts[active])
         administrator.wait(lab, 600)
         server(lab, blocked).activation_policy = dice.choice(["Blocked", "IntrasiteOnly"])
 
