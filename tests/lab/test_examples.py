@@ -22,6 +22,8 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, rehe
 #: group of exchange2016 and everything in mixed.yml are also part of every_version.yml.
 REFUSED = ("gate_", "failed_group", "evicted_node", "exchange2000_virtual_server")
 ONLY_REHEARSED = ("front_ends_hardware", "exchange2013", "exchange2016", "mixed")
+#: The virtual server is offline before the run. Plan and record count that outage, and the referee does not.
+OFFLINE_AT_FIRST = ("nodes_updated",)
 EXAMPLES = sorted(path.stem for path in ESTATES.glob("*.yml") if not path.stem.startswith(REFUSED))
 
 
@@ -34,7 +36,8 @@ def test_rehearsed(tmp_path: Path, name: str) -> None:
     assert check.steps == run.steps
     assert run.referee["violations"] == []
     for server, planned in run.record["plan"]["outages"].items():
-        assert run.times(server)[1] == planned["times"] == len(run.record["virtual_servers"][server]["outages"]), server
+        seen = run.times(server)[1] + (name in OFFLINE_AT_FIRST)
+        assert seen == planned["times"] == len(run.record["virtual_servers"][server]["outages"]), server
 
 
 @pytest.mark.rehearsals(10)
