@@ -225,7 +225,7 @@ def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:
     minutes: how long the store may upgrade its databases before that, or None if it does not.
     """
     reached = draft.model.hosts[name].level
-    level = (draft.updates.promised(reached) if security.parts(reached.build) else reached).words
+    level = (draft.updates.with_named_hotfixes(reached) if security.parts(reached.build) else reached).words
     reason = "The server has to report the new build."
     if minutes is None:
         return draft.on_host("verify_host", name, "update", reason, level, level, turn=name)

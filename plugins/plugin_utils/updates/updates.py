@@ -114,9 +114,9 @@ class Updates:
         entries = self.of(str(exchange.get("product")))
         suite = any(levels.is_suite(entry) and levels.for_edition(entry, exchange) for entry in entries)
         level = Level.of(exchange, suite=suite)
-        return level if all(kind_of(entry).has_package for entry in entries) else self.promised(level)
+        return level if all(kind_of(entry).has_package for entry in entries) else self.with_named_hotfixes(level)
 
-    def promised(self, level: Level) -> Level:
+    def with_named_hotfixes(self, level: Level) -> Level:
         """Return a level with only the hotfixes that this run names.
 
         Windows no longer lists a cumulative update once a later one has taken effect [I, wazuh/wazuh#14134].
