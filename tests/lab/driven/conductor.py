@@ -179,7 +179,8 @@ class Conductor:
         self._failing.clear()
 
     def _alive(self, hosts: Sequence[str]) -> list[str]:
-        return [host for host in hosts if host not in self._failing and host not in self.unreachable]
+        gone = {*self._failing, *self.failed, *self.unreachable}
+        return [host for host in hosts if host not in gone]
 
     def _tasks(self, hosts: Sequence[str], nodes: Sequence[Node], place: Place) -> list[str]:
         """Run a list of tasks and return the hosts that have completed it. Those that failed are in ``_failing``."""
@@ -247,8 +248,9 @@ class Conductor:
             for other in others:
                 if "register" in node:
                     self.facts[other][node["register"]] = result
-                if once and result.get("failed") and not node.get("ignore_errors"):
-                    self._failing.setdefault(other, result)
+                if once and other != host and host in self._failing:
+                    # Ansible drops the other hosts at once: they run neither rescue nor always.
+                    self.failed.add(other)
 
     def _meta(self, host: str, node: Node, what: str, place: Place) -> None:
         """End the play for all hosts, by the condition of the first one; or for a host that has a batch of its own."""
@@ -264,6 +266,8 @@ class Conductor:
         """Run a task for a host, with all items of its loop, and return the result to register."""
         scope = Scope(self, host, place, node.get("vars"))
         every = (*place.conditions, *conditions(node))
+        if isinstance(node.get("ignore_errors"), str):
+            node = {**node, "ignore_errors": evaluate(node["ignore_errors"], scope)}
         if "loop" not in node:
             result = self._once(scope, node, word, arguments, every, receivers)
             self._end(host, node, result)
@@ -349,10 +353,11 @@ class Conductor:
             result = {"unreachable": True, "changed": False, "msg": str(error)}
         except AnsibleError as error:
             result = {"failed": True, "changed": False, "msg": str(error), **getattr(error, "_result", {})}
-        if "changed_when" in node:
-            own = {node["register"]: result} if "register" in node else {}
-            after = Scope(self, scope.host, scope.place, scope.own, scope.item | own)
-            result["changed"] = holds(node["changed_when"], after)
+        for key in ("changed", "failed"):
+            if f"{key}_when" in node:
+                own = {node["register"]: result} if "register" in node else {}
+                after = Scope(self, scope.host, scope.place, scope.own, scope.item | own)
+                result[key] = holds(node[f"{key}_when"], after)
         if delegated:
             result["_ansible_delegated_vars"] = {"ansible_delegated_host": delegated}
         return result

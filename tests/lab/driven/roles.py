@@ -18,6 +18,7 @@ ROOT = Path(__file__).resolve().parents[3]
 KEYWORDS = {
     *("name", "when", "vars", "register", "loop", "loop_control", "run_once", "delegate_to", "delegate_facts"),
     "changed_when",
+    "failed_when",
     *("check_mode", "ignore_errors", "ignore_unreachable", "block", "rescue", "always", "no_log", "module_defaults"),
 }
 PLAY_KEYWORDS = {
