@@ -38,37 +38,36 @@
     - exchange_roll_found.exchange is defined
 
 - name: Make the plan
-  <<: &make_plan
-    mailops.exchange.rolling_plan:
-      updates: "{{ exchange_roll_updates }}"
-      estate: "{{ exchange_roll_estate }}"
-      addon_commands: "{{ exchange_roll_addon_commands.keys() | list }}"
-      gates: "{{ exchange_roll_gates | default([]) }}"
-      approved_digest: "{{ exchange_roll_approved_plan }}"
-      approved_packed: "{{ exchange_roll_known_plans }}"
-      left_out: "{{ exchange_roll_absent }}"
-      documents: "{{ exchange_roll_plan_documents | default(true) }}"
-      whole: "{{ exchange_roll_show_plan or not (exchange_roll_applies or exchange_roll_plan_known | default(false)) }}"
-      mail_test: "{{ exchange_roll_mail_test }}"
-      rehearsal: "{{ dress_rehearsal | default({}, true) }}"
-      rehearsed: "{{ exchange_roll_applies and not exchange_roll_rehearsal and exchange_roll_rehearsed }}"
-      hooks: "{{ ([exchange_roll_hooks] + exchange_roll_all_hooks) | map('list') | flatten | unique }}"
-      predict: "{{ exchange_roll_applies and ([exchange_roll_step_tasks] + exchange_roll_all_step_tasks) | select | list | length == 0 }}"
-    vars:
-      # Each server may have custom tasks of its own.
-      exchange_roll_all_hooks: >-
-        {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_hooks')).values()
-        | map('mailops.exchange.setting', 'hooks') | list }}
-      exchange_roll_all_step_tasks: "{{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_step_tasks')).values() | list }}"
-      # Whether the plan is carried out at once. Only then a dress rehearsal can be required.
-      exchange_roll_applies: "{{ exchange_roll_begins | default(false) }}"
-      # Plans that the workflow has passed on, or that a job has saved
-      exchange_roll_known_plans: >-
-        {{ [approved_plan_packed] if approved_plan_packed | default('', true)
-        else exchange_roll_saved_plans.values() | map(attribute='packed', default='') | select | list }}
-      exchange_roll_saved_plans: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_saved_plan', {}) }}"
-      exchange_roll_interrupted: "{{ exchange_roll_estate.hosts.values() | selectattr('maintenance', 'mapping') | list | length > 0 }}"
-    run_once: true
+  mailops.exchange.rolling_plan: &plan_options
+    updates: "{{ exchange_roll_updates }}"
+    estate: "{{ exchange_roll_estate }}"
+    addon_commands: "{{ exchange_roll_addon_commands.keys() | list }}"
+    gates: "{{ exchange_roll_gates | default([]) }}"
+    approved_digest: "{{ exchange_roll_approved_plan }}"
+    approved_packed: "{{ exchange_roll_known_plans }}"
+    left_out: "{{ exchange_roll_absent }}"
+    documents: "{{ exchange_roll_plan_documents | default(true) }}"
+    whole: "{{ exchange_roll_show_plan or not (exchange_roll_applies or exchange_roll_plan_known | default(false)) }}"
+    mail_test: "{{ exchange_roll_mail_test }}"
+    rehearsal: "{{ dress_rehearsal | default({}, true) }}"
+    rehearsed: "{{ exchange_roll_applies and not exchange_roll_rehearsal and exchange_roll_rehearsed }}"
+    hooks: "{{ ([exchange_roll_hooks] + exchange_roll_all_hooks) | map('list') | flatten | unique }}"
+    predict: "{{ exchange_roll_applies and ([exchange_roll_step_tasks] + exchange_roll_all_step_tasks) | select | list | length == 0 }}"
+  vars: &plan_variables
+    # Each server may have custom tasks of its own.
+    exchange_roll_all_hooks: >-
+      {{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_hooks')).values()
+      | map('mailops.exchange.setting', 'hooks') | list }}
+    exchange_roll_all_step_tasks: "{{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_step_tasks')).values() | list }}"
+    # Whether the plan is carried out at once. Only then a dress rehearsal can be required.
+    exchange_roll_applies: "{{ exchange_roll_begins | default(false) }}"
+    # Plans that the workflow has passed on, or that a job has saved
+    exchange_roll_known_plans: >-
+      {{ [approved_plan_packed] if approved_plan_packed | default('', true)
+      else exchange_roll_saved_plans.values() | map(attribute='packed', default='') | select | list }}
+    exchange_roll_saved_plans: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_saved_plan', {}) }}"
+    exchange_roll_interrupted: "{{ exchange_roll_estate.hosts.values() | selectattr('maintenance', 'mapping') | list | length > 0 }}"
+  run_once: true
   register: exchange_roll_planned
   # After a failure with run_once, Ansible would run rescue and always only for the first host.
   ignore_errors: "{{ exchange_roll_applies and not exchange_roll_rehearsal and exchange_roll_interrupted }}" # The next tasks report it.
@@ -81,7 +80,9 @@
     - exchange_roll_without_mail and exchange_roll_found.exchange.build is string
 
 - name: Report why the plan is refused
-  <<: *make_plan
+  mailops.exchange.rolling_plan: *plan_options
+  vars: *plan_variables
+  run_once: true
   when: exchange_roll_planned is failed
   failed_when: true # The servers have changed since they were read, so no plan from that reading may run.
 
