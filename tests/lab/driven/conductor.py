@@ -112,6 +112,7 @@ class Conductor:
         self.facts: dict[str, dict[str, Any]] = {name: {} for name in self.inventory}
         self.hostvars = HostVars(self)
         self.failed: set[str] = set()
+        self._dropped: set[str] = set()
         self.unreachable: set[str] = set()
         self.said: list[str] = []
         self._doer, self._teller = doer, teller
@@ -179,7 +180,7 @@ class Conductor:
         self._failing.clear()
 
     def _alive(self, hosts: Sequence[str]) -> list[str]:
-        gone = {*self._failing, *self.failed, *self.unreachable}
+        gone = {*self._failing, *self._dropped, *self.unreachable}
         return [host for host in hosts if host not in gone]
 
     def _tasks(self, hosts: Sequence[str], nodes: Sequence[Node], place: Place) -> list[str]:
@@ -251,6 +252,7 @@ class Conductor:
                 if once and other != host and host in self._failing:
                     # Ansible drops the other hosts at once: they run neither rescue nor always.
                     self.failed.add(other)
+                    self._dropped.add(other)
 
     def _meta(self, host: str, node: Node, what: str, place: Place) -> None:
         """End the play for all hosts, by the condition of the first one; or for a host that has a batch of its own."""
