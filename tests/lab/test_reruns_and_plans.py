@@ -84,7 +84,8 @@ def test_an_approved_run_ends_maintenance_mode_although_a_server_is_silent(tmp_p
 def test_a_rerun_without_its_approved_plan_restores_service_and_updates_no_other_server(
     tmp_path: Path, moment: str
 ) -> None:
-    with lab_of(tmp_path, hosts=SITES) as lab:
+    # The interrupted server is not the first host, which alone would go on after a failed task with run_once.
+    with lab_of(tmp_path, hosts=dict(reversed(SITES.items()))) as lab:
         after(lab, moment, 30)
         killed = lab.run()
         wait(lab, 1800)
