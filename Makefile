@@ -72,6 +72,10 @@ powershell: .cache/powershell/powershell.ready ## Get what the tests with a real
 lock: .venv/dev.ready ## Pin the newest versions into requirements/*.txt
 	@requirements/lock.sh
 
+generate: .venv/dev.ready ## Write the settings' defaults into the manual, and the list of steps into the record's schema
+	@$(PY) tests/utils/settings_table.py
+	@$(PY) tests/utils/step_list.py
+
 # --- The lab -----------------------------------------------------------------------------------------------------
 
 # make ends with 2 whenever a command failed. The verdict stands in the last lines and in OUT/referee.json;
@@ -234,6 +238,6 @@ clean: ## Remove everything that make has made
 	@rm -rf .venv .cache build .mypy_cache .ruff_cache .pytest_cache .ansible .coverage .coverage.* .hypothesis
 	@find . -name __pycache__ -type d -prune -exec rm -rf {} +
 
-.PHONY: FORCE help setup kerberos install powershell lock rehearse lab picture test integration rehearsals ansible-versions
+.PHONY: FORCE help setup kerberos install powershell lock generate rehearse lab picture test integration rehearsals ansible-versions
 .PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity slow-sanity molecule build import docs nightly night peers
 .PHONY: all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean

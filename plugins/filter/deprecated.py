@@ -9,8 +9,8 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import SAME, Step, all_steps
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import title
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import Step, all_steps
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import task_of, title
 
 _PREPARATIONS = "prepare_directory stage_package note_owners export_schema_maps save_tuning note_databases"
 
@@ -36,7 +36,7 @@ def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list
 
 
 def _file(word: str, own: Collection[str]) -> str:
-    return "custom_step.yml" if word in own else f"steps/{SAME.get(word, word)}.yml"
+    return "custom_step.yml" if word in own else f"steps/{task_of(word)}.yml"
 
 
 class FilterModule:

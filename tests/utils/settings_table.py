@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Update the rows of settings in the guides from the argument specs of the role exchange_roll.
 
-Run it from the root of the checkout after the specs have changed: ``.venv/bin/python tests/utils/settings_table.py``.
-The pages decide where a setting is listed. A table row is generated whole. In a list item, the default and the scope
-are generated, and the summary after them is the page's own.
+``make generate`` runs it. The pages decide where a setting is listed. A table row is generated whole. In a list item,
+the default and the scope are generated, and the summary after them is the page's own.
 """
 
 from __future__ import annotations

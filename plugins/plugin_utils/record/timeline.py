@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from datetime import UTC, timedelta
 from typing import Any
 
-from ..rolling.steps import title
+from ..rolling.steps import step_words, title
 from .databases import merge_databases
 from .times import duration, moment, seconds_between
 
@@ -23,44 +23,6 @@ tooltip."""
 TICKS = (5, 10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21600, 43200, 86400, 604800)
 """Possible distances between the labels of the axis, in seconds. The first one with few enough labels is used."""
 
-KINDS = {
-    "stage_package": "prepare",
-    "prepare_directory": "prepare",
-    "note_owners": "prepare",
-    "remove_note": "prepare",
-    "note_databases": "prepare",
-    "remove_databases_note": "prepare",
-    "move_database": "move",
-    "move_database_home": "move",
-    "move_group": "move",
-    "failover_test": "move",
-    "move_home": "move",
-    "stop_cluster_service": "service",
-    "start_cluster_service": "service",
-    "install_update": "install",
-    "upgrade_connector": "install",
-    "begin_maintenance": "service",
-    "end_maintenance": "service",
-    "stop_services": "service",
-    "start_services": "service",
-    "stop_exchange": "service",
-    "start_exchange": "service",
-    "optimize": "install",
-    "update_addon": "install",
-    "save_tuning": "prepare",
-    "limit_owners": "prepare",
-    "restore_owners": "prepare",
-    "leave_rotation": "move",
-    "join_rotation": "move",
-    "note_backup_due": "prepare",
-    "export_schema_maps": "prepare",
-    "restart_host": "restart",
-    "take_offline": "switch",
-    "bring_online": "switch",
-    "upgrade_virtual_server": "upgrade",
-}
-"""Step word -> colour. All other steps are checks."""
-
 LEGEND = (
     ("outage", "outage"),
     ("install", "installation"),
@@ -72,6 +34,7 @@ LEGEND = (
     ("prepare", "preparation"),
     ("check", "check"),
 )
+"""Colours and their texts. The ``kind`` of a step in rolling/data/steps.yml is one of them."""
 
 
 def picture(record: Mapping[str, Any], *, relative: bool = False) -> dict[str, Any] | None:
@@ -147,7 +110,8 @@ def _bar(step: Mapping[str, Any], scale: _Scale, y: float) -> dict[str, Any]:
     took = duration(seconds_between(step["started"], step["ended"]))
     said = step.get("words") or f"{title(step['step'])}: {step['object']}"
     words = f"{said} ({took}{', failed' if step['status'] != 'ok' else ''})"
-    kind = KINDS.get(step["step"], "check")
+    # The record may be of a later release, which has further steps.
+    kind = step_words().get(step["step"], {}).get("kind", "check")
     return scale.stretch(step["started"], step["ended"], y, kind=kind, title=words, failed=step["status"] != "ok")
 
 

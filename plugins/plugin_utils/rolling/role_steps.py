@@ -11,18 +11,12 @@ from graphlib import TopologicalSorter
 from typing import Any
 
 from ..updates.server_state import server_state
+from .steps import step_words, task_of
 
 Step = Mapping[str, Any]
 Turn = Mapping[str, Any]
 Todo = dict[str, Any]
 
-#: Steps that are the same kind of move as another one, and have its task.
-SAME = {"failover_test": "move_group", "move_home": "move_group", "move_database_home": "move_database"}
-#: Steps that can occur several times in a row. The role gets a list of these, and of all others the step itself.
-_REPEATED = {
-    *("move_database", "move_group", "move_offline_group", "limit_owners", "restore_owners", "remove_note"),
-    *("leave_rotation", "join_rotation", "update_addon"),
-}
 _INSTALLING = ("install_update", "restart_host")
 #: Steps whose task file (connector.yml) looks for custom tasks itself, as install.yml does.
 _CONNECTOR = ("upgrade_connector", "compare_schema_maps")
@@ -124,7 +118,8 @@ def _precedes(step: Step, others: Sequence[Step]) -> bool:
 
 def _add(todo: Todo, turn: Turn, step: Step) -> None:
     """Add a step under its name. One that has two places in a procedure gets another name for one of them."""
-    name = str(SAME.get(step["step"], step["step"]))
+    name = task_of(step["step"])
+    repeats = step_words()[name].get("repeats")
     server = next((each for each in turn.get("virtual_servers") or () if step in each["steps"]), None)
     if server:
         servers, first = todo.setdefault("virtual_servers", []), server["steps"][0]["index"]
@@ -137,7 +132,7 @@ def _add(todo: Todo, turn: Turn, step: Step) -> None:
         name = "move_offline_group"
     elif name == "optimize" and _precedes(step, _steps_named(turn, "start_exchange", "verify_host", "optimize")):
         name = "resume_optimize"
-    todo[name] = [*todo.get(name, ()), step] if name in _REPEATED else step
+    todo[name] = [*todo.get(name, ()), step] if repeats else step
 
 
 def _add_follow_ups(sections: Sequence[dict[str, Any]], turn: Turn, step: Step) -> None:

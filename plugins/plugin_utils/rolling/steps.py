@@ -2,42 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The closed list of steps, and the format of a step.
-
-``before`` and ``after`` have these keys, which the actions return, too:
-
-================================================  ============================================
-step                                              keys
-================================================  ============================================
-prepare_directory                                 schema, organization, domain (numbers)
-stage_package                                     staged
-note_owners, remove_note                          owners (group -> node, or None),
-                                                  possible_owners (group -> nodes),
-                                                  offline? (group -> resources)
-move_group, move_home, failover_test              owner
-note_databases, remove_databases_note             databases (database -> member, or None),
-                                                  moves_home_every (seconds, or None)
-move_database, move_database_home                 active (the member)
-begin_maintenance, end_maintenance                serving
-stop_cluster_service, start_cluster_service       state (running, stopped)
-install_update, verify_host                       service_pack, build, hotfixes
-restart_host                                      restart_pending (empty when unpredictable)
-limit_owners, restore_owners                      possible_owners (nodes)
-leave_rotation, join_rotation                     rotation (in, out, draining, unknown)
-stop_services, start_services                     services (name -> running, stopped)
-export_schema_maps                                exported
-upgrade_connector                                 due
-compare_schema_maps                               compared
-note_backup_due                                   backup_due (the service pack's key, or None)
-save_tuning                                       saved
-stop_exchange, start_exchange                     services (name -> running, stopped)
-optimize                                          optimized
-update_addon                                      due
-take_offline, bring_online                        state (online, partially_online, offline)
-upgrade_virtual_server                            version (service_pack, build)
-verify_virtual_server                             owner, state, version
-================================================  ============================================
-"""
+"""The closed list of steps (data/steps.yml), and the format of a step."""
 
 from __future__ import annotations
 
@@ -61,7 +26,7 @@ DATABASE_MOVES = frozenset({"move_database", "move_database_home"})
 
 @cache
 def step_words() -> dict[str, dict[str, Any]]:
-    """Return the closed list: step word -> title, does, seconds (typical duration)."""
+    """Return the closed list: step word -> its fields, which the head of the file explains."""
     loaded: dict[str, dict[str, Any]] = yaml.load(
         (Path(__file__).parent / "data" / "steps.yml").read_text(encoding="utf-8"),
         Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader),
@@ -72,6 +37,11 @@ def step_words() -> dict[str, dict[str, Any]]:
 def title(word: str) -> str:
     """Return the title of a step word, or the word itself if it is unknown."""
     return str(step_words().get(word, {}).get("title", word))
+
+
+def task_of(word: str) -> str:
+    """Return the name under which a role has the task for a step. Raises KeyError for an unknown word."""
+    return str(step_words()[word].get("task", word))
 
 
 def seconds(word: str) -> int:

@@ -18,9 +18,10 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import GATE_KEYS, PLAN_KEYS, Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import KINDS
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import LEGEND
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import PHASES, make_step, step_words
+from ansible_collections.mailops.exchange.tests.utils import step_list
 
 from ..rolling.entries import SP2
 from ..rolling.support import two_nodes
@@ -48,7 +49,7 @@ def test_the_schema_describes_a_record() -> None:
     assert set(PLAN_KEYS) == set(described["properties"]["plan"]["properties"])
     assert set(PHASES) <= set(parts["step"]["properties"]["phase"]["enum"])
     # Programs may rely on this list being closed.
-    assert set(parts["step"]["properties"]["step"]["enum"]) == set(step_words())
+    assert parts["step"]["properties"]["step"]["enum"] == list(step_words()), "run make generate"
     Draft202012Validator(described).validate(made)
 
 
@@ -78,7 +79,17 @@ def test_every_key_of_the_referee_is_named() -> None:
         assert f"`{word}`" in page
 
 
+def test_the_list_of_steps_in_the_schema_is_generated() -> None:
+    text = step_list.SCHEMA.read_text(encoding="utf-8")
+    described = json.loads(text)
+    described["$defs"]["step"]["properties"]["step"]["enum"] = ["one", "other"]
+    assert json.loads(step_list.renewed(text, ["one", "other"])) == described
+    assert step_list.renewed(text, step_words()) == text, "run make generate"
+
+
 @pytest.mark.parametrize("word", sorted(step_words()))
-def test_the_picture_knows_what_changes_something(word: str) -> None:
-    """Only steps that just read something are drawn as a check."""
-    assert (word not in KINDS) == word.startswith(("verify_", "compare_"))
+def test_a_step_has_the_fields_of_the_list(word: str) -> None:
+    fields, required = step_words()[word], {"title", "says", "does", "seconds", "kind", "state"}
+    assert required <= set(fields) <= {*required, "tasks", "in_place", "task", "repeats"}
+    assert fields["kind"] in dict(LEGEND).keys() - {"outage"}
+    assert fields.get("task", word) in step_words()

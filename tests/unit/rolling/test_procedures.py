@@ -17,8 +17,7 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.filter.deprecated import finish_parts, prepare_parts, turn_parts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import SAME
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_words, task_of
 from ansible_collections.mailops.exchange.tests.lab.driven import conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT, plays, read
@@ -29,6 +28,16 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling import s
 
 Plan = dict[str, Any]
 TASKS = ROOT / "roles/exchange_roll/tasks"
+STEP_FILES = (
+    *("begin_maintenance", "bring_online", "compare_schema_maps", "end_maintenance", "export_schema_maps"),
+    *("install_update", "join_rotation", "leave_rotation", "limit_owners", "move_database", "move_group"),
+    *("note_backup_due", "note_databases", "note_owners", "optimize", "prepare_directory", "remove_databases_note"),
+    *("remove_note", "restart_host", "restore_owners", "save_tuning", "stage_package", "start_cluster_service"),
+    *("start_exchange", "start_services", "stop_cluster_service", "stop_exchange", "stop_services", "take_offline"),
+    *("update_addon", "upgrade_connector", "upgrade_virtual_server", "verify_host", "verify_upgraded"),
+    "verify_virtual_server",
+)
+"""The released files in tasks/steps, which custom tasks include. A new step needs none."""
 ANTIVIRUS = {"TrendServer": {"display_name": "Trend", "start_type": "auto", "why": ""}}
 
 
@@ -150,14 +159,19 @@ def test_a_role_runs_the_steps_of_the_plan_and_custom_steps_make_the_same_calls(
     run = Run(plan)
     assert_as_planned(plan, run)
 
-    files = SAME | ({"verify_virtual_server": "verify_upgraded"} if role == "exchange2000_cluster" else {})
-    own = {word: write(tmp_path / f"{word}.yml", include(f"steps/{files.get(word, word)}")) for word in step_words()}
+    files = {word: task_of(word) for word in step_words() if task_of(word) in STEP_FILES}
+    files |= {"verify_virtual_server": "verify_upgraded"} if role == "exchange2000_cluster" else {}
+    own = {word: write(tmp_path / f"{word}.yml", include(f"steps/{file}")) for word, file in files.items()}
     custom = Run(plan, mailops_exchange_step_tasks=own)
     assert_as_planned(plan, custom)
     one, other = ([call for call in each.calls if "step" in call[2]] for each in (run, custom))
     assert sorted(one, key=lambda call: call[2]["step"]["index"]) == sorted(
         other, key=lambda call: call[2]["step"]["index"]
     )
+
+
+def test_the_released_files_of_steps_stay() -> None:
+    assert [name for name in STEP_FILES if not (TASKS / f"steps/{name}.yml").is_file()] == []
 
 
 @settings(max_examples=3, deadline=None, phases=[Phase.generate])  # Shrinking would take minutes.
