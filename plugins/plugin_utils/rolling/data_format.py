@@ -46,7 +46,7 @@ update, updates     key of the update (a list of keys if there are several); alw
 prerequisites       keys of updates that are installed only because other updates require them
 entries             ``id``, ``kind``, ``product``, ``title``, ``prerequisite`` of all these
 kind, title         service_pack, hotfix or windows_hotfix (the first of these that occurs); for people
-options             the options with their defaults
+options             the options that matter for it; see ``options.shown_options``
 changes             whether there is anything to do
 resumes             whether the plan continues an interrupted run
 begun               clusters, availability groups and single servers with which a run has begun
@@ -133,7 +133,7 @@ A step has these keys. Those in the second part exist only if they make sense:
 
 * ``index`` and ``of`` (number of all steps), ``host``, ``cluster``, ``step`` (word of ``data/steps.yml``), ``object``,
   ``phase``, ``words`` (text for people), ``place`` (host on which the step is done), ``reason``, ``changed``,
-  ``before``, ``after`` (see ``steps``).
+  ``before``, ``after`` (see ``state`` in that file).
 * ``turn``: host whose turn it is. ``unpredictable``: true if the step may not be necessary. ``group``. ``node``: target
   of a move, also of a database, or node of an upgrade, with ``node_host``. ``resource`` and ``nodes`` (limit_owners,
   restore_owners). ``by_hand`` (install_update). ``in_place``: true if stage_package only checks a medium and copies

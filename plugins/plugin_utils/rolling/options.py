@@ -60,26 +60,38 @@ OTHERS = (
   the group can spare.
 * ``sites_at_once``: in how many sites a single Mailbox server may be out of service at once; ``most`` for all."""
 MOST = "most"
-OF_DAGS = ("databases_home", "copies_left")
-"""Options that only matter with an availability group. Other plans do not show them."""
-OF_OTHERS = ("dead_members",)
-"""Options on servers outside of the run, which change no step. Instead of the option, a notice names these servers."""
-OF_PREPARATION = ("directory_preparation",)
-"""Options that only matter if an update requires a preparation of Active Directory. Other plans do not show them."""
+_SHOWN_WITH_DEFAULT = frozenset(
+    {
+        *("home", "failover_test", "upgrade_method", "setup_method", "connector", "set_failure", "addons"),
+        *("addon_commands", "passive_cluster_service", "max_virtual_servers", "front_ends_done", "lanes", "canary"),
+        *("databases_home", "copies_left", "directory_preparation", *OF_WINDOWS),
+    }
+)
+"""Options whose default is part of digests that operators have approved. This list never changes."""
 
 
-def hidden_options(
+def shown_options(
     updates: Mapping[str, Mapping[str, Any]], dags: Mapping[str, Any], options: Options
-) -> tuple[str, ...]:
-    """Return the options that a plan for these updates and availability groups does not show.
+) -> dict[str, Any]:
+    """Return the options that a plan for these updates and DAGs shows, and that its digests cover.
 
-    Options for several servers at once are not shown with a value of 1, so that plans from before them stay approved.
+    An option is left out while it has its default, so a new one changes no digest. It is also left out if it cannot
+    matter for this plan.
     """
     prepared = any(kind_of(update).prepares_directory for update in updates.values())
-    shown = {"members_at_once": dags and options.members_at_once != 1, "sites_at_once": options.sites_at_once != 1}
-    one = [name for name, several in shown.items() if not several]
-    windows = () if WINDOWS_UPDATES in updates else OF_WINDOWS
-    return (*OF_OTHERS, *windows, *(() if dags else OF_DAGS), *one, *(() if prepared else OF_PREPARATION))
+    matters = {
+        # It changes no step. A notice names these servers.
+        "dead_members": False,
+        "directory_preparation": prepared,
+        **dict.fromkeys(("databases_home", "copies_left", "members_at_once"), bool(dags)),
+        **dict.fromkeys(OF_WINDOWS, WINDOWS_UPDATES in updates),
+    }
+    defaults = vars(type(options)())
+    return {
+        name: list(value) if isinstance(value, tuple) else value
+        for name, value in vars(options).items()
+        if matters.get(name, True) and (name in _SHOWN_WITH_DEFAULT or value != defaults[name])
+    }
 
 
 def read_options(options: Mapping[str, Any], problems: Problems) -> Options:

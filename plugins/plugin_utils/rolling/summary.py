@@ -16,7 +16,7 @@ from .approval import started_units
 from .dags import database_summary
 from .draft import Draft
 from .model import Host, Model
-from .options import OF_WINDOWS, hidden_options
+from .options import shown_options
 from .planners import planner_of
 
 
@@ -47,7 +47,6 @@ def summary(
     needy = [host for host in found.hosts.values() if host.chain]
     builds = [host.level.build for host in needy or found.hosts.values()]
     targets = {name: draft.target(name) for name in end.clusters}
-    hidden = hidden_options(updates.by_id, found.dags, options)
     return {
         "update": keys[0] if len(keys) == 1 else keys,
         "updates": keys,
@@ -55,12 +54,7 @@ def summary(
         "entries": entries,
         "kind": updates.kind,
         "title": title_of(updates.given, builds),
-        "options": {
-            **{name: value for name, value in vars(options).items() if name not in hidden},
-            "front_ends_done": list(options.front_ends_done),
-            "addon_commands": list(options.addon_commands),
-            **{name: list(getattr(options, name)) for name in OF_WINDOWS if name not in hidden},
-        },
+        "options": shown_options(updates.by_id, found.dags, options),
         "by_hand": {
             "setup": bool(by_hand),
             "upgrade": options.upgrade_method == "operator"

@@ -1,0 +1,70 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An approved digest stays approved: in later releases, and after an option was added."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import make_dataclass
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import specification
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import options
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Options
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
+
+from . import test_edge, test_preparation
+from .support import SP2, two_nodes
+from .world_dags import KNOWN, two_groups
+
+WINDOWS = [{**KNOWN["windows-updates"], "id": "windows-updates"}]
+SINGLE = {"ex1": test_edge.server("ex1", "mailbox")}
+UNUSED = {"members_at_once": 2, "copies_left": 1, "windows_accept": ["KB1"], "dead_members": ["ex9"]}
+PLANS: dict[str, Callable[[], dict[str, Any]]] = {
+    "cluster": lambda: make_plan(two_nodes().estate(), [SP2]),
+    "single": lambda: test_edge.plan(SINGLE),
+    "single, with options that do not matter": lambda: test_edge.plan(SINGLE, **UNUSED),
+    "dag": lambda: two_groups().plan(),
+    "dag, several at once": lambda: two_groups().plan(members_at_once="most", sites_at_once=2),
+    "cumulative update": lambda: test_preparation.plan(test_preparation.OLD, test_preparation.OLD),
+    "windows": lambda: make_plan({"hosts": SINGLE}, WINDOWS, {"windows_reject": ["KB1"]}),
+}
+RELEASED = {
+    "cluster": "883148f09a5802e2",
+    "single": "6940fe7258a6b79e",
+    "single, with options that do not matter": "6940fe7258a6b79e",
+    "dag": "5992e878248988ec",
+    "dag, several at once": "18478f0f9bc608a0",
+    "cumulative update": "07ade65179507f69",
+    "windows": "655336effcefeb57",
+}
+"""Beginnings of the digests that earlier releases have made of these plans."""
+
+
+def digests() -> dict[str, str]:
+    return {name: make()["digest"][:16] for name, make in PLANS.items()}
+
+
+def test_the_digests_of_earlier_releases_stay() -> None:
+    assert digests() == RELEASED
+
+
+def test_a_new_option_changes_a_digest_only_if_it_is_used(monkeypatch: pytest.MonkeyPatch) -> None:
+    more = make_dataclass("More", [("greeting", str, "none")], bases=(Options,), frozen=True)
+    monkeypatch.setattr(options, "Options", more)
+    monkeypatch.setitem(options.OPTIONS, "greeting", ("none", "loud"))
+    assert digests() == RELEASED
+    usual, loud = (two_groups().plan(greeting=word) for word in ("none", "loud"))
+    assert loud["options"] == {**usual["options"], "greeting": "loud"}
+    assert usual["digest"] != loud["digest"] and usual["scope_digest"] != loud["scope_digest"]
+
+
+def test_the_module_has_the_defaults_of_the_planner() -> None:
+    """Otherwise a new option would count as used in every run. The categories of Windows are in digests anyway."""
+    known = specification("rolling_plan")
+    given = {name: known[name].get("default") for name in (*options.OPTIONS, *options.OTHERS)}
+    assert options.read_options(given | {"windows_categories": []}, Problems()) == Options()
