@@ -9,8 +9,10 @@ preflight_shell: >-
   | mailops.exchange.remote_shell(hostvars[preflight_speaker].mailops_exchange_shell | default(none),
   host=hostvars[preflight_speaker] | default(none))
   | combine({'cmdlets': preflight_cmdlets}) }}
+# The setting of the server that is asked or that of the play, never that of the first host
 preflight_cmdlets: >-
-  {{ (hostvars[preflight_speaker].mailops_exchange_cmdlets | default(none) or mailops_exchange_cmdlets | default(none))
+  {{ (hostvars[preflight_speaker].mailops_exchange_cmdlets | default(none)
+  or (none if hostvars[inventory_hostname].mailops_exchange_cmdlets is defined else mailops_exchange_cmdlets | default(none)))
   | mailops.exchange.setting('cmdlets') }}
 preflight_statements: >-
   {{ mailops_exchange_statements | default(none) | mailops.exchange.setting('statements')
