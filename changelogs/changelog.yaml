@@ -249,6 +249,9 @@ releases:
         * Run ``preflight``. It refuses some settings that were ignored, and has new
         checks.
 
+        * For ``windows-updates`` on port 5985, set ``ansible_connection: psrp``,
+        ``ansible_psrp_protocol: http``, and ``ansible_psrp_auth: kerberos`` or ``ntlm``.
+
         * Update scripts that match sentences of the output. Keys of results and files
         are unchanged.
 

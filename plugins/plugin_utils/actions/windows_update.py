@@ -28,6 +28,8 @@ def obstacle(update: Mapping[str, Any], connection: Any) -> tuple[str, str] | No
     if getattr(connection, "beside", None) is None:
         return (
             f"{MODULE} cannot run over the connection {connection.transport}",
-            "Set ansible_connection to psrp, winrm or ssh for the server. This collection works with these, too.",
+            "For port 5985, set ansible_connection: psrp, ansible_psrp_protocol: http, and ansible_psrp_auth: kerberos"
+            " or ntlm. Without the protocol, psrp uses https on port 5986. This collection works with psrp, winrm or"
+            " ssh.",
         )
     return None

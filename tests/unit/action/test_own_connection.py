@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from types import SimpleNamespace
 from typing import Any, ClassVar
 
@@ -14,7 +15,9 @@ from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.action import carry_out
 from ansible_collections.mailops.exchange.plugins.connection import winrm
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import windows_update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction, HostAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.ansible_winrm_options import value_for
 
 from .runner import make
@@ -157,3 +160,11 @@ def test_the_account_is_found_in_the_inventory_as_the_connection_finds_it(name: 
         endpoint.user,
         endpoint.password,
     )
+
+
+def test_the_advice_to_change_to_psrp_keeps_the_port_and_the_logon() -> None:
+    refusal = windows_update.obstacle(load()["windows-updates"], SimpleNamespace(transport="mailops.exchange.winrm"))
+    assert refusal
+    advised = dict(re.findall(r"(ansible_\w+): (\w+)", refusal[1]))
+    result = run(advised["ansible_connection"], ACCOUNT | advised)
+    assert result["way"].startswith("http://ex1:5985/wsman kerberos")
