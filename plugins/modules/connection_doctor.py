@@ -56,7 +56,7 @@ options:
   cmdlets:
     description:
       - Where the Exchange cmdlets run, as in M(mailops.exchange.organization_info). V(remote) is always tested.
-        V(local) is tested if you select it, or if V(remote) fails outside check mode.
+        V(local) starts PowerShell on the host, and is tested only if you select it.
       - By default C(mailops_exchange_cmdlets).
     type: str
     choices:

@@ -19,7 +19,7 @@ from ..exchange.installer.shares import share_is_readable
 from ..exchange.servers.cmdlet_rights import lacking
 from ..gates.update_requirements import OBJECT, RIGHT, asked_by
 from ..hosts.diagnosis import Finding, of_error
-from ..hosts.errors import HostError, NotTried, ReadOnlyViolation
+from ..hosts.errors import NOT_LET_IN, HostError, NotTried, PasswordRefused, ReadOnlyViolation
 from ..hosts.host_checks import examine
 from ..hosts.libraries import LIBRARIES, installing, version_of
 from ..hosts.session import Session
@@ -32,6 +32,7 @@ from ..updates.security import parts
 from ..updates.unreadable_directory import without_exchange
 from .cmdlets import LOCAL, exchange_shell
 from .lockout_guard import by_controllers
+from .results import sentence
 from .specification import specification
 
 _LEGACY = "impacket"
@@ -50,7 +51,21 @@ _TITLES = {
     "setup_account": "Setup account",
     "share": "Package share",
     "copying": "Port 445",
+    "catalogue": "Catalogue",
 }
+_CAUSES = {
+    ("channel", "failed"): tuple(f"library_{name}" for names in _OF_CHANNEL.values() for name in names),
+    ("logon", "failed"): ("library_kerberos", "dialect"),
+    **{(id_, "failed"): ("rights",) for id_ in ("administrative_share", "other_runs", "copying")},
+    ("setup_account", "failed"): ("setup_logon",),
+    ("directory", "failed"): tuple(f"library_{name}" for name in _OF_DIRECTORY),
+    ("setup_logon", "warning"): ("directory", *(f"library_{name}" for name in _OF_DIRECTORY)),
+}
+"""Step and its result -> the steps whose failure explains that result."""
+_TRY_LOCAL = (
+    "If remote PowerShell cannot be used, set mailops_exchange_cmdlets: local. That runs a script on the server as a"
+    " scheduled task (docs/security.md), and was not tried."
+)
 
 
 def libraries(channel: str, *, directory: bool) -> Iterator[Finding]:
@@ -133,8 +148,8 @@ def cmdlets(
     """Check that Exchange's cmdlets work on the server and that the account may use them. None: the server has none.
 
     ``options``: as the operator wrote them. Each server is asked itself, while in a run one of them answers for the
-    others. The other value of ``mailops_exchange_cmdlets`` is tried if the chosen one fails. Remote PowerShell is tried
-    in any case, because that leaves nothing on the server.
+    others. Remote PowerShell is tried in any case, because that leaves nothing on the server. The server's own shell is
+    started only if ``mailops_exchange_cmdlets`` asks for it.
     """
     if not parts(found["build"]) or found["role"] in (EDGE, TOOLS):
         return None
@@ -143,20 +158,22 @@ def cmdlets(
     asked = {**{option: rules.get("default") for option, rules in usual.items()}, **options}
     asked["servers"] = asked["servers"] or [own]
     chosen = _try_cmdlets(found["computer_name"], asked, trace, session)
-    other = LOCAL if asked["cmdlets"] != LOCAL else "remote"
-    if other == LOCAL and (chosen.result == "ok" or session.read_only):
-        return chosen
-    if _try_cmdlets(found["computer_name"], {**asked, "cmdlets": other}, trace, session).result != "ok":
+    if asked["cmdlets"] != LOCAL:
+        # The server's own shell would not give the account a role that it lacks.
+        if chosen.error is None or "mailops_exchange_cmdlets" in chosen.remedy:
+            return chosen
+        return replace(chosen, remedy=f"{sentence(chosen.remedy)} {_TRY_LOCAL}".strip())
+    if _try_cmdlets(found["computer_name"], {**asked, "cmdlets": "remote"}, trace, session).result != "ok":
         return chosen
     if chosen.result == "ok":
-        return replace(chosen, seen=f"{chosen.seen}; mailops_exchange_cmdlets: {other} would work, too")
-    return replace(chosen, remedy=f"Set mailops_exchange_cmdlets: {other}, which works here. Or: {chosen.remedy}")
+        return replace(chosen, seen=f"{chosen.seen}; mailops_exchange_cmdlets: remote would work, too")
+    return replace(chosen, remedy=f"Set mailops_exchange_cmdlets: remote, which works here. Or: {chosen.remedy}")
 
 
 def _try_cmdlets(name: str, options: Mapping[str, Any], trace: Callable[[str], None], session: Session) -> Finding:
     id_, title = "remote_shell", "Local shell" if options["cmdlets"] == LOCAL else _TITLES["remote_shell"]
     if options["cmdlets"] != LOCAL and options["transport"] == "kerberos" and (library := kerberos()).result != "ok":
-        return Finding(id_, title, "failed", library.seen, library.remedy)
+        return of_error(id_, title, HostError(library.seen, remedy=library.remedy))
     try:
         with exchange_shell(options, read_only=True, trace=trace, session=session) as shell:
             missing = lacking(shell, name, None)
@@ -289,19 +306,56 @@ def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Findin
     return Finding("directory", "Directory", "ok", f"{options['uri']} shows {count(len(servers), 'Exchange server')}")
 
 
+def is_refusal(finding: Finding | None) -> bool:
+    """Return whether a step has failed because its account was not accepted.
+
+    A fault of WinRM comes after the logon: it says that the account lacks a right.
+    """
+    error = finding.error if finding else None
+    if error is None or "fault" in error.details:
+        return False
+    return isinstance(error, PasswordRefused) or getattr(error, "why", "") == NOT_LET_IN
+
+
+def without_consequences(found: Sequence[Finding], *, one_account: bool) -> list[Finding]:
+    """Return the findings with those as skipped that only follow from the failure of another step.
+
+    ``one_account``: whether the account of the connection also reads the directory.
+    """
+    failed = {each.id: each for each in found if each.result == "failed"}
+    causes = dict(_CAUSES)
+    if one_account and is_refusal(failed.get("logon")) and is_refusal(failed.get("directory")):
+        # A refusal says more than a logon that was left out because of it.
+        cause, effect = (
+            ("directory", "logon") if isinstance(failed["logon"].error, NotTried) else ("logon", "directory")
+        )
+        causes[effect, "failed"] = (cause,)
+
+    def judge(finding: Finding) -> Finding:
+        titles = [failed[id_].title for id_ in causes.get((finding.id, finding.result), ()) if id_ in failed]
+        return Finding(finding.id, finding.title, "skipped", f"the check {titles[0]} has failed") if titles else finding
+
+    return [*map(judge, found)]
+
+
+def _is_refused_by_host_alone(found: Sequence[Finding]) -> bool:
+    """Return whether the host refuses the logon, although the directory can be read."""
+    by_id = {each.id: each for each in found}
+    return is_refusal(by_id.get("logon")) and "directory" in by_id and by_id["directory"].result == "ok"
+
+
 def without_ntlm(found: Sequence[Finding]) -> list[Finding]:
     """Return the findings, with a better explanation if the host refuses an NTLM logon that the domain accepts.
 
     The account that the host refuses has then read the directory, so name and password are right.
     """
-    by_id = {each.id: each for each in found}
-    refused, read = by_id.get("logon"), by_id.get("directory")
-    if not (refused and read and (refused.result, read.result) == ("failed", "ok")):
+    if not _is_refused_by_host_alone(found):
         return [*found]
     seen = "the host refuses the NTLM logon, but the domain accepts the same name and password, so they are correct"
-    remedy = f"Usually {WITHOUT_NTLM}. Otherwise, check the account's restrictions for this host (Log On To, silos, "
-    "rights)."
-    return [replace(each, seen=seen, remedy=remedy) if each is refused else each for each in found]
+    remedy = (
+        f"Usually {WITHOUT_NTLM}. Otherwise, check the account's restrictions for this host (Log On To, silos, rights)."
+    )
+    return [replace(each, seen=seen, remedy=remedy) if each.id == "logon" else each for each in found]
 
 
 def without_local_account(found: Sequence[Finding], options: Mapping[str, Any], *names: str) -> list[Finding] | None:
@@ -309,8 +363,7 @@ def without_local_account(found: Sequence[Finding], options: Mapping[str, Any], 
 
     ``options``: those of the directory, which lists subscribed servers. ``names``: the host's name and address.
     """
-    results = {each.id: each.result for each in found}
-    if (results.get("logon"), results.get("directory")) != ("failed", "ok"):
+    if not _is_refused_by_host_alone(found):
         return None
     try:
         servers = asked_by_each(options).servers().values()

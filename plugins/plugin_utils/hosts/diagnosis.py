@@ -13,7 +13,7 @@ import errno
 import os
 import socket
 from collections.abc import Iterator
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from . import sockets
@@ -46,15 +46,17 @@ class Finding:
     """Observation: a sentence without a full stop."""
     remedy: str = ""
     """What to do, or empty if nothing is needed."""
+    error: HostError | None = field(default=None, compare=False)
+    """The error with which the step has failed, if any. It is not saved."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return the finding in types that JSON has."""
-        return asdict(self)
+        return {name: value for name, value in vars(self).items() if name != "error"}
 
 
 def of_error(id_: str, title: str, error: HostError) -> Finding:
     """Return the finding for a step that failed with a known error."""
-    return Finding(id_, title, "failed", error.message, error.remedy)
+    return Finding(id_, title, "failed", error.message, error.remedy, error)
 
 
 def resolve(address: str) -> tuple[Finding, list[str]]:

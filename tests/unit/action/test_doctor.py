@@ -25,8 +25,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import do
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import RehearsalClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import Finding, knock, resolve
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import Finding, knock, of_error, resolve
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
+    NOT_LET_IN,
+    Refused,
+    Unreachable,
+    Unreadable,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm import diagnosis
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint, WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.scrub import scrub
@@ -107,17 +113,21 @@ def test_doctor_checks_the_requirements_of_exchange_2013_and_later(monkeypatch: 
     assert checks["remote_shell"]["remedy"].startswith("Run `sudo apt install gcc python3-dev libkrb5-dev`, then")
 
 
-def test_the_other_way_to_the_cmdlets_is_named_if_it_works() -> None:
+def test_powershell_starts_on_a_server_only_with_the_setting() -> None:
     hosts = {"ex1": {"product": "se"}, "ex2": {"product": "se", "remote_shell": False}}
     with Lab(complete({"speed": 600, "hosts": hosts})) as lab:
         asked = {**cmdlets(lab)["mailops_exchange_shell"], "servers": [lab.world.hosts["ex2"].address]}
-        checks, result = examine(endpoint(lab, "ex2"), {"shell": asked}, kind=WindowsSession)
-        assert checks["remote_shell"]["result"] == "failed", result["table"]
-        assert checks["remote_shell"]["remedy"].startswith("Set mailops_exchange_cmdlets: local, which works here")
+        without_role = {"user": "CONTOSO\\exadmin", "password": lab.password("exadmin")}
+        for shell in (asked, {**asked, **without_role, "servers": [lab.world.hosts["ex1"].address]}):
+            checks, result = examine(endpoint(lab, "ex2"), {"shell": shell}, kind=WindowsSession)
+            assert checks["remote_shell"]["result"] == "failed", result["table"]
+            assert checks["remote_shell"]["remedy"].count("mailops_exchange_cmdlets: local") == 1
+        assert [entry["call"] for entry in lab.world.journal.entries if entry["changes"]] == []
         given = {"cmdlets": "local", "shell": {**asked, "servers": [lab.world.hosts["ex1"].address]}}
         checks, result = examine(endpoint(lab, "ex1"), given, kind=WindowsSession)
         assert checks["remote_shell"]["result"] == "ok", result["table"]
         assert checks["remote_shell"]["seen"].endswith("mailops_exchange_cmdlets: remote would work, too")
+        assert "exchange_cmdlets.ps1" in str(lab.world.journal.entries)
 
 
 def results(checks: dict[str, dict[str, Any]], *ids: str) -> list[str]:
@@ -150,8 +160,9 @@ def test_a_host_that_does_not_tell_which_exchange_it_has(lab: Lab, monkeypatch: 
         raise Unreadable("the version cannot be read")
 
     monkeypatch.setattr(connection_doctor, "read_exchange", silent)
-    checks = examine(endpoint(lab))[0]
-    assert results(checks, "exchange", "remote_shell", "setup_account") == ["failed", "skipped", "skipped"]
+    checks = examine(endpoint(lab), {"updates": ["exchange2003-sp2"]})[0]
+    assert problems(checks) == ["exchange"]
+    assert set(results(checks, "catalogue", "remote_shell", "setup_account")) == {"skipped"}
     assert results(checks, "disk", "share") != ["skipped", "skipped"], "the others go on"
 
 
@@ -240,20 +251,58 @@ def test_something_else_on_the_port(lab: Lab) -> None:
         threading.Thread(target=serve, daemon=True).start()
         checks = examine(endpoint(lab, address="127.0.0.1", port=server.getsockname()[1], read_timeout=25))[0]
         done.set()
-    assert results(checks, "port", "dialect", "logon") == ["ok", "failed", "failed"]
+    assert results(checks, "port", "dialect", "logon") == ["ok", "failed", "skipped"]
     assert checks["dialect"]["remedy"]
 
 
-def test_tls_with_a_certificate_that_is_not_trusted(lab: Lab) -> None:
-    checks = examine(endpoint(lab, scheme="https", port=lab.https_port))[0]
-    assert checks["dialect"]["result"] == "failed"
-    assert "ca_trust_path" in checks["dialect"]["remedy"]
+def own_directory(lab: Lab, monkeypatch: pytest.MonkeyPatch, password: str) -> dict[str, Any]:
+    """Return the arguments with which the account of the connection reads the directory."""
+    monkeypatch.setattr(ActionModule, "own_account", lambda action: Account("CONTOSO\\exadmin", password))
+    return {"directory": {"uri": f"ldap://{lab.controller_address}:{lab.ldap_port}"}}
+
+
+def problems(checks: dict[str, dict[str, Any]]) -> list[str]:
+    return [name for name, check in checks.items() if check["result"] in ("failed", "warning")]
+
+
+def test_tls_with_a_certificate_that_is_not_trusted(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    given = own_directory(lab, monkeypatch, lab.password("exadmin"))
+    checks, result = examine(endpoint(lab, scheme="https", port=lab.https_port), given)
+    assert (problems(checks), checks["directory"]["result"]) == (["dialect"], "ok")
+    assert "ca_trust_path" in checks["dialect"]["remedy"] and "NTLM" not in " ".join(result["table"])
+
+
+def test_one_wrong_password_is_one_failure(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    checks, result = examine(endpoint(lab, password="no"), own_directory(lab, monkeypatch, "no"))
+    assert len(problems(checks)) == 1 and result["failed"], result["table"]
+    other = {**own_directory(lab, monkeypatch, "no")["directory"], "user": "exsetup@contoso.example", "password": "x"}
+    assert problems(examine(endpoint(lab, password="no"), {"directory": other})[0]) == ["logon", "directory"]
+
+
+def test_a_domain_controller_that_is_down_is_one_failure(lab: Lab) -> None:
+    with socket.socket() as free:
+        free.bind(("127.0.0.1", 0))
+        reader = {
+            "uri": f"ldap://127.0.0.1:{free.getsockname()[1]}",
+            "user": "x@contoso.example",
+            "password": "unsent-1",
+        }
+        given = {"directory": reader, "setup_account": "CONTOSO\\exsetup", "setup_password": lab.password("exsetup")}
+        assert problems(examine(endpoint(lab), given)[0]) == ["directory"]
+
+
+def test_a_missing_library_of_the_channel_is_one_failure(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
+    known = doctor.version_of
+    monkeypatch.setattr(doctor, "version_of", lambda name: None if name == "pypsrp" else known(name))
+    monkeypatch.setattr(diagnosis, "require", mock.Mock(side_effect=Refused("pypsrp is missing")))
+    checks = examine(endpoint(lab))[0]
+    assert problems(checks) == ["library_pypsrp"] and set(results(checks, *ON_HOST)) == {"skipped"}
 
 
 def test_tls_on_a_port_without_it(lab: Lab) -> None:
     found = endpoint(lab, scheme="https", connection_timeout=1, read_timeout=2)
     checks = examine(found)[0]
-    assert results(checks, "port", "dialect", "logon") == ["ok", "failed", "failed"]
+    assert results(checks, "port", "dialect", "logon") == ["ok", "failed", "skipped"]
     assert "mailops_exchange_scheme: http" in checks["dialect"]["remedy"]
 
 
@@ -383,12 +432,16 @@ def test_a_library_in_a_release_that_does_not_work(
 
 
 def test_a_password_that_the_domain_takes_is_not_called_wrong() -> None:
-    refused = Finding("logon", "Logon", "failed", "ex1 does not accept user exadmin (ntlm)", "See ansible_password.")
+    refused = of_error("logon", "Logon", Unreachable("ex1 does not accept user exadmin (ntlm)", why=NOT_LET_IN))
     read = Finding("directory", "Directory", "ok", "it shows 2 Exchange servers")
     (told, unchanged) = doctor.without_ntlm([refused, read])
     assert "password, so they are correct" in scrub(told.seen) and "Kerberos" in told.remedy and unchanged is read
     unread = Finding("directory", "Directory", "failed", "the password is wrong")
     assert doctor.without_ntlm([refused, unread]) == [refused, unread]
+    assert told.remedy.endswith("rights).")
+    for other in (Unreachable("it does not respond"), Unreachable("access is denied", why=NOT_LET_IN, fault=5)):
+        failed = of_error("logon", "Logon", other)
+        assert doctor.without_ntlm([failed, read]) == [failed, read]
 
 
 def test_the_verdict_is_a_sentence() -> None:

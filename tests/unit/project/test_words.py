@@ -98,6 +98,20 @@ def test_functions_have_a_verb_or_a_noun() -> None:
     assert found == []
 
 
+@pytest.mark.parametrize("folder", ["plugins", "lab"])
+def test_no_sentence_breaks_off(folder: str) -> None:
+    """A text on a line of its own, outside the parentheses of the one before, is dropped. Ruff allows it."""
+    found = [
+        f"{path}:{node.lineno}"
+        for path in python_files(folder)
+        for lines in [read(path).splitlines()]
+        for node in ast.walk(ast.parse(read(path)))
+        if isinstance(node, ast.Expr) and re.match(r'\s*[rf]*"(?!"")', lines[node.lineno - 1])
+        if isinstance(node.value, ast.Constant | ast.JoinedStr)
+    ]
+    assert found == []
+
+
 def test_the_rules_find_what_they_forbid() -> None:
     assert INVERTED.match("What a server is.") and not INVERTED.match("Return what a server is.")
     assert [name for name in ("told", "_kept", "moved", "need", "is_moved", "read") if is_participle(name)] == [

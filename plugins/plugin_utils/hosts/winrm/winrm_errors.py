@@ -226,8 +226,8 @@ def _fault(error: Any, where: str, endpoint: Endpoint, host: str, may_have_run: 
     if code == SHELL_GONE:
         remedy = (
             "connect to the host directly: a load balancer that sends each message to a different server loses the "
+            "shell"
         )
-        "shell"
     elif code in NOT_EXECUTED:
         remedy = "shells from earlier runs may still be open; they time out after a few minutes"
     return Unreachable(text, remedy=remedy, fault=code)
