@@ -12,9 +12,12 @@ ROOT = Path(__file__).resolve().parents[2]
 #: Has an environment for each of them.
 ENVIRONMENTS = ROOT / ".cache" / "ansible"
 
-((_FIRST, _BEYOND),) = re.findall(r'"ansible-core>=2\.(\d+),<2\.(\d+)"', (ROOT / "pyproject.toml").read_text("utf-8"))
+_RANGE = r'"ansible-core>=2\.(\d+)\.(\d+),<2\.(\d+)"'
+((_FIRST, _PATCH, _BEYOND),) = re.findall(_RANGE, (ROOT / "pyproject.toml").read_text("utf-8"))
 CORES = [f"2.{minor}" for minor in range(int(_FIRST), int(_BEYOND))]
 OLDEST, NEWEST = CORES[0], CORES[-1]
+#: The first release that is supported, and the one before it.
+LEAST, REFUSED = f"{OLDEST}.{_PATCH}", f"{OLDEST}.{int(_PATCH) - 1}"
 
 if __name__ == "__main__":
-    print(*CORES)
+    print(*CORES, LEAST, REFUSED)

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Servers that the first hour does not have, with the oldest ansible-core.
+"""Servers that the first hour does not have, with the very first ansible-core that is supported.
 
 Before 2.19 the whole of a mapping is evaluated for one part of it, also what only other kinds of servers have.
 """
@@ -15,9 +15,9 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, weather
-from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, OLDEST
+from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST
 
-TOOLS = ENVIRONMENTS / OLDEST / "bin"
+TOOLS = ENVIRONMENTS / LEAST / "bin"
 
 
 @pytest.mark.parametrize("estate", ["single", "management_tools"])

@@ -42,7 +42,8 @@ class Library:
 LIBRARIES = {
     each.name: each
     for each in (
-        Library("ansible-core", "ansible", "2.18", "this collection"),
+        # 2.18.0 evaluates a server's text as a template once it has passed through hostvars (CVE-2024-11079).
+        Library("ansible-core", "ansible", "2.18.1", "this collection"),
         Library("pypsrp", "pypsrp", "0.9.1", "the connection mailops.exchange.winrm"),
         Library("psrpcore", "psrpcore", "0.3.1", "the cmdlets of Exchange 2013 and later", below="0.4"),
         Library("pyspnego", "spnego", "0.11.0", "every logon"),

@@ -17,7 +17,7 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.tests.lab.driven.samples import case_numbers
-from ansible_collections.mailops.exchange.tests.versions.cores import OLDEST
+from ansible_collections.mailops.exchange.tests.versions.cores import LEAST
 
 ROOT = Path(__file__).resolve().parents[3]
 WORKFLOWS = sorted(path.name for path in (ROOT / ".github/workflows").iterdir())
@@ -67,7 +67,7 @@ def test_each_supported_python_is_tested_nightly() -> None:
 
 
 def test_the_oldest_tested_ansible_core_is_the_oldest_supported_one() -> None:
-    assert yaml.safe_load(text("meta/runtime.yml"))["requires_ansible"] == f">={OLDEST}.0"
+    assert yaml.safe_load(text("meta/runtime.yml"))["requires_ansible"] == f">={LEAST}"
 
 
 def test_each_night_adds_other_faults() -> None:

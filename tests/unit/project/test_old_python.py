@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[3]
 FIRST = ("plugins/__init__.py", "lab/__init__.py", "lab/__main__.py")
 # Ansible has already started when it loads a plugin of the collection, so this makes Python look old only then.
 OLD_PYTHON = "import datetime; del datetime.UTC; sys.version_info = (3, 9, 18, 'final', 0)"
-OLD_ANSIBLE = "from importlib import metadata; metadata.version = lambda name: '2.16.20'"
+OLD_ANSIBLE = "from importlib import metadata; metadata.version = lambda name: '2.18.0'"
 PLAYBOOK = "import sys; from ansible.cli.playbook import main; {}; main(['ansible-playbook', *sys.argv[1:]])"
 INVENTORY = "import sys; from ansible.cli.inventory import main; {}; main(['ansible-inventory', *sys.argv[1:]])"
 LAB = "import runpy, sys; {}; runpy.run_path(sys.argv[1], run_name='__main__')"
@@ -67,5 +67,5 @@ def test_an_old_ansible_changes_nothing(tmp_path: Path) -> None:
     status, text = said(tmp_path, PLAYBOOK.format(OLD_ANSIBLE), "mailops.exchange.apply")
     first, second = text.splitlines()
     assert status == 1
-    assert first == "The Python library ansible-core 2.16.20 is too old: this collection needs 2.18 or newer."
-    assert second.startswith(f"Run `{sys.executable} -m pip install 'ansible-core>=2.18'`")
+    assert first == "The Python library ansible-core 2.18.0 is too old: this collection needs 2.18.1 or newer."
+    assert second.startswith(f"Run `{sys.executable} -m pip install 'ansible-core>=2.18.1'`")

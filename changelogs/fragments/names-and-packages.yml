@@ -1,0 +1,2 @@
+security_fixes:
+  - ansible-core 2.18.1 or later is required. With 2.18.0, a value in a server's registry could run a command on the control node (CVE-2024-11079).
