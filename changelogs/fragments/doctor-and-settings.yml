@@ -4,3 +4,5 @@ security_fixes:
 bugfixes:
   - doctor - a certificate error or a missing right is no longer reported as a refused NTLM logon, and a check that fails only because another one has failed is skipped.
   - "windows-updates - the advice to change to ``psrp`` names ``ansible_psrp_protocol: http`` and ``ansible_psrp_auth``. Without the first, ``psrp`` uses port 5986."
+  - settings - a time such as ``22.30`` is read as 22:30 instead of 22:00, and is printed as it was understood. ``22.5``, and offsets that no time zone has, are refused.
+  - "settings - an unquoted ``mailops_exchange_backup_age: 24:00``, which YAML reads as 1440 hours, is refused, and a notice says what a timeout such as ``1:30`` means (ansible-core 2.19 and later)."

@@ -8,15 +8,24 @@ from __future__ import annotations
 import re
 from calendar import monthrange
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta, timezone
 from typing import Any
 
-FORM = "2026-11-22 04:00, or with a time zone 2026-11-22 04:00+01:00"
+FORM = "2026-11-22 04:00 (24-hour clock), or with a time zone 2026-11-22 04:00+01:00"
+# Python's own parser is not used: it reads 22.30 as 22:00 and a fraction of a second, and differs between releases.
 _WRITTEN = re.compile(
-    r"(?P<year>\d{4})-(?P<month>\d{1,2})-(?P<day>\d{1,2})"
-    r"(?:[T ](?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?)?"
-    r" ?(?P<zone>Z|UTC|GMT|[+-]\d{2}(?::?\d{2})?)?"
+    r"""(?P<year>\d{4})
+    (?: -(?P<month>\d\d?)-(?P<day>\d\d?) | (?P<month_and_day>\d{4}) | -?W(?P<week>\d\d)-?(?P<weekday>\d) )
+    (?: (?:[T_/\ ]|,\ ?) (?P<time>
+        \d\d?:\d\d:\d\d | \d\d?\.\d\d\.\d\d | \d{6}  # with seconds
+        | \d\d? (?: [:.,H]\d\d | H )? | \d{4}        # 22:30, 22.30, 22,30, 22h30, 22h, 22, 2230
+        ) (?P<fraction>[.,]\d+)?
+    )?
+    \ ?(?: (?P<utc>Z|UTC|GMT) | (?P<offset>[+-]\d\d(?::?\d\d)?)(?::00)? )?""",
+    re.VERBOSE,
 )
+_WESTMOST, _EASTMOST = timedelta(hours=-12), timedelta(hours=14)
+"""Limits of the time zones in use. 22:00-23:00 is a span, not a time with its offset."""
 
 
 class InvalidDate(ValueError):
@@ -35,6 +44,11 @@ class Moment:
     def has_zone(self) -> bool:
         """True if it has a time zone."""
         return self.at.tzinfo is not None
+
+    def __str__(self) -> str:
+        """Return the moment as it was understood, in the form of the manual."""
+        text = self.at.isoformat(" ", "seconds" if self.at.second else "minutes")
+        return text.replace(" 00:00", "", 1) if self.whole_day else text
 
     def to_epoch_seconds(self) -> float:
         """Return epoch seconds. Without a time zone, it is local time of the control node.
@@ -58,15 +72,14 @@ def read(written: Any) -> Moment:
 
     Dates without quotes, which YAML has already converted, are accepted, too. Raises InvalidDate.
     """
-    if isinstance(written, date):
-        # The loader's own types have further attributes.
-        return Moment(datetime.fromisoformat(written.isoformat()), whole_day=not isinstance(written, datetime))
-    text = " ".join(str(written).split()).upper()
+    text = written.isoformat() if isinstance(written, date) else " ".join(str(written).split()).upper()
     found = _WRITTEN.fullmatch(text)
-    if found is None:
-        return _other_form(text)
-    year, month, day = (int(found[name]) for name in ("year", "month", "day"))
-    hour, minute, second = (int(found[name] or 0) for name in ("hour", "minute", "second"))
+    numbers = [int(each) for each in re.findall(r"\d\d?", found["time"] or "")] if found else []
+    # Only seconds have a fraction: 22.5 and 22:30.5 have no certain meaning.
+    if found is None or (found["fraction"] and len(numbers) < 3):
+        raise InvalidDate("")
+    year, month, day = _day(found)
+    hour, minute, second = [*numbers, 0, 0, 0][:3]
     if not 1 <= month <= 12:
         raise InvalidDate(f"there is no month {month}")
     if not 1970 <= year < 9999:
@@ -76,8 +89,8 @@ def read(written: Any) -> Moment:
     midnight = hour == 24 and minute == second == 0
     if (hour > 23 and not midnight) or minute > 59 or second > 59:
         raise InvalidDate("that time does not exist")
-    at = datetime(year, month, day, 0 if midnight else hour, minute, second, tzinfo=_zone(found["zone"]))
-    return Moment(at + timedelta(days=1) if midnight else at, whole_day=found["hour"] is None)
+    at = datetime(year, month, day, 0 if midnight else hour, minute, second, tzinfo=_zone(found))
+    return Moment(at + timedelta(days=1) if midnight else at, whole_day=not numbers)
 
 
 def window(written: Any) -> float:
@@ -89,25 +102,31 @@ def window(written: Any) -> float:
 
 
 def with_zone(written: Any) -> str:
-    """Return a time as it was written, with the time zone of the control node if it has none. Raises InvalidDate."""
+    """Return a time as it was understood, with the time zone of the control node if it has none. Raises InvalidDate."""
     moment = read(written)
-    return str(written) if moment.has_zone else f"{written} {moment.at.astimezone().tzname()}"
+    return str(moment) if moment.has_zone else f"{moment} {moment.at.astimezone().tzname()}"
 
 
-def _zone(text: str | None) -> Any:
-    if text is None:
-        return None
-    if text in ("Z", "UTC", "GMT"):
-        return UTC
+def _day(found: re.Match[str]) -> tuple[int, int, int]:
+    """Return year, month and day, which are not checked yet."""
+    year = int(found["year"])
+    if found["month_and_day"]:
+        return year, *divmod(int(found["month_and_day"]), 100)
+    if not found["week"]:
+        return year, int(found["month"]), int(found["day"])
     try:
-        return datetime.fromisoformat(f"2000-01-01T00:00{text}").tzinfo
+        day = date.fromisocalendar(year, int(found["week"]), int(found["weekday"]))
     except ValueError:
-        raise InvalidDate(f"there is no time zone {text}") from None
+        raise InvalidDate("that week or weekday does not exist") from None
+    return day.year, day.month, day.day
 
 
-def _other_form(text: str) -> Moment:
-    """Parse the other forms of ISO 8601, such as 20261122T0400."""
-    try:
-        return Moment(datetime.fromisoformat(text), whole_day=not re.search(r"\dT\d|\d \d", text))
-    except ValueError:
-        raise InvalidDate("") from None
+def _zone(found: re.Match[str]) -> timezone | None:
+    text = found["offset"]
+    if not text:
+        return UTC if found["utc"] else None
+    minutes = int(text[3:].lstrip(":") or 0)
+    offset = timedelta(hours=int(text[1:3]), minutes=minutes) * (-1 if text[0] == "-" else 1)
+    if minutes > 59 or not _WESTMOST <= offset <= _EASTMOST:
+        raise InvalidDate(f"there is no time zone {text}")
+    return timezone(offset)

@@ -19,9 +19,10 @@ from typing import Any
 import yaml
 
 from ..files import limits
-from .spec import Setting
+from .spec import PREFIX, Setting
 
 _TEXTS = ("str", "path")
+_HOURS = (f"{PREFIX}backup_age",)
 
 
 def restore_original_text(setting: Setting, value: Any) -> Any:
@@ -33,9 +34,19 @@ def restore_original_text(setting: Setting, value: Any) -> Any:
         }
     if isinstance(value, Sequence) and not isinstance(value, str | bytes):
         return [restore_original_text(setting, each) for each in value] if setting.elements else value
+    if setting.name in _HOURS:
+        # 24:00 would be 1440 hours. As a text it is refused.
+        return text_with_colons(value) or value
     if isinstance(value, str) or (setting.elements or setting.type) not in _TEXTS:
         return value
     return next((text for text in _candidates(setting.name, value) if _is_read_as(text, value)), value)
+
+
+def text_with_colons(value: Any) -> str:
+    """Return the text of a number that was written as ``1:30``, which YAML reads as 90, or else an empty text."""
+    if not isinstance(value, int | float):
+        return ""
+    return next((text for text in _candidates("", value) if ":" in text and _is_read_as(text, value)), "")
 
 
 def _candidates(name: str, value: Any) -> Iterator[str]:

@@ -250,17 +250,18 @@ def _from_text(text: str) -> Any:
 
 
 def _window(text: str) -> str:
+    """Return one end of the maintenance window as it was understood, so that every message shows that."""
     try:
         dates.window(text)
     except dates.InvalidDate as error:
         raise _Wrong(error) from None
-    return text
+    return str(dates.read(text))
 
 
 def _signature_date(text: str) -> str:
     """Return the date of a signature. The gate decides whether it has to be a date at all."""
     try:
-        dates.read(text)
+        return str(dates.read(text))
     except dates.InvalidDate as error:
         if str(error):
             raise _Wrong(error) from None

@@ -14,8 +14,8 @@
     - name: Report when the maintenance window starts
       ansible.builtin.debug:
         msg: >-
-          The maintenance window begins at {{ exchange_roll_start_after }}. The run waits until then, and starts no
-          update earlier. To cancel, stop this run.
+          The maintenance window begins at {{ exchange_roll_start_after | mailops.exchange.setting('start_after') }}. The run
+          waits until then, and starts no update earlier. To cancel, stop this run.
 
     - name: Report what this job blocks in AWX
       ansible.builtin.debug:

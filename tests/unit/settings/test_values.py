@@ -70,7 +70,7 @@ def test_blank_is_not_given_for_every_setting(name: str) -> None:
         ("members_at_once", 3, "3"),
         ("members_at_once", " Most", "most"),
         ("hooks", {"before_run": "a, b.yml", "after_run": ""}, {"before_run": "a, b.yml"}),
-        ("stop_after", "2026-11-22 24:00", "2026-11-22 24:00"),
+        ("stop_after", "2026-11-22 24:00", "2026-11-23 00:00"),
     ],
 )
 def test_strings_are_converted_to_the_expected_type(name: str, value: Any, expected: Any) -> None:
