@@ -91,7 +91,7 @@ def newest(entries: Sequence[Mapping[str, Any]]) -> list[str]:
         if build[:3] not in last or build > parts(last[build[:3]]["result"]["build"]):
             last[build[:3]] = entry
         reached[product] = max(reached.get(product, ""), _release_date(entry))
-        latest[product] = max(latest.get(product, ()), build[:3])
+        latest[product] = max(latest.get(product, ()), build[:3] if _release_date(entry) else ())
     return [
         str(entry["id"])
         for build, entry in last.items()

@@ -59,6 +59,10 @@ def load(
                 before |= {key: {**before.get(key, {}), **each} for key, each in file.entries.items()}
             described_ones = {key: each for key, each in before.items() if "result" in each}
             files.append(read_folder(path, described_ones, (folders or Folders()).memory))
+            for key, each in files[-1].entries.items():
+                # These may come from the name of a file, so they only fill gaps.
+                for name in {"title", "kb", "applies"} & each.keys() & before.get(key, {}).keys():
+                    del each[name]
         else:
             files.append(read(path, dict.fromkeys(key for file in files for key in file.entries)))
             written.append(files[-1])

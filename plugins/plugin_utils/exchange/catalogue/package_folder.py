@@ -7,6 +7,9 @@ Microsoft documents no format for that. Therefore all metadata is searched: firs
 package, then for the number of the article, and for the cumulative update if one article has several packages. Files
 that are not for Exchange are ignored. A package that is newer than the catalogue is identified by its build.
 
+Microsoft signs the metadata, but anybody who can write to the folder can name a file. So a name only adds what the
+metadata lacks, and never changes what the catalogue says.
+
 A package of Exchange that cannot be used is an error, and is never skipped: the run would choose an older update, and
 report success.
 """
@@ -25,7 +28,7 @@ from ...files.yaml_text import Content
 from ...updates.kinds import kind_of, tells_build
 from ...updates.procedures import procedure_for
 from ...updates.security import parts
-from . import cumulative_updates
+from . import cumulative_updates, security_updates
 from .catalogue_file import CatalogueFile
 from .check import WHOLE_FILE, CatalogueError
 from .directory_levels import key_of
@@ -85,6 +88,13 @@ def read_folder(path: str, known: Mapping[str, Mapping[str, Any]], memory: str =
         for medium in _media(Path(path)):
             if programs := _examine_medium(medium, memory):
                 key, entry = _cumulative(medium, programs, known)
+                if key in entries and _line(entries[key]) != _line(entry):
+                    raise PackageError(
+                        medium,
+                        f"has build {entry['result']['build']}, but {entries[key]['package']['path']} is named after "
+                        "the same cumulative update",
+                        "Correct the name of one of them, or remove it from the folder.",
+                    )
                 # The medium is read again for each server. By the hash, its copy has the Setup.exe that was checked.
                 package = {"path": str(medium.absolute()), "file": None, "sha256": programs.sha256}
                 entries[key] = {**entry, "package": package}
@@ -142,9 +152,9 @@ def _check_cabinets(folder: Path, packages: Sequence[Path], updates: Iterable[Ma
     """
     unpacked = any(each.suffix.lower() == ".msp" for each in packages)
     articles = {entry.get("kb") for entry in updates}
-    articles |= {f"KB{number}" for each in packages for number in _ARTICLE.findall(each.name)}
+    articles |= {article for each in packages for article in _articles(each.name)}
     for each in sorted(folder.iterdir()):
-        new = any(f"KB{number}" not in articles for number in _ARTICLE.findall(each.name))
+        new = not articles.issuperset(_articles(each.name))
         if each.suffix.lower() == ".cab" and "exchange" in each.name.lower() and (new or not unpacked):
             raise PackageError(
                 each,
@@ -180,7 +190,7 @@ def _cumulative(medium: Path, found: PackageInfo, known: Mapping[str, Mapping[st
     A new update is named after its file, or the folder into which it was unpacked (CU2), otherwise after its build.
     Raises PackageError.
     """
-    builds = sorted({f"15.{one}.{two}.{three}" for one, two, three in _BUILD.findall("\n".join(found.labels))})
+    builds = sorted(set(_builds("\n".join(found.labels))))
     for key, entry in known.items():
         # The last number is that of security updates. The medium itself is more reliable than any table.
         own = [build for build in builds if kind_of(entry).whole and parts(build)[:3] == _line(entry)]
@@ -217,27 +227,30 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
     older = [key for key, entry in known.items() if _package_name(entry) == name.casefold()]
     if older:
         return older[0], {}
-    builds = [f"15.{one}.{two}.{three}" for one, two, three in _BUILD.findall(f"{said} {name}")]
+    of_exchange = _PRODUCT.search(f"{said} {name}")
+
+    def is_own(build: str) -> bool:
+        exists = level(build)[1] or (of_exchange and cumulative_updates.is_new(build))
+        return bool(exists) and not _is_cumulative(build, known)
+
+    signed, articles = _builds(said), _articles(said) or _articles(name)
+    proven = list(filter(is_own, signed))
+    builds = [*signed, *(build for build in _builds(name) if all(_follows(build, each) for each in proven))]
     of_build = {str(entry["result"]["build"]): key for key, entry in known.items() if _is_security_update(entry)}
-    articles = [f"KB{number}" for number in (*_ARTICLE.findall(said), *_ARTICLE.findall(name))]
     for build in filter(of_build.__contains__, builds):
         # A newer package also names the build on which it is based, and the catalogue may have that one.
-        later = any(parts(each)[:3] == parts(build)[:3] and parts(each) > parts(build) for each in builds)
-        if not later or known[of_build[build]].get("kb") in articles:
+        article = known[of_build[build]].get("kb")
+        if article in articles:
             return of_build[build], {}
-    of_exchange = _PRODUCT.search(f"{said} {name}")
-    own = [build for build in builds if level(build)[1] or (of_exchange and cumulative_updates.is_new(build))]
-    if new := [build for build in own if not _is_cumulative(build, known)]:
+        if not any(_follows(each, build) for each in builds):
+            if build not in signed and articles:
+                _check_article(file, build, articles[0], known)
+                if article:
+                    raise _contradiction(file, articles[0], f"in the catalogue, build {build} is {article}")
+            return of_build[build], {}
+    if new := list(filter(is_own, builds)):
         build = max(new, key=lambda each: int(each.rpartition(".")[2]))
-        last = articles[0].lower() if articles else build
-        title = (
-            f"Security update for {made_for(build)} ({articles[0] if articles else build}), newer than the catalogue"
-        )
-        return f"{key_of({'product': product_of(build), 'name': cumulative_update_name(build)})}-{last}", {
-            "title": title,
-            "kb": articles[0] if articles else None,
-            "result": {"build": build},
-        }
+        return _new_update(file, said, build, articles[0] if articles else None, known)
     fitting = [key for key, entry in known.items() if _is_security_update(entry) and entry.get("kb") in articles]
     if len(fitting) > 1:
         fitting = [
@@ -263,6 +276,56 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
     return (fitting[0], {}) if fitting else ("", {})
 
 
+def _new_update(
+    file: Path, signed: str, build: str, article: str | None, known: Mapping[str, Mapping[str, Any]]
+) -> tuple[str, dict[str, Any]]:
+    """Return key and fields of an update whose build the catalogue lacks. Raises PackageError.
+
+    ``signed``: the metadata of the file.
+    """
+    key = f"{key_of({'product': product_of(build), 'name': cumulative_update_name(build)})}-{article or build}".lower()
+    named = build not in _builds(signed)
+    # An update that is released again may keep its KB article, and then has a higher build.
+    again = article in _articles(signed) and parts(build) > _build_of(known.get(key), None)
+    if article and (named or (key in known and not again)):
+        _check_article(file, build, article, known)
+    listed = (entry["result"]["build"] for entry in security_updates.builtin_entries().values())
+    if named and (later := [each for each in listed if _follows(each, build)]):
+        raise _contradiction(file, f"build {build}", f"that is not newer than the catalogue ({max(later, key=parts)})")
+    title = f"Security update for {made_for(build)} ({article or build}), newer than the catalogue"
+    return key, {"title": title, "kb": article, "result": {"build": build}}
+
+
+def _check_article(file: Path, build: str, article: str, known: Mapping[str, Mapping[str, Any]]) -> None:
+    """Raise PackageError if the catalogue has a KB article, for which it does not have this build."""
+    if own := [
+        entry["result"]["build"] for entry in known.values() if entry.get("kb") == article and tells_build(entry)
+    ]:
+        raise _contradiction(file, f"build {build}", f"in the catalogue, {article} is build {' or '.join(own)}")
+
+
+def _contradiction(file: Path, claim: str, fact: str) -> PackageError:
+    return PackageError(
+        file,
+        f"claims to be {claim}, but {fact}",
+        "Download it from Microsoft again, and keep its file name. If the error persists, move it out of the folder, "
+        "and specify it in a catalogue file (result.build, package.path and package.sha256).",
+    )
+
+
+def _builds(text: str) -> list[str]:
+    return [f"15.{one}.{two}.{three}" for one, two, three in _BUILD.findall(text)]
+
+
+def _articles(text: str) -> list[str]:
+    return [f"KB{number}" for number in _ARTICLE.findall(text)]
+
+
+def _follows(build: str, other: str) -> bool:
+    """Return whether a build is a later one of the same cumulative update."""
+    return parts(build)[:3] == parts(other)[:3] and parts(build) > parts(other)
+
+
 def recognise_windows(
     file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str, Any]]
 ) -> tuple[str, dict[str, Any]]:
@@ -272,16 +335,18 @@ def recognise_windows(
     (SSU-20348.4163-x64) [V, lists of such contents]. The update for Windows Server 2012 R2 is that for Windows 8.1.
     Raises PackageError.
     """
-    said = " \n".join([*labels, file.name])
-    articles = [f"KB{number}" for number in _ARTICLE.findall(said)]
+    inside = " \n".join(labels)
+    articles = _articles(inside) or _articles(file.name)
     if not articles:
         return "", {}
-    stacks = [int(build) for build in _STACK.findall(said)]
+    stacks = [int(build) for build in _STACK.findall(inside) or _STACK.findall(file.name)]
     written = [name for name in MODERN_WINDOWS.values() if name in re.sub(r"[\s_-]", "", file.name.casefold())]
-    systems = [MODERN_WINDOWS[build] for build in stacks if build in MODERN_WINDOWS] or written
-    for word, build in _NUMBERED.items():
-        if not systems and word in said.casefold():
-            systems = [MODERN_WINDOWS[build]]
+    signed, named = (
+        [MODERN_WINDOWS[build] for word, build in _NUMBERED.items() if word in text.casefold()]
+        for text in (inside, file.name)
+    )
+    stacked = [MODERN_WINDOWS[build] for build in stacks if build in MODERN_WINDOWS]
+    systems = (stacked if _STACK.search(inside) else []) or signed or stacked or written or named
     if not systems and not stacks:
         raise PackageError(
             file,

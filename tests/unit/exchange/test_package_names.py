@@ -1,0 +1,133 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Anybody who can write to the folder can name a file. A name never overrules the catalogue or a signed text."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import package_folder
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import PackageInfo
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest, parts
+
+KNOWN = load()
+# August and October 2026 for Exchange 2019 CU15, and an update that no catalogue will have.
+AUGUST, OCTOBER, FUTURE = "exchange2019-cu15-kb5121574", "exchange2019-cu15-kb5128896", "exchange2019-cu15-kb9999999"
+UNRELATED = "Sysinternals Process Explorer"
+
+
+@pytest.fixture(autouse=True)
+def _labels_as_text(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let each file count as signed, and describe itself by its text."""
+
+    def examine(file: Path, memory: str) -> PackageInfo:
+        return PackageInfo("0" * 64, "", (file.read_text("utf-8"),))
+
+    monkeypatch.setattr(package_folder, "examine", examine)
+    monkeypatch.setattr(package_folder, "examine_medium", examine)
+
+
+def loaded(folder: Path, files: dict[str, str], *before: str) -> dict[str, dict[str, Any]]:
+    for name, labels in files.items():
+        (folder / name).write_text(labels, encoding="utf-8")
+    return load([*before, str(folder)])
+
+
+@pytest.mark.parametrize(
+    ("name", "labels", "said"),
+    [
+        # A known KB article with a lower build, a higher one, that of an earlier update, and that of another CU
+        ("15.2.1748.52-Exchange2019-KB5128896-x64-en.exe", UNRELATED, "KB5128896 is build 15.2.1748.55"),
+        ("15.2.1748.999-Exchange2019-KB5128896-x64-en.exe", UNRELATED, "KB5128896 is build 15.2.1748.55"),
+        ("15.2.1748.49-Exchange2019-KB5128896-x64-en.msp", UNRELATED, "KB5128896 is build 15.2.1748.55"),
+        ("15.2.1544.999-Exchange2019-KB5128896-x64-en.msp", UNRELATED, "KB5128896 is build 15.2.1748.55"),
+        ("15.2.1748.52-october.msp", "Security Update (KB5128896)", "KB5128896 is build 15.2.1748.55"),
+        ("15.2.1748.999-KB5042461.exe", UNRELATED, "KB5042461 is build 15.2.1748.10"),
+        # A signed build that is not that of the KB article in the name
+        ("Exchange2019-KB5128896-x64-en.exe", "15.2.1748.52", "KB5128896 is build 15.2.1748.55"),
+        ("Exchange2019-KB5128896-x64-en.exe", "15.2.1748.999", "KB5128896 is build 15.2.1748.55"),
+        ("15.2.1748.55-Exchange2019-KB5128896.exe", "15.2.1748.999", "KB5128896 is build 15.2.1748.55"),
+        ("october.exe", "KB5128896 15.2.1748.52", "KB5128896 is build 15.2.1748.55"),
+        # An unknown update with a build that servers already have
+        ("15.2.1748.55-Exchange2019-KB9999999.exe", UNRELATED, "build 15.2.1748.55 is KB5128896"),
+        ("15.2.1748.52-Exchange2019-KB9999999.exe", UNRELATED, "is not newer"),
+        ("15.2.1748.52-Exchange2019.exe", UNRELATED, "is not newer"),
+    ],
+)
+def test_a_name_that_contradicts_the_catalogue_is_refused(tmp_path: Path, name: str, labels: str, said: str) -> None:
+    with pytest.raises(package_folder.PackageError) as refused:
+        loaded(tmp_path, {"Exchange2019-KB5128896.msp": "15.2.1748.55", name: labels})
+    assert str(refused.value).startswith(str(tmp_path / name)) and said in str(refused.value)
+    assert "catalogue file" in refused.value.remedy
+
+
+@pytest.mark.parametrize(
+    ("name", "labels", "key", "build"),
+    [
+        # The prefix from the time when the package was newer than the collection
+        ("15.2.1748.55-Exchange2019-KB5128896-x64-en.exe", "", OCTOBER, "15.2.1748.55"),
+        ("15.2.1748.999-Exchange2019-KB9999999-x64-en.exe", "", FUTURE, "15.2.1748.999"),
+        ("15.2.1748.999-Exchange2019-KB9999999-x64-en.exe", "15.2.1748.55", FUTURE, "15.2.1748.999"),
+        ("Exchange2019-KB9999999-x64-en.exe", "15.2.1748.52", FUTURE, "15.2.1748.52"),
+        # Microsoft has released it again.
+        ("october.exe", "KB5128896 15.2.1748.999", OCTOBER, "15.2.1748.999"),
+        # What is signed counts.
+        ("15.2.1748.55-Exchange2019-KB5128896.exe", "KB9999999 15.2.1748.999", FUTURE, "15.2.1748.999"),
+        ("15.2.2562.56-Exchange2019-KB9999999.exe", "15.2.1748.999", FUTURE, "15.2.1748.999"),
+        ("Exchange2019-KB5128896.exe", "Security Update (KB5121574)", AUGUST, "15.2.1748.49"),
+    ],
+)
+def test_any_other_package_is_taken(tmp_path: Path, name: str, labels: str, key: str, build: str) -> None:
+    known = loaded(tmp_path, {name: labels})
+    found = {each: entry["result"]["build"] for each, entry in known.items() if entry["package"]["path"]}
+    assert found == {key: build}
+
+
+BUILDS = ["", *(f"15.2.{line}.{last}" for line in (1544, 1748, 2562, 9999) for last in (10, 49, 52, 55, 999))]
+ARTICLES = ["", "KB5121574", "KB5128896", "KB5128895", "KB5049233", "KB5042461", "KB9999999"]
+WORDS = ["", "Exchange2019", "Exchange2016", "ExchangeSE", "CU14", "CU15"]
+
+
+@settings(max_examples=300, derandomize=True)
+@given(st.tuples(*map(st.sampled_from, (BUILDS, BUILDS, ARTICLES, ARTICLES, WORDS, WORDS))).flatmap(st.permutations))
+def test_a_name_alone_adds_only_what_is_newer_than_the_catalogue(words: list[str]) -> None:
+    try:
+        key, entry = package_folder.recognise(Path("-".join(words) + "-x64.exe"), [UNRELATED], KNOWN)
+    except package_folder.PackageError:
+        return
+    if entry:
+        build = parts(entry["result"]["build"])
+        others = [parts(each["result"].get("build")) for each in KNOWN.values() if each["kind"] == "hotfix"]
+        assert key not in KNOWN and all(build > other for other in others if other[:3] == build[:3])
+
+
+def test_a_later_cumulative_update_in_a_name_takes_no_update_from_the_servers() -> None:
+    def entry(build: str, release: str | None) -> dict[str, Any]:
+        return {"id": build, "product": "se", "release": release, "result": {"build": build}}
+
+    listed = [entry("15.2.2562.58", "exchange-2026-12-su"), entry("15.2.2956.7", "exchange-2026-11-su")]
+    assert newest([*listed, entry("15.2.9999.1", None)]) == [*newest(listed), "15.2.9999.1"]
+
+
+def test_a_name_does_not_change_what_a_catalogue_file_says(tmp_path: Path) -> None:
+    site = tmp_path / "site.yml"
+    site.write_text("windows2019-kb5066586: {title: Ours, kb: KB5066586, applies: {os: [server2016, server2019]}}")
+    entry = loaded(tmp_path, {"server2019-kb5066586.msu": ""}, str(site))["windows2019-kb5066586"]
+    assert (entry["title"], entry["applies"]["os"]) == ("Ours", ["server2016", "server2019"])
+
+
+def test_the_contents_say_for_which_windows_an_update_is(tmp_path: Path) -> None:
+    known = loaded(tmp_path, {"server2016-kb5065507.msu": "Windows8.1-KB5065507-x64.cab"})
+    assert [key for key, entry in known.items() if entry["kb"] == "KB5065507"] == ["windows2012r2-kb5065507"]
+
+
+def test_a_name_does_not_replace_a_medium_with_that_of_another_cumulative_update(tmp_path: Path) -> None:
+    with pytest.raises(package_folder.PackageError, match=r"a-CU99\.iso is named after the same cumulative update"):
+        loaded(tmp_path, {"a-CU99.iso": "15.2.9999.5", "b-CU99.iso": "15.2.9998.5"})
