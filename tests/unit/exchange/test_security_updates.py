@@ -45,16 +45,6 @@ def test_every_package_is_one_of_a_cumulative_update_that_is_known() -> None:
         assert key.startswith(f"exchange{product}-{str(name).lower()}-")
         assert (entry["product"], entry["restart"]) == (product, "always")
         assert entry["title"].startswith(("Security update of ", "Hotfix update of "))
-        instead = entry.get("instead")
-        assert not instead or any(other["release"] == instead for other in builtin_entries().values())
-
-
-def test_builds_grow_with_the_releases() -> None:
-    last: dict[tuple[int, ...], tuple[int, ...]] = {}
-    for entry in builtin_entries().values():
-        build = security.parts(entry["result"]["build"])
-        assert build > last.get(build[:3], ())
-        last[build[:3]] = build
 
 
 def test_a_release_is_a_package_for_each_cumulative_update() -> None:

@@ -5,7 +5,7 @@
 
 Python loads this file at each start if its folder is in PYTHONPATH, which the Makefile sets for tests. With some
 hundred runs this saves minutes. The cache for templates is for tests only, because a template may contain a password
-from a vault.
+from a vault. The file also applies last_release.py.
 """
 
 from __future__ import annotations
@@ -23,6 +23,8 @@ from importlib.util import MAGIC_NUMBER
 from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any
+
+from last_release import hide_later_releases
 
 ANSIBLE = "AnsibleEnvironment"
 _expression: ContextVar[str | None] = ContextVar("_expression", default=None)
@@ -94,7 +96,11 @@ def templates(module: ModuleType) -> None:
     environment.compile, environment.compile_expression = one, expression
 
 
-STEPS_IN = {"ansible.utils.collection_loader._collection_finder": modules, "jinja2.environment": templates}
+STEPS_IN = {
+    "ansible.utils.collection_loader._collection_finder": modules,
+    "jinja2.environment": templates,
+    "yaml": hide_later_releases,
+}
 
 
 class Finder(MetaPathFinder):

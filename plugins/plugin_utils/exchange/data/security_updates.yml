@@ -68,6 +68,7 @@ every:
 # Microsoft's pages on signing of serialization payloads and on ConfigureExchangeHybridApplication.ps1; jaapwesselius.com
 # on August 2022. R: July 2021, from Microsoft's post).
 # unsure: what of a package is not known for sure, by its build.
+# A new release goes at the end.
 releases:
   exchange-2019-07-su:
     date: 2019-07
