@@ -136,6 +136,18 @@ python-%: ## The unit tests and a dress rehearsal with another Python: python-3.
 sweep: .venv/dev.ready ## Check mode against the run on many random estates (ESTATES=2000 FIRST=0 ARGS="--exchange 2000")
 	@$(PYTEST) tests/lab/test_properties.py --random-estates $(or $(ESTATES),2000) --first-estate $(or $(FIRST),0) $(ARGS)
 
+# Without the tests' cache for templates, which users do not have. Byte code is compiled once for an installation.
+benchmark: .venv/dev.ready ## Count what one apply costs on five servers (ARGS=--write saves the counts; ESTATE=file for others)
+	@$(PY) -m compileall -q plugins
+	@PYTHONPATH="$$ANSIBLE_COLLECTIONS_PATH" $(PY) tests/benchmarks/apply.py $${ESTATE:+--estate "$$ESTATE"} $(ARGS)
+
+least-outages: .venv/dev.ready ## Compare the plan of every small cluster of Exchange 2003 with the best possible one
+	@$(PY) tests/benchmarks/least_outages.py
+
+next-month: copy ## The unit tests in a copy whose catalogue has a further security update
+	@$(PY) tests/utils/next_month.py $(COPY)
+	@$(MAKE) -C $(COPY) test
+
 # Apart from `test`, because measuring branches takes half as long again.
 coverage: .venv/dev.ready ## All tests (or ARGS=...) with coverage of branches
 	@$(PYTEST) --cov --cov-report=term:skip-covered $(ARGS)
@@ -203,9 +215,9 @@ docs: .venv/dev.ready ## The documentation of the plugins and the changelog (ant
 # Random estates, faults and weather follow from this number. A failure is repeated with the same one: NIGHT=20812.
 NIGHT := $(or $(NIGHT),$(shell echo $$(($$(date +%s) / 86400))))
 
-# slow-sanity and import share a copy of the tree, so they are in the same lane.
+# slow-sanity, import and next-month share a copy of the tree, so they are in the same lane.
 nightly: night .venv/dev.ready ## Everything that .ci/run leaves out; it takes hours (NIGHT=number repeats a night)
-	@NIGHT=$(NIGHT) .ci/targets "molecule slow-sanity import" \
+	@NIGHT=$(NIGHT) .ci/targets "molecule slow-sanity import next-month benchmark" \
 		"all-rehearsals legacy-rehearsals new-estates new-faults new-weather ansible-versions python-3.11 python-3.12 python-3.13 python-3.14"
 
 # Without one of them its tests would be skipped, and the night would pass.
@@ -240,4 +252,4 @@ clean: ## Remove everything that make has made
 
 .PHONY: FORCE help setup kerberos install powershell lock generate rehearse lab picture test integration rehearsals ansible-versions
 .PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity slow-sanity molecule build import docs nightly night peers
-.PHONY: all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean
+.PHONY: benchmark next-month least-outages all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean

@@ -27,6 +27,8 @@ jobs:
           - molecule
           - slow-sanity
           - import
+          - next-month
+          - benchmark
           - all-rehearsals
           - legacy-rehearsals
           - new-estates

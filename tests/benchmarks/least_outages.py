@@ -3,11 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compare the plans of all small clusters with the fewest outages that there can be. Nothing is left out.
 
-Run it from the root of the checkout: ``.venv/bin/python tests/benchmarks/least_outages.py``. It takes some minutes; the
-unit tests compare a part of it. For each number of nodes, virtual servers and nodes that are updated already, a line
-says how many clusters there are (one of all that differ in names only), how many of them cannot be updated at all, how
-many need more outages than one for each virtual server, and how many plans are not the best. The exit code is 1 when
-there is such a plan.
+``make least-outages`` runs it, for some minutes; the unit tests compare a part of it. For each number of nodes, virtual
+servers and nodes that are updated already, a line says how many clusters there are (one of all that differ in names
+only), how many of them cannot be updated at all, how many need more outages than one for each virtual server, and how
+many plans are not the best. The exit code is 1 when there is such a plan.
 """
 
 from __future__ import annotations

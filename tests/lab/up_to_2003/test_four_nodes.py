@@ -5,7 +5,7 @@
 
 Whole plans are tested for up to three virtual servers without updated nodes, and for a sample of the others. The routes
 from which plans are made (``routes``) are tested for up to four virtual servers and any number of updated nodes.
-``tests/benchmarks/least_outages.py`` compares all plans.
+``make least-outages`` compares all plans.
 """
 
 from __future__ import annotations

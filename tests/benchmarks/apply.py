@@ -1,0 +1,185 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measure one real ``apply`` against the lab, and compare its counts with counts.json. ``make benchmark`` runs it.
+
+docs/speed.md explains the figures. All but the processor time are counted by the lab, or read from its clock.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import resource
+import subprocess
+import sys
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+from unittest.mock import patch
+
+import yaml
+
+from ansible_collections.mailops.exchange.lab.estate.loader import EstateError, load_estate
+from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
+from ansible_collections.mailops.exchange.lab.protocols.winrm import HttpConnection
+from ansible_collections.mailops.exchange.lab.rehearsal import playbook
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import INVENTORY, PASSWORD, typed, write_files
+from ansible_collections.mailops.exchange.lab.rehearsal.run import RECORD
+from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import ATTENDANCE, RunningTasks
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import CONFIGURED
+
+ESTATE, COUNTS = (Path(__file__).resolve().with_name(name) for name in ("five_servers.yml", "counts.json"))
+LABELS = {
+    "seconds": "seconds in maintenance mode beyond installer and restart",
+    "tasks": "tasks",
+    "sessions": "Exchange sessions",
+    "round_trips": "round trips",
+}
+PERCENT = 5
+"""A count fails if it is so much above the committed one."""
+LIMIT = 3600
+"""Real seconds after which a playbook counts as hanging."""
+
+Rows = Sequence[Mapping[str, Any]]
+
+
+def judge(found: Mapping[str, float], committed: Mapping[str, float]) -> tuple[list[str], int]:
+    """Return a line for each count and one with the verdict, and the exit code."""
+    over = [name for name in LABELS if 100 * found[name] >= (100 + PERCENT) * committed[name]]
+    lines = [
+        f"{found[name]:8g} {label} (committed: {committed[name]:g}, {found[name] / committed[name] - 1:+.1%})"
+        for name, label in LABELS.items()
+    ]
+    if not over:
+        return [*lines, f"Passed: no count is {PERCENT} % above {COUNTS.name}."], 0
+    what = ", ".join(LABELS[name] for name in over)
+    remedy = "If that is intended, run make benchmark ARGS=--write, and update docs/speed.md."
+    return [*lines, f"FAILED: {PERCENT} % or more above {COUNTS.name}: {what}. {remedy}"], 1
+
+
+def between(begin: str, end: str) -> float:
+    """Return the seconds from one time to another."""
+    return (datetime.fromisoformat(end) - datetime.fromisoformat(begin)).total_seconds()
+
+
+def seconds_beyond(host: str, steps: Rows, calls: Rows) -> float:
+    """Return the seconds from draining a server's transport until it runs again, without installer and restart."""
+    own = [step for step in steps if step["host"] == host]
+    (begin,), (end,) = ([s for s in own if s["step"] == word] for word in ("begin_maintenance", "end_maintenance"))
+    during = [
+        call for call in calls if between(begin["started"], call["time"]) >= 0 >= between(end["ended"], call["time"])
+    ]
+    drains = f"Set-ServerComponentState -Identity {host.upper()} -Component HubTransport"
+    first = next(call for call in during if call["call"].startswith(drains))
+    last = [call for call in during if call["host"] == host and "MSExchangeTransport" in call["call"]][-1]
+    work = [step for step in own if step["step"] in ("install_update", "restart_host")]
+    return between(first["time"], last["time"]) - sum(between(step["started"], step["ended"]) for step in work)
+
+
+@contextmanager
+def counted(owner: type, method: str) -> Iterator[list[None]]:
+    """Yield a list that gets an item for each call of a method of the lab."""
+    calls: list[None] = []
+    original = getattr(owner, method)
+
+    def counting(*arguments: Any) -> Any:
+        calls.append(None)
+        return original(*arguments)
+
+    with patch.object(owner, method, counting):
+        yield calls
+    if not calls:
+        raise SystemExit(f"FAILED: the lab has never called {owner.__name__}.{method}, by which the benchmark counts.")
+
+
+def run(arguments: Sequence[str], folder: Path, environment: Mapping[str, str]) -> float:
+    """Run ansible-playbook, and return the processor seconds of it and its workers."""
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    command = [str(playbook.find_ansible()), *arguments]
+    done = subprocess.run(
+        command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=LIMIT
+    )
+    if done.returncode:
+        raise SystemExit(
+            f"{done.stdout[-3000:]}{done.stderr}\nFAILED: {arguments[0]} has ended with {done.returncode}."
+        )
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def write_nothing(folder: Path, tasks: int) -> str:
+    """Write a playbook with so many tasks that do nothing on each server, and return its name."""
+    play = {
+        "hosts": "exchange_servers",
+        "gather_facts": False,
+        "vars": {"ansible_connection": "local"},
+        "tasks": [{"ansible.builtin.debug": {"msg": ""}} for unused in range(tasks)],
+    }
+    (folder / "nothing.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
+    return "nothing.yml"
+
+
+def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple[dict[str, float], list[str]]:
+    """Update an estate, and return the counts for a server, and lines with the figures that are not judged."""
+    with counted(HttpConnection, "_handle") as requests, counted(Shells, "_create") as sessions, Lab(estate) as lab:
+        write_files(lab, folder)
+        lab.world.clock.step()
+        RunningTasks(folder).watch(lab.world)
+        environment = playbook.environment(folder, lab.controller_address.rpartition(".")[0], alone=True)
+        (folder / playbook.CONFIGURATION).write_text(CONFIGURED, encoding="utf-8")
+        arguments = ["-i", str(folder / INVENTORY), *(["--connection-password-file", PASSWORD] if typed(lab) else [])]
+        lab.world.referee.run_started()
+        processor = run([playbook.PLAYBOOK, *arguments, *extra], folder, environment)
+        with lab.world.clock.lock:
+            broken = [*lab.world.referee.report()["violations"], *lab.trouble]
+    record = json.loads((folder / RECORD).read_text(encoding="utf-8"))
+    steps = record["steps"]
+    hosts = [step["host"] for step in steps if step["step"] == "end_maintenance"]
+    if broken or record["outcome"] != "done" or set(hosts) != set(estate["hosts"]):
+        problem = broken or f"the outcome is {record['outcome']}, and maintenance mode has ended on {hosts}"
+        raise SystemExit(f"FAILED: expected an update of all servers, with Exchange 2013 or later; {problem}.")
+    tasks = (folder / ATTENDANCE).read_text(encoding="utf-8").count(" begin ")
+    floor = run([write_nothing(folder, round(tasks / len(hosts))), *arguments], folder, environment)
+    totals = {"tasks": tasks, "sessions": len(sessions), "round_trips": len(requests)}
+    seconds = round(max(seconds_beyond(host, steps, lab.world.journal.entries) for host in hosts))
+    hours = between(steps[0]["started"], max(step["ended"] for step in steps)) / 3600
+    return {"seconds": seconds} | {name: round(total / len(hosts), 1) for name, total in totals.items()}, [
+        f"{len(hosts)} servers were updated in {hours:.1f} simulated hours.",
+        f"Processor time: {processor:.0f} s, {processor / floor:.1f} times that of as many tasks that do nothing.",
+    ]
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Measure, print the figures, and return the exit code."""
+    parser = argparse.ArgumentParser(prog="make benchmark", description="Measure one apply against the lab.")
+    either = parser.add_mutually_exclusive_group()
+    either.add_argument("--write", action="store_true", help=f"save the counts in {COUNTS.name}")
+    either.add_argument("--estate", type=Path, help="measure another estate, and compare nothing")
+    parser.add_argument("-e", action="append", default=[], metavar="NAME=VALUE", help="a setting for that estate")
+    options = parser.parse_args(arguments)
+    if options.e and not options.estate:
+        parser.error("-e needs another estate: ESTATE=file")
+    try:
+        estate = load_estate(options.estate or ESTATE)
+    except EstateError as error:
+        raise SystemExit(str(error)) from None
+    with tempfile.TemporaryDirectory() as folder:
+        found, lines = measure(estate, Path(folder), [f"-e{setting}" for setting in options.e])
+    print(*lines, "For a server:", sep="\n")
+    if options.write:
+        COUNTS.write_text(json.dumps(found, indent=2) + "\n", encoding="utf-8")
+    if options.estate:
+        lines, code = [f"{found[name]:8g} {label}" for name, label in LABELS.items()], 0
+    else:
+        lines, code = judge(found, json.loads(COUNTS.read_text(encoding="utf-8")))
+    print(*lines, sep="\n")
+    return code
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

@@ -1,0 +1,61 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The judgement of `make benchmark`, and its figures in the manual."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.benchmarks import apply
+
+COMMITTED = {"seconds": 140, "tasks": 80, "sessions": 8, "round_trips": 800}
+
+
+@pytest.mark.parametrize("name", COMMITTED)
+@pytest.mark.parametrize(("percent", "code"), [(50, 0), (100, 0), (104.9, 0), (105, 1), (200, 1)])
+def test_a_count_fails_from_five_percent_more(name: str, percent: float, code: int) -> None:
+    lines, ended = apply.judge({**COMMITTED, name: COMMITTED[name] * percent / 100}, COMMITTED)
+    assert ended == code
+    assert [each for each, label in apply.LABELS.items() if label in lines[-1]] == [name] * code
+
+
+@pytest.mark.parametrize(("arguments", "code", "saved"), [([], 1, 80), (["--write"], 0, 90)])
+def test_the_counts_are_only_saved_on_request(
+    arguments: list[str], code: int, saved: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(apply, "COUNTS", tmp_path / "counts.json")
+    monkeypatch.setattr(apply, "measure", lambda *unused: ({**COMMITTED, "tasks": 90}, []))
+    apply.COUNTS.write_text(json.dumps(COMMITTED), encoding="utf-8")
+    assert apply.main(arguments) == code
+    assert json.loads(apply.COUNTS.read_text(encoding="utf-8")) == {**COMMITTED, "tasks": saved}
+
+
+def test_maintenance_mode_lasts_from_the_drain_until_transport_runs() -> None:
+    def at(minute: int) -> str:
+        return f"2026-10-13T20:{minute:02}:00Z"
+
+    spans = {
+        "begin_maintenance": (1, 4),
+        "install_update": (5, 15),
+        "restart_host": (15, 17),
+        "end_maintenance": (18, 23),
+    }
+    steps = [{"host": "ex1", "step": word, "started": at(a), "ended": at(b)} for word, (a, b) in spans.items()]
+    drains, looks = "Set-ServerComponentState -Identity EX1 -Component HubTransport", "sc query MSExchangeTransport"
+    said = [(0, "ex2", drains), (2, "ex2", drains), (19, "ex2", drains), (21, "ex1", looks), (22, "ex2", looks)]
+    calls = [{"time": at(minute), "host": host, "call": call} for minute, host, call in [*said, (24, "ex1", looks)]]
+    assert apply.seconds_beyond("ex1", steps, calls) == (21 - 2 - 10 - 2) * 60
+
+
+def test_the_manual_has_the_committed_counts() -> None:
+    page = (apply.COUNTS.parents[2] / "docs/speed.md").read_text(encoding="utf-8")
+    rows = {
+        label.casefold(): float(count) for label, count in re.findall(r"^\| (.+) \| ([\d.]+) \|$", page, re.MULTILINE)
+    }
+    committed = json.loads(apply.COUNTS.read_text(encoding="utf-8"))
+    assert {name: rows.get(label.casefold()) for name, label in apply.LABELS.items()} == committed
