@@ -6,3 +6,4 @@ bugfixes:
   - "windows-updates - the advice to change to ``psrp`` names ``ansible_psrp_protocol: http`` and ``ansible_psrp_auth``. Without the first, ``psrp`` uses port 5986."
   - settings - a time such as ``22.30`` is read as 22:30 instead of 22:00, and is printed as it was understood. ``22.5``, and offsets that no time zone has, are refused.
   - "settings - an unquoted ``mailops_exchange_backup_age: 24:00``, which YAML reads as 1440 hours, is refused, and a notice says what a timeout such as ``1:30`` means (ansible-core 2.19 and later)."
+  - settings - a setting of the whole run that only some of its servers have, such as the directory beside an Edge Transport server, applies to all of them instead of being refused. Different values are still refused.

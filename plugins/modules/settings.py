@@ -21,7 +21,7 @@ description:
 options:
   hosts:
     description:
-      - Names of the hosts in the run. The updates are taken from the first host.
+      - Names of the hosts in the run.
     type: list
     elements: str
     required: true
@@ -72,6 +72,22 @@ problems:
     - host: ""
       what: mailops_exchange_home is 'west' (/srv/mail/inventory.yml, line 14)
       remedy: It must be preferred, as_found or stay.
+gaps:
+  description:
+    - The settings of the whole run that a server lacks, while another one has them. The role C(exchange_roll) fills
+      them in.
+    - Each has C(host), C(variable) and C(value). In place of a secret value it has C(source) and C(source_variable).
+  returned: on success
+  type: list
+  elements: dict
+  sample:
+    - {host: ex3, variable: mailops_exchange_copies_left, value: 2}
+filled:
+  description: The variables of these gaps, and of those in earlier playbooks of the same command.
+  returned: on success
+  type: list
+  elements: str
+  sample: [mailops_exchange_copies_left]
 refused:
   description: Whether the run is blocked.
   returned: on failure

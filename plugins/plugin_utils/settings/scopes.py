@@ -1,12 +1,12 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The scope of each setting: it counts for each server, or it is refused where the servers of a run differ."""
+"""The scope of each setting: it counts for each server, or one value counts for all servers of a run."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from .check import Given, setting_of
 from .spec import PREFIX, Setting, settings
@@ -51,26 +51,70 @@ _SHOWN = 60
 """Most characters of a value in a message."""
 
 
+class Gap(NamedTuple):
+    """A setting of the whole run that one server lacks, and another one has."""
+
+    host: str
+    path: str
+    """The setting without its prefix, or its key, as in ``RUN``."""
+    source: str
+    """The server that has it."""
+    filled: Given
+    """The variable of ``host`` with that value. A mapping keeps its other keys."""
+
+
 def check(servers: Mapping[str, Iterable[Given]]) -> Iterator[dict[str, str]]:
-    """Yield ``host``, ``what`` and ``remedy`` of each setting of the whole run in which the servers differ.
+    """Yield ``host``, ``what`` and ``remedy`` of each setting of the whole run that is given with different values.
 
     servers: the valid variables of each server of the run.
     """
     given = {host: by_setting(variables) for host, variables in servers.items()}
     for path in sorted(RUN):
-        name, _dot, key = path.partition(".")
-        rules = settings()[PREFIX + name]
-        values: list[Any] = []
-        told = []
-        for host, own in given.items():
-            value = value_of(name, own)
-            value = (value or {}).get(key) if key else value
-            if value not in values:
-                values.append(value)
-                told.append(_describe(rules, value, own.get(name), host))
+        name = path.partition(".")[0]
+        values = _distinct_values(path, given)
         if len(values) > 1:
+            rules = settings()[PREFIX + name]
+            told = [_describe(rules, value, given[host][name], host) for host, value in values.items()]
             remedy = f"It applies to the whole run: give all servers the same value. {_HINTS.get(name, '')}"
             yield {"host": "", "what": f"{PREFIX}{path} is {' and '.join(told)}", "remedy": remedy.strip()}
+
+
+def find_gaps(servers: Mapping[str, Iterable[Given]]) -> Iterator[Gap]:
+    """Yield what each server has to get, so that it does not matter which of them is the first of the run.
+
+    Settings that are invalid, or whose values differ, are left to the checks.
+    """
+    variables = {host: [*own] for host, own in servers.items()}
+    given = {host: by_setting(own) for host, own in variables.items()}
+    for path in sorted(RUN):
+        name, _dot, key = path.partition(".")
+        rules = settings()[PREFIX + name]
+        values = _distinct_values(path, given)
+        written = (each for own in variables.values() for each in own if setting_of(each.name) is rules)
+        if len(values) != 1 or any(each.unreadable or read(rules, each.value)[1] for each in written):
+            continue
+        ((source, value),) = values.items()
+        for host, own in given.items():
+            if _value_at(path, own) != value:
+                whole = {**value_of(name, own), key: value} if key else value
+                own[name] = Given(own[name].name if name in own else rules.name, whole, given[source][name].place)
+                yield Gap(host, path, source, own[name])
+
+
+def _distinct_values(path: str, given: Mapping[str, Mapping[str, Given]]) -> dict[str, Any]:
+    """Return each value that is given for a setting or its key, by the first server that has it."""
+    found: dict[str, Any] = {}
+    for host, own in given.items():
+        value = _value_at(path, own) if path.partition(".")[0] in own else None
+        if not is_blank(value) and value not in found.values():
+            found[host] = value
+    return found
+
+
+def _value_at(path: str, variables: Mapping[str, Given]) -> Any:
+    name, _dot, key = path.partition(".")
+    value = value_of(name, variables)
+    return value.get(key) if key else value
 
 
 def by_setting(variables: Iterable[Given]) -> dict[str, Given]:
@@ -85,10 +129,8 @@ def value_of(name: str, variables: Mapping[str, Given]) -> Any:
     return read(settings()[PREFIX + name], variables[name].value if name in variables else None)[0]
 
 
-def _describe(rules: Setting, value: Any, given: Given | None, host: str) -> str:
+def _describe(rules: Setting, value: Any, given: Given, host: str) -> str:
     """Return a server's value for a message, with its place. A secret or long value is not shown."""
-    if value in (None, [], {}):
-        return f"not set for {host}"
     shown = "given" if rules.secret or len(repr(value)) > _SHOWN else repr(value)
-    place = f" ({given.place})" if given and given.place else ""
+    place = f" ({given.place})" if given.place else ""
     return f"{shown} for {host}{place}"

@@ -9,3 +9,14 @@
     update: "{{ exchange_roll_update_needed | default(true) }}"
   delegate_to: localhost
   run_once: true
+  register: exchange_roll_settings
+
+# A task for all servers sees the variables of the first one only.
+- name: Give each server the settings of the whole run that it lacks
+  ansible.builtin.set_fact:
+    "{{ item.variable }}": "{{ hostvars[item.source][item.source_variable] if item.source is defined else item.value }}"
+  loop: "{{ exchange_roll_settings.gaps | default([]) }}"
+  delegate_to: "{{ item.host }}"
+  delegate_facts: true
+  run_once: true
+  no_log: true # The directory has a password.

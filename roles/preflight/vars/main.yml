@@ -21,9 +21,12 @@ preflight_languages: >-
   | map('mailops.exchange.setting', 'language'))) }}
 # A domain controller may have the share with the packages. It uses the settings of the servers if it has none of its
 # own.
-preflight_first_server: >-
-  {{ hostvars[groups[mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')] | default([]) | first | default('localhost')]
-  | default({}) }}
+preflight_first_server: "{{ hostvars[(preflight_servers_of_run + preflight_servers + ['localhost']) | first] | default({}) }}"
+preflight_servers: "{{ groups[mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts')] | default([]) }}"
+# Those that --limit has left in the run
+preflight_servers_of_run: >-
+  {{ preflight_servers | mailops.exchange.of_hosts(hostvars, 'exchange_roll_settings') | dict2items | selectattr('value')
+  | map(attribute='key') | list }}
 preflight_updates_of_run: >-
   {{ mailops_exchange_update | default(none) | mailops.exchange.setting('update')
   or preflight_first_server.mailops_exchange_update | default(none) | mailops.exchange.setting('update') }}

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every setting counts for each server, or is refused where the servers differ."""
+"""Every setting counts for each server, or one value counts for all servers of a run."""
 
 from __future__ import annotations
 
@@ -51,26 +51,44 @@ def refusals(**servers: Given | None) -> list[str]:
 
 
 @pytest.mark.parametrize("name", sorted(set(settings()) - {f"{PREFIX}hooks"}))
-def test_only_a_setting_of_the_run_is_refused_where_servers_differ(name: str) -> None:
+def test_only_given_values_that_differ_are_refused(name: str) -> None:
     own = Given(name, other_value(settings()[name]), "host_vars/ex2.yml, line 1")
     assert refusals(ex1=own, ex2=own) == []
-    for told in (refusals(ex1=None, ex2=own), refusals(ex2=own, ex1=None)):
-        assert len(told) == (name.removeprefix(PREFIX) in scopes.RUN)
-        for text in told:
-            assert text.startswith(f"{name} is ") and f"for ex2 ({own.place})" in text and "for ex1" in text
-            assert "hidden" not in text
+    assert refusals(ex1=None, ex2=own) == refusals(ex2=own, ex1=Given(name, "")) == []
+    if name.removeprefix(PREFIX) in scopes.RUN and settings()[name].default not in (None, []):
+        (text,) = refusals(ex1=Given(name, settings()[name].default), ex2=own)
+        assert text.startswith(f"{name} is ") and f"for ex2 ({own.place})" in text and "for ex1" in text
+
+
+@pytest.mark.parametrize("name", sorted(set(settings()) - {f"{PREFIX}hooks"}))
+def test_only_a_setting_of_the_run_is_given_to_the_servers_that_lack_it(name: str) -> None:
+    own, short = Given(name, other_value(settings()[name])), name.removeprefix(PREFIX)
+    gaps = [*scopes.find_gaps({"ex1": [], "ex2": [own], "ex3": [Given(name, "")], "ex4": [own]})]
+    assert [gap.host for gap in gaps] == (["ex1", "ex3"] if short in scopes.RUN else [])
+    assert all(scopes.value_of(short, {short: gap.filled}) == scopes.value_of(short, {short: own}) for gap in gaps)
+
+
+def test_different_secrets_are_refused_and_not_shown() -> None:
+    one, other = (Given(f"{PREFIX}directory", {"uri": "ldap://dc1", "password": f"hidden{end}"}) for end in "12")
+    assert refusals(ex1=one, ex2=None, ex3=other) == [f"{PREFIX}directory is given for ex1 and given for ex3"]
+
+
+@pytest.mark.parametrize("other", [Given(f"{PREFIX}lanes", 3), Given(f"{PREFIX}lanes", "many")])
+def test_nothing_is_filled_in_from_different_or_invalid_values(other: Given) -> None:
+    assert [*scopes.find_gaps({"ex1": [], "ex2": [Given(f"{PREFIX}lanes", 2)], "ex3": [other]})] == []
 
 
 @pytest.mark.parametrize("place", HOOKS)
-def test_only_hooks_of_the_run_and_its_waves_must_be_equal(place: str) -> None:
-    told = refusals(ex1=None, ex2=Given(f"{PREFIX}hooks", {place: "own.yml"}))
-    assert bool(told) == (place == "always" or place.endswith(("_run", "_wave")))
+def test_only_hooks_of_the_run_and_its_waves_count_for_all_servers(place: str) -> None:
+    one, other = (Given(f"{PREFIX}hooks", {place: file}) for file in ("one.yml", "other.yml"))
+    for_all = place == "always" or place.endswith(("_run", "_wave"))
+    assert bool(refusals(ex1=one, ex2=other)) == bool([*scopes.find_gaps({"ex1": [], "ex2": [one]})]) == for_all
 
 
 def test_values_are_compared_by_their_meaning_under_any_name() -> None:
     assert refusals(ex1=Given(f"{PREFIX}lanes", "2"), ex2=Given("exchange_roll_lanes", 2)) == []
-    assert refusals(ex1=None, ex2=Given(f"{PREFIX}canary", "no")) == []
-    assert refusals(ex1=None, ex2=Given("exchange_roll_lanes", 2)) == [f"{PREFIX}lanes is 0 for ex1 and 2 for ex2"]
+    told = refusals(ex1=Given(f"{PREFIX}lanes", 0), ex2=Given("exchange_roll_lanes", 2))
+    assert told == [f"{PREFIX}lanes is 0 for ex1 and 2 for ex2"]
 
 
 #: Module -> settings of one server that it may read in a task for all servers.
