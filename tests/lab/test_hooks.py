@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -145,6 +146,38 @@ def test_maintenance_uses_hooks_and_load_balancer_and_can_be_entered_twice(tmp_p
         assert [call["call"] for call in again.calls if call["changes"]] == []
         left = maintain(lab, "ex1", "left", **balancer(tmp_path, "out"))
         assert (left.outcome, printed(left)) == ("done", ["join owa owa", *AROUND[3:]])
+
+
+def shape(seen: dict[str, Any]) -> dict[str, Any]:
+    """Return the keys of a plan, of the server's turn and of its first step, each with the type of its value."""
+    parts = {"plan": seen["plan"], "turn": seen["turn"], "step": seen["turn"]["steps"][-1]}
+    parts["entry"] = seen["plan"]["entries"][0]
+    internal = ("planner", "proof", "update")
+    return {f"{part}.{key}": type(value) for part in parts for key, value in parts[part].items() if key not in internal}
+
+
+@pytest.mark.integration
+def test_a_hook_for_updates_finds_all_its_variables_in_maintenance(tmp_path: Path) -> None:
+    seen = "{'plan': exchange_roll_current, 'turn': exchange_roll_turn, 'wave': exchange_roll_wave}"
+    file = write(tmp_path, "plan.yml", [{"ansible.builtin.debug": {"msg": f"seen {{{{ {seen} | to_json }}}}"}}])
+    before_turn = {"mailops_exchange_hooks": {"before_turn": str(file)}}
+    with bench(estate("ex1"), tmp_path, extra={"mailops_exchange_hooks": dict.fromkeys(AROUND, str(file))}) as lab:
+        (update,) = map(json.loads, printed(lab.run(check=True, extra=before_turn), "seen"))
+        runs = [maintain(lab, "ex1", state) for state in ("entered", "left", "restarted")]
+    found = [json.loads(line) for run in runs for line in printed(run, "seen")]
+    assert [run.outcome for run in runs] == ["done"] * 3 and len(found) == 2 * len(AROUND)
+    assert all(shape(each) == shape(update) and each["wave"] == 0 for each in found)
+    assert [len(found[index]["plan"]["steps"]) for index in (0, -1)] == [2, 3]
+    assert len(found[0]["plan"]["digest"]) == 64 and found[0]["plan"]["updates"] == ["maintenance"]
+
+
+def test_a_hook_in_maintenance_knows_the_dag_of_its_server(tmp_path: Path) -> None:
+    dags = {"DAG1": {"members": ["ex1", "ex2"], "databases": {"DB01": {"copies": ["ex2", "ex1"]}}}}
+    hosts = {name: {"product": "se"} for name in ("ex1", "ex2")}
+    file = write(tmp_path, "dag.yml", [{"ansible.builtin.debug": {"msg": "in {{ exchange_roll_turn.cluster }}"}}])
+    extra = {"mailops_exchange_hooks": {"before_turn": str(file)}}
+    with bench(complete({"speed": 0, "weather": "calm", "hosts": hosts, "dags": dags}), tmp_path, extra=extra) as lab:
+        assert printed(maintain(lab, "ex1", "entered"), "in") == ["DAG1"]
 
 
 def test_maintenance_returns_the_server_to_its_pool_after_a_failure(tmp_path: Path) -> None:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The hooks of exchange_maintenance_places. They see a plan with one wave of this server, and no steps.
+# The hooks of exchange_maintenance_places.
 - name: Run the hooks
   ansible.builtin.include_role:
     name: mailops.exchange.exchange_roll
@@ -13,7 +13,7 @@
     loop_var: exchange_maintenance_place
   vars:
     exchange_roll_hook: "{{ exchange_maintenance_place }}"
-    exchange_roll_current: "{{ {'changes': true, 'waves': [[inventory_hostname]], 'turns': {inventory_hostname: exchange_roll_empty_turn}} }}"
+    exchange_roll_current: "{{ exchange_maintenance_plan }}"
     exchange_roll_wave: 0
     exchange_roll_outcome: "{{ 'stopped' if exchange_maintenance_done is undefined else 'done' }}"
     exchange_roll_problems: "{{ [exchange_maintenance_failure | default('')] | select | list }}"
