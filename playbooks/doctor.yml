@@ -3,7 +3,9 @@
 # Begin with one server: ansible-playbook mailops.exchange.doctor --limit mbx1
 
 - name: Check that the inventory has Exchange servers
-  hosts: "{{ 'localhost' | mailops.exchange.start_check | mailops.exchange.recorded(capture | default('')) }}"
+  hosts: >-
+    {{ 'localhost' | mailops.exchange.start_check(groups, mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts'))
+    | mailops.exchange.recorded(capture | default('')) }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

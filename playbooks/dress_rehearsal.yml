@@ -37,7 +37,9 @@
         rolespec_validate: false
 
 - name: Read the domain controllers
-  hosts: "{{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([]) }}"
+  hosts: >-
+    {{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([])
+    if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) else [] }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false
@@ -57,7 +59,7 @@
 
 # Unreachable servers stay in this play. The preflight checks report them.
 - name: Read the servers, run the preflight checks and make the plan
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

@@ -55,7 +55,7 @@
 
 # One after the other, until the first failure.
 - name: Perform maintenance on one server at a time
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   serial: 1
   strategy: ansible.builtin.linear
   gather_facts: false

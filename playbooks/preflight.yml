@@ -44,7 +44,9 @@
       when: awx_workflow_job_id is defined or tower_workflow_job_id is defined
 
 - name: Read the domain controllers
-  hosts: "{{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([]) }}"
+  hosts: >-
+    {{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([])
+    if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) else [] }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false
@@ -63,7 +65,7 @@
         rolespec_validate: false
 
 - name: Read the servers and run the preflight checks
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

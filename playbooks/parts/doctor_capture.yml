@@ -22,7 +22,9 @@
         rolespec_validate: false
 
 - name: Read the domain controllers as preflight does
-  hosts: "{{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([]) }}"
+  hosts: >-
+    {{ groups[mailops_exchange_controllers | default(none) | mailops.exchange.setting('controllers')] | default([])
+    if mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) else [] }}
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false
@@ -42,7 +44,7 @@
         rolespec_validate: false
 
 - name: Read the servers as preflight and plan do
-  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') }}"
+  hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"
   strategy: ansible.builtin.linear
   gather_facts: false
   any_errors_fatal: false

@@ -17,7 +17,11 @@ from ansible.playbook import Playbook
 from ansible.utils.display import Display
 from ansible.utils.vars import load_extra_vars
 from ansible.vars.manager import VariableManager
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import blank_extra_vars, slicing_problem
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import (
+    awx_variable,
+    blank_extra_vars,
+    slicing_problem,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import know_realm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_variables import broken_credential
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.play_settings import HOSTS, WHERE_HOSTS_COUNTS
@@ -35,14 +39,16 @@ LISTINGS = ("listhosts", "listtasks", "listtags", "syntax")
 WHOLE = "These playbooks must run as a whole: rerun this one without"
 
 
-def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, servers: str = "") -> str:
-    """Return the hosts unchanged. Raises AnsibleFilterError with one sentence if the run may not begin.
+def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, servers: str = "") -> str | list[str]:
+    """Return the hosts, or none if the playbook is skipped. Raises AnsibleFilterError if the run may not begin.
 
     ``groups``: those of the inventory. ``servers``: the group or pattern of the Exchange servers.
     """
     options = context.CLIARGS
     if any(options.get(name) for name in LISTINGS):
         return hosts
+    if groups is not None and _is_skipped(groups, servers):
+        return []
     extra = load_extra_vars(DataLoader())
     problem = part_of_a_run(options) or setting_in_the_way() or broken_credential(extra) or slicing_problem(extra)
     if groups is not None and options.get("subset") and not problem:
@@ -58,23 +64,60 @@ def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, s
     return hosts
 
 
-def with_servers(servers: str, groups: Mapping[str, Sequence[str]]) -> str:
-    """Return the group or pattern of the Exchange servers. Raises AnsibleFilterError if the run has none.
+def with_servers(servers: str, groups: Mapping[str, Sequence[str]]) -> str | list[str]:
+    """Return the group or pattern of the Exchange servers, or no hosts if the playbook is skipped.
 
-    Ansible skips a play without hosts, and ends with exit code 0.
+    Otherwise raises AnsibleFilterError if the run has none: Ansible would skip the play, and end with exit code 0.
     """
-    options = context.CLIARGS
-    if any(options.get(name) for name in LISTINGS):
+    if any(context.CLIARGS.get(name) for name in LISTINGS):
         return servers
-    if problem := without_servers(groups, servers, options.get("inventory") or ()):
+    if _is_skipped(groups, servers):
+        return []
+    if problem := _nothing_to_do(groups, servers):
         raise AnsibleFilterError(problem)
-    manager = _inventory(groups)
-    manager.subset(options.get("subset"))
-    if not manager.get_hosts(servers):
-        raise AnsibleFilterError(
-            f"The limit excludes every server in {servers}, so nothing was checked. Specify at least one of them."
-        )
     return servers
+
+
+def _nothing_to_do(groups: Mapping[str, Sequence[str]], servers: str) -> str:
+    """Return why the run has no Exchange server, or an empty text if it has one."""
+    manager = _inventory(groups)
+    manager.subset(context.CLIARGS.get("subset"))
+    if manager.get_hosts(servers):
+        return ""
+    return (
+        without_servers(groups, servers, context.CLIARGS.get("inventory") or ())
+        or f"The limit excludes every server in {servers}, so nothing was checked. Specify at least one of them."
+    )
+
+
+def _is_skipped(groups: Mapping[str, Sequence[str]], servers: str) -> bool:
+    """Return whether the run has no Exchange server, and is for other hosts of a site. Warns in that case."""
+    problem = _nothing_to_do(groups, servers)
+    if not problem or not _has_other_plays([str(each) for each in context.CLIARGS.get("args") or ()]):
+        return False
+    Display().warning(f"The plays of mailops.exchange are skipped. {problem}")
+    return True
+
+
+def _has_other_plays(playbooks: Sequence[str]) -> bool:
+    """Return whether the command has more to do than playbooks of this collection, and does not ask for one itself.
+
+    The templates of AWX start files with the names of these playbooks, to which a site may have added plays.
+    """
+    in_awx = awx_variable(load_extra_vars(DataLoader()), "job_id")
+    if any(is_ours(each) or (in_awx and (PLAYBOOKS / Path(each).name).is_file()) for each in playbooks):
+        return False
+    return not all(map(_only_imports_ours, playbooks))
+
+
+def _only_imports_ours(playbook: str) -> bool:
+    try:
+        entries = DataLoader().load_from_file(playbook)
+    except AnsibleError:
+        # It is the name of a playbook in another collection.
+        return False
+    imported = (each.get("import_playbook") or each.get("ansible.builtin.import_playbook") for each in entries)
+    return all(name and (is_ours(name) or is_ours(str(Path(playbook).parent / name))) for name in imported)
 
 
 def _inventory(groups: Mapping[str, Sequence[str]]) -> InventoryManager:

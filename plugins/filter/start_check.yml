@@ -13,7 +13,8 @@ DOCUMENTATION:
       C(--step), required tasks would be missing, or the run would succeed without having checked anything.
     - The first play of each playbook passes its C(hosts) through this filter, because these options do not skip that
       keyword.
-    - If another playbook imports it, tags are allowed as long as they select any task.
+    - If another playbook imports it, tags are allowed as long as they select any task. If that playbook has other plays,
+      and the run has no Exchange server, there is a warning, and no hosts are returned.
     - The plays set every keyword that C(ansible.cfg) or the environment could change. A harmful option without a
       keyword (C(display_args_to_stdout) shows passwords) is refused as well. If no change record will be written, there
       is a warning.

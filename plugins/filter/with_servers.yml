@@ -10,7 +10,8 @@ DOCUMENTATION:
     - the mailops.exchange contributors (@mailops-exchange)
   description:
     - Ansible skips a play without hosts, and ends with exit code 0. The playbooks of this collection pass the C(hosts) of
-      their first play on the servers through this filter, which fails if the inventory or C(--limit) leaves none.
+      their plays on the servers through this filter, which fails if the inventory or C(--limit) leaves none.
+    - If a playbook with other plays imports them, it warns instead, and returns no hosts.
     - C(--list-hosts), C(--list-tasks), C(--list-tags) and C(--syntax-check) always work.
   positional: _input, groups
   options:
@@ -29,5 +30,5 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: The same group or pattern.
-    type: str
+    description: The same group or pattern, or an empty list.
+    type: raw
