@@ -13,8 +13,6 @@
   force_handlers: false
   no_log: false
   timeout: 0
-  vars:
-    ansible_become: false # The keyword loses against group_vars/all.
   tasks:
     - name: Create the job templates, the workflow and the credentials
       ansible.builtin.import_role:

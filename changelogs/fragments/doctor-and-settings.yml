@@ -9,3 +9,5 @@ bugfixes:
   - settings - a setting of the whole run that only some of its servers have, such as the directory beside an Edge Transport server, applies to all of them instead of being refused. Different values are still refused.
   - maintenance - hooks get every key of a plan in ``exchange_roll_current`` and ``exchange_roll_turn``, so that those written for updates no longer fail.
   - playbooks - an import no longer ends a playbook with other plays if the inventory or ``--limit`` leaves no Exchange server. It is skipped with a warning.
+  - playbooks - Windows variables in ``group_vars/all``, such as ``ansible_shell_type``, no longer break the wait for the maintenance window or a wave, or the playbook ``awx``.
+  - awx - ``awx_setup_update`` accepts a list, and every list of names accepts a text. Any other form is refused before the first change.

@@ -143,6 +143,7 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
         ({"awx_setup_organization": "Nobody"}, "Nobody"),
         ({"awx_setup_teams": {"approver": [MANAGERS]}}, "awx_setup_teams has approver; expected approvers"),
         ({"awx_setup_accounts": {"setup_usr": "x", "setup_password": SECRET}}, "awx_setup_accounts has setup_usr"),
+        ({"awx_setup_prefix": ["Exchange"]}, "awx_setup_prefix is a list; expected a text"),
         ({"awx_setup_approval_timeout": "1 day"}, "expected a number of seconds"),
     ],
 )

@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 
 PREFIX = "mailops_exchange_"
-FILE = Path(__file__).parents[3] / "roles" / "exchange_roll" / "meta" / "argument_specs.yml"
+_ROLES = Path(__file__).parents[3] / "roles"
 
 
 @dataclass(frozen=True)
@@ -23,7 +23,7 @@ class Setting:
 
     name: str
     """The name as an operator writes it."""
-    type: str
+    type: str = "str"
     description: str = ""
     default: Any = None
     elements: str = ""
@@ -39,10 +39,15 @@ class Setting:
         return self.no_log or any(each.secret for each in self.options.values())
 
 
-@cache
 def settings() -> dict[str, Setting]:
     """Return all settings by the name of their variable."""
-    with FILE.open(encoding="utf-8") as file:
+    return options_of("exchange_roll")
+
+
+@cache
+def options_of(role: str) -> dict[str, Setting]:
+    """Return the variables in the argument specs of a role, by their names."""
+    with (_ROLES / role / "meta" / "argument_specs.yml").open(encoding="utf-8") as file:
         content = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     return _options(content["argument_specs"]["main"]["options"], "")
 

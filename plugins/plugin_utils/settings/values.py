@@ -160,11 +160,15 @@ def _plain(word: str) -> str:
     return re.sub(r"[\s_-]+", "_", word.strip().casefold())
 
 
+def is_truth(value: Any) -> bool:
+    """Return whether a value means yes or no."""
+    return str(value).strip().casefold() in _TRUE | _FALSE
+
+
 def _truth(setting: Setting, value: Any) -> bool:
-    word = str(value).strip().casefold()
-    if word not in _TRUE | _FALSE:
+    if not is_truth(value):
         raise _Wrong
-    return word in _TRUE
+    return str(value).strip().casefold() in _TRUE
 
 
 def _whole(setting: Setting, value: Any) -> int:

@@ -7,6 +7,7 @@ argument_specs:
         approval step, and the roles of your teams.
       - Requires the awx.awx collection, which reads the address and the token of AWX from the environment (CONTROLLER_HOST,
         CONTROLLER_OAUTH_TOKEN) or from ~/.tower_cli.cfg.
+      - The role runs on the control node. In place of a list of names, it accepts a single name.
     options:
       awx_setup_organization:
         description: Existing AWX organization that owns all objects.
@@ -81,7 +82,10 @@ argument_specs:
         type: bool
         default: false
       awx_setup_update:
-        description: Default answer to the survey question "Update". If the answer is blank, the inventory specifies the update.
+        description: >-
+          Default answer to the survey question "Update", as a text or a list. If the answer is blank, the inventory specifies
+          the update.
+        type: raw
         default: ""
       awx_setup_approval_timeout:
         description: >-

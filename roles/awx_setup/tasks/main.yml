@@ -2,32 +2,41 @@
 - name: Check the variables
   ansible.builtin.import_tasks: check.yml
 
-- name: Add the missing files to the project
-  ansible.builtin.copy:
-    src: project/
-    dest: "{{ awx_setup_project_folder }}/"
-    force: false
-    mode: preserve
-  when: awx_setup_project_folder | length > 0
-
-- name: Export the objects for infra.aap_configuration
-  ansible.builtin.template:
-    src: export.yml.j2
-    dest: "{{ awx_setup_export_file }}"
-    mode: "0644"
-  when: awx_setup_export_file | length > 0
-
-- name: Configure AWX
-  when: awx_setup_project_folder | length == 0 and awx_setup_export_file | length == 0
+- name: Work on the control node
+  vars:
+    # group_vars/all may have the variables of Windows, against which keywords lose.
+    ansible_connection: local
+    ansible_become: false
+    ansible_shell_type: sh
+    ansible_shell_executable: /bin/sh
+    ansible_remote_tmp: "{{ lookup('ansible.builtin.config', 'DEFAULT_LOCAL_TMP') }}"
   block:
-    - name: Locate the AWX API
-      ansible.builtin.include_tasks: address.yml
+    - name: Add the missing files to the project
+      ansible.builtin.copy:
+        src: project/
+        dest: "{{ awx_setup_project_folder }}/"
+        force: false
+        mode: preserve
+      when: awx_setup_project_folder is ansible.builtin.truthy
 
-    - name: Create the objects
-      ansible.builtin.include_tasks:
-        file: controller.yml
-        apply:
-          environment: "{{ awx_setup_api }}"
+    - name: Export the objects for infra.aap_configuration
+      ansible.builtin.template:
+        src: export.yml.j2
+        dest: "{{ awx_setup_export_file }}"
+        mode: "0644"
+      when: awx_setup_export_file is ansible.builtin.truthy
+
+    - name: Configure AWX
+      when: awx_setup_project_folder is ansible.builtin.falsy and awx_setup_export_file is ansible.builtin.falsy
+      block:
+        - name: Locate the AWX API
+          ansible.builtin.include_tasks: address.yml
+
+        - name: Create the objects
+          ansible.builtin.include_tasks:
+            file: controller.yml
+            apply:
+              environment: "{{ awx_setup_api }}"
 
 - name: Show the next step
   ansible.builtin.debug:

@@ -8,12 +8,17 @@ awx_setup_api: >-
 # Lookups do not get the environment of a task, so they need the whole path.
 awx_setup_api_path: "{{ '/api/controller/v2/' if awx_setup_api else '' }}"
 
+# A single name may be given as a text.
+awx_setup_notification_lists: "{{ awx_setup_notifications | mailops.exchange.awx_value('awx_setup_notifications') }}"
+awx_setup_team_lists: "{{ awx_setup_teams | mailops.exchange.awx_value('awx_setup_teams') }}"
+
 awx_setup_project_name: "{{ awx_setup_prefix }} updates"
 awx_setup_inventory_name: "{{ awx_setup_prefix }} servers"
 awx_setup_workflow_name: "{{ awx_setup_prefix }} maintenance"
 awx_setup_environment: "{{ {'execution_environment': awx_setup_prefix ~ ' updates'} if awx_setup_image else {} }}"
 # Without this setting, instance groups that were assigned by hand stay.
-awx_setup_placement: "{{ {'instance_groups': awx_setup_instance_groups} if awx_setup_instance_groups else {} }}"
+awx_setup_placement: >-
+  {{ {'instance_groups': awx_setup_instance_groups | mailops.exchange.awx_value('awx_setup_instance_groups')} if awx_setup_instance_groups else {} }}
 # Seconds for which a sync is reused. Otherwise AWX syncs the project and the inventory before each job of the workflow.
 awx_setup_cache_timeout: 300
 
@@ -131,7 +136,7 @@ awx_setup_ask_update:
     variable: mailops_exchange_update
     type: text
     required: false
-    default: "{{ awx_setup_update }}"
+    default: "{{ awx_setup_update | mailops.exchange.awx_value('awx_setup_update') }}"
 awx_setup_ask_window:
   - question_name: Maintenance window start
     question_description: >-
@@ -277,7 +282,7 @@ awx_setup_template_defaults:
   organization: "{{ awx_setup_organization }}"
   project: "{{ awx_setup_project_name }}"
   inventory: "{{ awx_setup_inventory_name }}"
-  credentials: "{{ awx_setup_credentials + awx_setup_own_credentials }}"
+  credentials: "{{ awx_setup_credentials | mailops.exchange.awx_value('awx_setup_credentials') + awx_setup_own_credentials }}"
   forks: "{{ awx_setup_forks }}"
   # One job at a time and no slices, because a single run orders the work on all servers.
   job_slice_count: 1
@@ -288,7 +293,7 @@ awx_setup_template_defaults:
   # missing, an existing template would keep its prompt.
   ask_limit_on_launch: false
 awx_setup_template_notifications: >-
-  {{ dict(awx_setup_notifications | map('regex_replace', '^', 'notification_templates_') | zip(awx_setup_notifications.values())
+  {{ dict(awx_setup_notification_lists | map('regex_replace', '^', 'notification_templates_') | zip(awx_setup_notification_lists.values())
   | rejectattr(0, 'eq', 'notification_templates_approvals')) }}
 awx_setup_job_templates: >-
   {{ awx_setup_templates
@@ -309,7 +314,7 @@ awx_setup_workflow:
     spec: "{{ awx_setup_ask_update + awx_setup_ask_stated + awx_setup_ask_window + awx_setup_ask_mail }}"
   workflow_nodes: "{{ awx_setup_workflow_nodes }}"
 awx_setup_workflow_notifications: >-
-  {{ {'notification_templates_approvals': awx_setup_notifications.approvals} if 'approvals' in awx_setup_notifications else {} }}
+  {{ {'notification_templates_approvals': awx_setup_notification_lists.approvals} if 'approvals' in awx_setup_notification_lists else {} }}
 # Each node runs only after the previous one has succeeded, except after the dress rehearsal. The update gets the digest
 # of the approved plan.
 awx_setup_workflow_nodes:
@@ -352,7 +357,7 @@ awx_setup_rights:
   - {kinds: [operators, administrators], role: execute, job_templates: "{{ awx_setup_harmless }}"}
   - {kinds: [administrators], role: execute, job_templates: "{{ awx_setup_changing }}"}
   - {kinds: [administrators], role: admin, job_templates: "{{ awx_setup_changing }}"}
-awx_setup_named_teams: "{{ awx_setup_teams.values() | select | flatten | unique | sort }}"
+awx_setup_named_teams: "{{ awx_setup_team_lists.values() | flatten | unique | sort }}"
 # Each role is granted to its teams, and revoked from the other teams that are named now or were named before.
 awx_setup_roles: "{{ lookup('ansible.builtin.template', 'roles.yml.j2') | from_yaml | default([], true) }}"
 # AWX does not record who has granted a role. So the workflow's description ends with the teams whose roles come from here.

@@ -6,7 +6,12 @@
     timeout: "{{ exchange_roll_wave_interval | default(5) }}"
   delegate_to: localhost
   vars:
-    ansible_become: false # The keyword loses against group_vars/all.
+    # group_vars/all may have the variables of Windows, against which keywords lose.
+    ansible_connection: local
+    ansible_become: false
+    ansible_shell_type: sh
+    ansible_shell_executable: /bin/sh
+    ansible_remote_tmp: "{{ lookup('ansible.builtin.config', 'DEFAULT_LOCAL_TMP') }}"
   check_mode: false # The custom tasks run in check mode, too.
   when: exchange_roll_progress.wave_pending
 

@@ -36,4 +36,9 @@
       loop: "{{ range(0, exchange_roll_wait | float | round(0, 'ceil') | int, 180) | list }}"
       delegate_to: localhost
       vars:
-        ansible_become: false # The keyword loses against group_vars/all.
+        # group_vars/all may have the variables of Windows, against which keywords lose.
+        ansible_connection: local
+        ansible_become: false
+        ansible_shell_type: sh
+        ansible_shell_executable: /bin/sh
+        ansible_remote_tmp: "{{ lookup('ansible.builtin.config', 'DEFAULT_LOCAL_TMP') }}"
