@@ -34,7 +34,8 @@ def test_the_given_value_counts_whichever_server_is_first(tmp_path: Path) -> Non
     }
     hosts["ex1"] |= {"vault_password": "Zirkel-17", "mailops_exchange_update": "pending-restart"}
     groups = {"exchange_servers": {"hosts": hosts}, "exchange_controllers": {"hosts": {"dc1": None}}}
-    (tmp_path / "hosts.json").write_text(json.dumps({**groups, "all": {"vars": {"ansible_connection": "local"}}}))
+    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    (tmp_path / "hosts.json").write_text(json.dumps({**groups, "all": {"vars": here}}), encoding="utf-8")
 
     def save(value: str) -> dict[str, Any]:
         content = f"{{{{ {value} | to_json }}}} "
