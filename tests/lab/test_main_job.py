@@ -78,7 +78,7 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
     # The ansible.cfg that `begin` writes has to be enough.
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "MAILOPS_"))}
     environment |= {"ANSIBLE_COLLECTIONS_PATH": str(installed), "ANSIBLE_HOME": str(tmp_path / "home")}
-    environment |= {"PWD": str(folder), "PYTHONPATH": str(installed), "no_proxy": "*"}
+    environment |= {"PWD": str(folder), "PYTHONPATH": f"{installed}:{os.environ['PYTHONPATH']}", "no_proxy": "*"}
 
     printed: dict[str, list[str]] = {}
 
