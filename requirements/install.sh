@@ -6,7 +6,7 @@
 # install.sh SET DIRECTORY: create a virtual environment in DIRECTORY with the packages of requirements/SET.txt, and make the
 # checkout importable as the collection mailops.exchange. The Makefile calls it when necessary.
 # install.sh SET DIRECTORY REQUIREMENT: the same with another ansible-core than the pinned one ('ansible-core==2.18.*').
-# install.sh windows DIRECTORY: add the collection ansible.windows to that environment.
+# install.sh windows DIRECTORY: add the collection ansible.windows to that environment, or upgrade it.
 # install.sh check DIRECTORY: print "yes" if the environment still fits this checkout and PYTHON=...
 # install.sh python: print the path of the newest usable Python.
 # install.sh python 3.12: print the path of that version. If this machine does not have it, micromamba gets it.
@@ -79,15 +79,21 @@ get_python() { # sets $python to the version $1
 }
 
 # Run pip for the environment $1. If the interpreter has neither pip nor ensurepip, run it from its wheel.
+# A wrong hash ends the script, also where the caller could do without the download.
 pip_in() {
-  local target=$1
+  local python=$1/bin/python pip=(-m pip) said status=0
   shift
-  if ! "$target/bin/python" -m pip --version >/dev/null 2>&1; then
-    [ -e .cache/pip.whl ] || "$target/bin/python" requirements/fetch_pip.py .cache/pip.whl
-    "$target/bin/python" .cache/pip.whl/pip -qq "$@"
-    return
+  if ! "$python" -m pip --version >/dev/null 2>&1; then
+    [ -e .cache/pip.whl ] || "$python" requirements/fetch_pip.py .cache/pip.whl
+    pip=(.cache/pip.whl/pip)
   fi
-  "$target/bin/python" -m pip -qq "$@"
+  said=$("$python" "${pip[@]}" -qq "$@" 2>&1) || status=$?
+  [ -z "$said" ] || say "$said"
+  if [[ $said == *"DO NOT MATCH THE HASHES"* ]]; then
+    say "A download does not have the hash in the folder requirements, and was not installed. Check your package index or proxy."
+    exit 1
+  fi
+  return "$status"
 }
 
 plain_environment() { # Debian ships ensurepip in a package of its own
@@ -149,27 +155,32 @@ fits() {
   [ "${wanted#* }" = "${made_for[1]:-}" ]
 }
 
-# collections FOLDER NAMESPACE/NAME...: put those of these collections into FOLDER/ansible_collections that it does not have yet.
-# They come from requirements/collections.txt. If that cannot be downloaded, say so and go on: most work needs none of them.
+# collections FOLDER NAMESPACE/NAME...: put these collections into FOLDER/ansible_collections, unless they are there as
+# requirements/collections.txt pins them. If that cannot be downloaded, say so and go on: most work needs none of them.
 collections() {
-  local target=$1/ansible_collections folder name missing=()
+  local target=$1/ansible_collections pins name missing=()
+  # Those of the package "ansible" belong to whoever has installed it.
+  ! compgen -G "$1/ansible-[0-9]*.dist-info" >/dev/null || return 0
   shift
-  for name; do [ -e "$target/$name" ] || missing+=("$name"); done
+  pins=$(<requirements/collections.txt)
+  for name; do [ "$(cat "$target/$name/.pins" 2>/dev/null)" = "$pins" ] || missing+=("$name"); done
   [ ${#missing[@]} -gt 0 ] || return 0
   folder=$(mktemp -d "$environment/collections.XXXXXX")
-  if pip_in "$environment" download --no-deps --only-binary :all: -d "$folder" -r requirements/collections.txt >/dev/null 2>&1; then
+  trap 'rm -rf "$folder"' EXIT
+  if pip_in "$environment" download --no-deps --only-binary :all: --require-hashes -d "$folder" -r requirements/collections.txt; then
     "$environment/bin/python" -c '
 import glob, sys, zipfile
 wheel, wanted = zipfile.ZipFile(glob.glob(sys.argv[1] + "/*.whl")[0]), tuple(f"ansible_collections/{name}/" for name in sys.argv[2:])
 wheel.extractall(sys.argv[1], [name for name in wheel.namelist() if name.startswith(wanted)])
 ' "$folder" "${missing[@]}"
     for name in "${missing[@]}"; do
+      cp requirements/collections.txt "$folder/ansible_collections/$name/.pins"
+      rm -rf "${target:?}/$name"
       mkdir -p "$target/${name%/*}" && mv "$folder/ansible_collections/$name" "$target/$name"
     done
   else
-    say "Continuing without these collections, which could not be downloaded: ${missing[*]//\//.}"
+    say "These collections could not be downloaded, and stay missing or as they were: ${missing[*]//\//.}"
   fi
-  rm -rf "$folder"
 }
 
 if [ "$set_name" = check ]; then

@@ -1,0 +1,82 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`make install` takes ansible.windows out of a wheel with a pinned hash. Here pip finds it in a folder."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+import zipfile
+from hashlib import sha256
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+INSIDE = "ansible_collections/ansible/windows"
+
+
+class Node:
+    """A checkout with only the script, and an environment."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder, self.packages = folder, folder / "venv/lib/python3/site-packages"
+        for each in (self.packages, folder / "venv/bin", folder / "requirements", folder / "wheels"):
+            each.mkdir(parents=True)
+        shutil.copy(ROOT / "requirements/install.sh", folder / "requirements")
+        (folder / "venv/bin/python").write_text(f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
+        (folder / "venv/bin/python").chmod(0o755)
+
+    def publish(self, version: str, digest: str = "") -> Path:
+        """Write a wheel, and pin it."""
+        wheel, info = self.folder / f"wheels/ansible-{version}-py3-none-any.whl", f"ansible-{version}.dist-info"
+        with zipfile.ZipFile(wheel, "w") as file:
+            file.writestr(f"{INSIDE}/{version}", "")
+            file.writestr(f"{info}/METADATA", f"Metadata-Version: 2.1\nName: ansible\nVersion: {version}\n")
+            file.writestr(f"{info}/WHEEL", "Wheel-Version: 1.0\nTag: py3-none-any\n")
+        pin = f"ansible=={version} --hash=sha256:{digest or sha256(wheel.read_bytes()).hexdigest()}\n"
+        (self.folder / "requirements/collections.txt").write_text(pin)
+        return wheel
+
+    def install(self) -> tuple[int, str, list[str]]:
+        """Return status and output of the script, and the versions that are installed afterwards."""
+        done = subprocess.run(
+            [str(self.folder / "requirements/install.sh"), "windows", "venv"],
+            env={**os.environ, "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(self.folder / "wheels")},
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=False,
+        )
+        assert not list(self.folder.glob("venv/collections.*"))
+        return done.returncode, done.stderr, [each.name for each in (self.packages / INSIDE).glob("[0-9]*")]
+
+
+def test_a_wrong_hash_stops_it(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    digest = sha256(node.publish("1.0", "0" * 64).read_bytes()).hexdigest()
+    status, said, installed = node.install()
+    assert (status, installed) == (1, [])
+    assert digest in said and "could not be downloaded" not in said
+
+
+def test_it_follows_the_pinned_version_if_that_can_be_downloaded(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    node.publish("1.0")
+    assert node.install() == (0, "", ["1.0"])
+    node.publish("2.0").unlink()
+    status, said, installed = node.install()
+    assert (status, installed) == (0, ["1.0"]) and "ansible==2.0" in said and "could not be downloaded" in said
+    wheel = node.publish("2.0")
+    assert node.install() == (0, "", ["2.0"])
+    wheel.unlink()
+    assert node.install() == (0, "", ["2.0"])
+
+
+def test_the_package_of_the_operator_stays(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    node.publish("2.0")
+    for name in (f"{INSIDE}/1.0", "ansible-1.0.dist-info"):
+        (node.packages / name).mkdir(parents=True)
+    assert node.install() == (0, "", ["1.0"])
