@@ -118,7 +118,7 @@ def note_databases(model: Model, step: Step, updates: Updates) -> None:
     noted = step["after"]["databases"] is not None
     model.change_host(step["host"], note=step["after"] if noted else None)
     dag = model.dags[step["cluster"]]
-    every = None if noted else step["before"]["moves_home_every"]
+    every = None if noted else step["before"].get("moves_home_every")
     model.dags[dag.name] = replace(dag, moves_home_every=every)
 
 

@@ -157,7 +157,7 @@ def read_optimizer_note(session: Session) -> dict[str, Any] | None:
     found = read_json(session, OPTIMIZER_NOTE)
     if found is None:
         return None
-    good = found.get("optimizer") in (None, "due", "begun") and isinstance(found.get("tuning_saved"), bool)
+    good = found.get("optimizer", "") in (None, "due", "begun") and isinstance(found.get("tuning_saved"), bool)
     good = good and isinstance(found.get("update"), str | None) and isinstance(found.get("stopped"), dict)
     if not good:
         raise Unreadable(
