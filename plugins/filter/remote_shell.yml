@@ -13,6 +13,8 @@ DOCUMENTATION:
       C(module_defaults).
     - It connects to the servers themselves, as the connection user. The setting C(mailops_exchange_shell) takes
       precedence.
+    - The name that a server gives itself is used only if the inventory or the directory confirms it. Otherwise its
+      address in the inventory is used.
     - The newest server comes first, because older ones do not support all parameters.
   positional: _input, said, user, password, away
   options:
@@ -40,6 +42,10 @@ DOCUMENTATION:
     host:
       description: The C(hostvars) of the server whose account it is. Variables of its connection, such as
         C(ansible_psrp_user), take precedence over O(user) and O(password).
+      type: dict
+      version_added: 1.1.0
+    listed:
+      description: C(directory.servers) from M(mailops.exchange.directory_info), which confirms the names of servers.
       type: dict
       version_added: 1.1.0
 

@@ -17,6 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_resu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import role_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import excluded_hosts as inventory
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.server_names import shell_address
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
 
 
@@ -78,13 +79,15 @@ def remote_shell(
     password: Any = None,
     away: Sequence[str] = (),
     host: Mapping[str, Any] | None = None,
+    listed: Mapping[str, Any] | None = None,
 ) -> dict[str, Any]:
     """Return the options that actions with Exchange's cmdlets share.
 
     The servers themselves are asked, as the user of the connection. ``servers``: the data of each, or the names that an
     earlier call has returned. ``said``: the operator's own setting, which has priority. ``away``: servers that come
     last, because their endpoints go down meanwhile. ``host``: variables of the server whose account it is. Those of
-    its connection, such as ``ansible_psrp_user``, have priority over ``user`` and ``password``.
+    its connection, such as ``ansible_psrp_user``, have priority over ``user`` and ``password``. ``listed``: the
+    servers of the directory, which confirm the names that servers give.
     """
     if host is not None:
         user, password = account_of(host, Account(user, password))
@@ -93,8 +96,9 @@ def remote_shell(
     today = [each for each in servers if isinstance(each, Mapping) and _has_shell(each)]
     # The newest server comes first. Older ones may lack cmdlets or parameters.
     today.sort(key=lambda each: [int(part) for part in each["build"].split(".")], reverse=True)
-    names += [".".join(filter(None, (found["computer_name"], found.get("domain")))).lower() for found in today]
-    found = {"servers": names, "user": user, "password": password, **(setting(said, "shell") or {})}
+    own = setting(said, "shell") or {}
+    names += filter(None, (shell_address(found, own.get("transport"), listed or {}) for found in today))
+    found = {"servers": names, "user": user, "password": password, **own}
     down = {server.partition(".")[0] for server in away}
     return {**found, "servers": sorted(found["servers"], key=lambda name: name.lower().partition(".")[0] in down)}
 

@@ -141,6 +141,11 @@ exchange:
       description: DNS domain of the computer, in lowercase, or null if it has none.
       type: str
       returned: always
+    names:
+      description: What the inventory confirms of these names, for P(mailops.exchange.remote_shell#filter).
+      type: dict
+      returned: for Exchange 2013 and later
+      version_added: 1.1.0
     installed:
       description: Whether Exchange is installed.
       type: bool

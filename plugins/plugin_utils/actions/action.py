@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext, suppress
 from datetime import datetime
-from functools import partial
+from functools import cache, partial
 from typing import Any, ClassVar, TypeVar, cast
+from urllib.parse import urlsplit
 
 from ansible.constants import LOCALHOST
 from ansible.errors import AnsibleError
@@ -24,7 +25,7 @@ from ..exchange.installer.shares import SHARE, share_is_readable
 from ..exchange.installer.wmi_recovery import wait_for_wmi_recovery
 from ..exchange.maintenance.edge import is_edge
 from ..exchange.state_files import run_claim
-from ..hosts import recording
+from ..hosts import addresses, recording
 from ..hosts.accounts import domain_of
 from ..hosts.clock import Clock
 from ..hosts.errors import NOT_LET_IN, ConnectionLost, HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
@@ -32,7 +33,11 @@ from ..hosts.session import Session
 from ..record.upcoming_steps import BELOW_TIME, step_announcement
 from ..record.wrapping import terminal_width, wrap_text
 from ..rolling.progress import INSTALLED
+from ..settings import server_names, values
+from ..settings.host_names import dns_name, for_person
+from ..settings.spec import PREFIX, settings
 from ..updates.problems import NoPlan
+from ..updates.security import parts
 from .account_options import (
     NOBODY,
     Account,
@@ -219,26 +224,39 @@ class ControlAction(ActionBase):
     def directory_options(self, given: Mapping[str, Any]) -> dict[str, Any]:
         """Return the options of a domain controller with the account and logon of the task's host. Raises Refused.
 
-        If that is the control node or another machine without Windows, the logon of the Exchange servers counts, too.
+        NTLM is not used if Kerberos is chosen for any host of the run.
         """
         found = add_directory_reader(given, self.own_account())
         if not found.get("uri"):
             return found
+        own = [partial(self._variable, each) for each in (self._inventory, self._task_variables)]
+        return {**found, "kerberos_only": is_kerberos_chosen(*own, *map(self._reader_of, self._hosts_of_run()))}
 
-        hosts: list[Callable[[str], Any]] = [partial(self._variable, self._inventory)]
-        if self._host_name in LOCALHOST or not str(getattr(self._connection, "transport", "")).startswith(TRANSPORTS):
-            hosts += [partial(self._variable, self._task_variables), *map(self._reader_of, self._servers())]
-        return {**found, "kerberos_only": is_kerberos_chosen(*hosts)}
+    def _hosts_of_run(self) -> list[str]:
+        """Return the hosts of the play, the Exchange servers and the domain controllers.
 
-    def _servers(self) -> Sequence[str]:
-        """Return the Exchange servers. If no group is known to have them, any host of the inventory may be one."""
-        groups = self._task_variables.get("groups") or {}
-        named = self._variable(self._task_variables, "mailops_exchange_hosts") or "exchange_servers"
-        return groups.get(str(named)) or groups.get("all") or ()
+        A play on the control node alone does not show which hosts the run is for, so any host may be one.
+        """
+        playing = [host for host in self._task_variables.get("ansible_play_hosts_all") or () if host not in LOCALHOST]
+        if not playing:
+            return list(dict.fromkeys(host for hosts in self._groups().values() for host in hosts))
+        return list(dict.fromkeys([*playing, *self._members("hosts"), *self._members("controllers")]))
+
+    def _groups(self) -> Mapping[str, Sequence[str]]:
+        return self._task_variables.get("groups") or {}
+
+    def _members(self, setting: str) -> Sequence[str]:
+        """Return the hosts of the group that a setting specifies."""
+        return self._groups().get(str(self._setting(self._task_variables, setting))) or ()
+
+    def _setting(self, variables: Mapping[str, Any], name: str) -> Any:
+        """Return the value of a setting. Its mistakes are reported where it is used."""
+        return values.read(settings()[PREFIX + name], self._variable(variables, PREFIX + name))[0]
 
     def _reader_of(self, host: str) -> Callable[[str], Any]:
         """Return a function that reads a variable of another host."""
-        return lambda name: self._variable(self._task_variables["hostvars"][host], name)
+        variables = cache(lambda: self._task_variables["hostvars"][host])
+        return lambda name: self._variable(variables(), name)
 
     def _variable(self, variables: Mapping[str, Any], name: str) -> Any:
         """Return the value of a variable, or None if it is not set or its template has no value."""
@@ -380,6 +398,44 @@ class HostAction(ControlAction):
             return NOBODY
         closed = any(path and SHARE.match(path) and share_is_readable(session, path, None, None) for path in paths)
         return own if closed and not is_edge(session) else NOBODY
+
+    def confirm_names(self, exchange: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the data of a server with what the inventory confirms of its names: see ``server_names``.
+
+        Malformed names are replaced. Exchange 2003 and earlier have no cmdlets, and allow other names.
+        """
+        if not parts(exchange["build"]):
+            return dict(exchange)
+        computer, names = self.check_name(exchange["computer_name"])
+        found = {**exchange, "computer_name": computer, "domain": dns_name(exchange["domain"])}
+        for key in ("computer_name", "domain"):
+            if exchange[key] and not dns_name(exchange[key]):
+                self._say(f'ignoring the malformed name "{for_person(exchange[key])}" in its registry')
+        shell, directory = (self._setting(self._inventory, name) or {} for name in ("shell", "directory"))
+        user = shell.get("user") or self.own_account().user or ""
+        domains = {domain_of(each) for each in (user, directory.get("user") or "") if "@" in each}
+        with suppress(ValueError):
+            domains.add(server_names.suffix_of(urlsplit(directory.get("uri") or "").hostname))
+        realm = domain_of(user) if shell.get("transport") in (None, "kerberos") else None
+        return {**found, server_names.KEY: names | server_names.confirm(found, names["inventory"], domains, realm)}
+
+    def check_name(self, given: object) -> tuple[str, dict[str, Any]]:
+        """Return the computer name that the host gives, and ``inventory`` and ``taken_by`` of ``server_names.KEY``.
+
+        Raises Refused if the name is malformed, and the inventory has only an IP address.
+        """
+        inventory = [addresses.plain(self._address), self._host_name]
+        computer = server_names.well_formed(given, inventory)
+        if computer is None:
+            what = f'{self._host_name} calls itself "{for_person(given)}", which is not a valid computer name'
+            raise Refused(what, remedy=server_names.REMEDY)
+        others = () if server_names.is_confirmed(computer, inventory) else self._members("hosts")
+        for host in (each for each in others if server_names.computer_of(each) == computer):
+            address = addresses.plain(str(self._reader_of(host)("ansible_host") or host))
+            # Neither a second name of this host nor the alias of a third computer contradicts it.
+            if not _same(address, inventory[0]) and server_names.computer_of(address) in (None, computer):
+                return computer, {"inventory": inventory, "taken_by": host}
+        return computer, {"inventory": inventory, "taken_by": None}
 
     def reach(self, session: Session, read: Callable[[], T], seconds: float, *, starting: bool | None = None) -> T:
         """Return what ``read`` returns. While the host does not respond, retry for so many seconds.

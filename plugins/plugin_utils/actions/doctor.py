@@ -26,6 +26,7 @@ from ..hosts.session import Session
 from ..hosts.winrm.diagnosis import kerberos
 from ..hosts.winrm.winrm_errors import WITHOUT_NTLM
 from ..record.runbook import count
+from ..settings.server_names import shell_address
 from ..updates.downloads import to_download
 from ..updates.kinds import kind_of
 from ..updates.security import parts
@@ -153,10 +154,9 @@ def cmdlets(
     """
     if not parts(found["build"]) or found["role"] in (EDGE, TOOLS):
         return None
-    own = ".".join(filter(None, (found["computer_name"], found.get("domain")))).lower()
     usual = specification("connection_doctor")["shell"]["options"]
     asked = {**{option: rules.get("default") for option, rules in usual.items()}, **options}
-    asked["servers"] = asked["servers"] or [own]
+    asked["servers"] = asked["servers"] or [shell_address(found, asked["transport"], {})]
     chosen = _try_cmdlets(found["computer_name"], asked, trace, session)
     if asked["cmdlets"] != LOCAL:
         # The server's own shell would not give the account a role that it lacks.

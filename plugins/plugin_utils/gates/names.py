@@ -1,15 +1,16 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gate on host names: each name of the run must be a separate computer."""
+"""The gate on host names: each name of the run must be a separate computer, and not another server."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
 
+from ..settings import server_names
 from ..updates.duplicate_hosts import REMEDY, same_computers
-from .model import FAILED, PASSED, Finding, View
+from .model import FAILED, PASSED, WARNING, Finding, View
 
 
 def computer_names(view: View) -> Iterator[Finding]:
@@ -22,8 +23,23 @@ def computer_names(view: View) -> Iterator[Finding]:
     for name in moving:
         computer = view.readable_hosts[name]["exchange"]["computer_name"]
         yield Finding(name, FAILED, f"this name belongs to a cluster; its node {computer} has it now", REMEDY)
-    if not same and not moving:
+    wrong = {name: why for name in view.readable_hosts if name not in told and (why := _contradiction(view, name))}
+    # A server in maintenance mode has to come back first. No contradicted one enters it meanwhile (server_maintenance).
+    result = WARNING if wrong and any(view.state(name).maintained for name in view.readable_hosts) else FAILED
+    for name, why in wrong.items():
+        yield Finding(name, result, why, server_names.REMEDY)
+    if not (same or moving or wrong):
         yield Finding("", PASSED, "each name is a separate computer")
+
+
+def _contradiction(view: View, name: str) -> str:
+    """Return why a host is not the server that the cmdlets would change, or an empty text."""
+    exchange = view.readable_hosts[name]["exchange"]
+    if server_names.KEY not in exchange or view.is_edge(name) or view.has_only_tools(name):
+        return ""
+    members = (member for dag in view.dags.values() for member in dag["members"])
+    servers = {*((view.directory or {}).get("servers") or ()), *members}
+    return server_names.contradiction(exchange["computer_name"], exchange[server_names.KEY], servers)
 
 
 def named_once(view: View) -> View:

@@ -120,7 +120,7 @@
 - name: Record the plan for all servers
   ansible.builtin.set_fact:
     exchange_roll_current: "{{ exchange_roll_planned.plan }}"
-    exchange_roll_shell_servers: "{{ (exchange_roll_modern | mailops.exchange.remote_shell).servers }}"
+    exchange_roll_shell_servers: "{{ (exchange_roll_modern | mailops.exchange.remote_shell(listed=exchange_roll_servers)).servers }}"
   run_once: true
 
 - name: Record that the plan has predicted all steps

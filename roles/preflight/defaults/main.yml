@@ -7,7 +7,7 @@ preflight_directory: "{{ mailops_exchange_directory | default(none) | mailops.ex
 preflight_shell: >-
   {{ preflight_today
   | mailops.exchange.remote_shell(hostvars[preflight_speaker].mailops_exchange_shell | default(none),
-  host=hostvars[preflight_speaker] | default(none))
+  host=hostvars[preflight_speaker] | default(none), listed=(preflight_directory_read.directory | default({})).servers | default({}))
   | combine({'cmdlets': preflight_cmdlets}) }}
 # The setting of the server that is asked or that of the play, never that of the first host
 preflight_cmdlets: >-

@@ -65,8 +65,8 @@ def protocols(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     return begun
 
 
-def run(module: Any, arguments: dict[str, Any], **variables: Any) -> Any:
-    action = make(module.ActionModule, arguments, transport="local")
+def run(module: Any, arguments: dict[str, Any], transport: str = "local", **variables: Any) -> Any:
+    action = make(module.ActionModule, arguments, transport=transport)
     action._templar = SimpleNamespace(template=lambda value: value)
     action._task.register, action._task.get_search_path = "result", list
     return action.run(task_vars={"inventory_hostname": "n1", **variables})
@@ -138,6 +138,29 @@ def test_a_task_on_the_control_node_follows_servers_of_another_group(
     inventory = {"groups": {"all": ["ex1"], "mail": ["ex1"]}, "hostvars": {"ex1": {"ansible_psrp_auth": "kerberos"}}}
     assert NOT_TRIED in run(directory_info, reader, inventory_hostname="localhost", **inventory, **named)["msg"]
     assert protocols == ["kerberos"]
+
+
+@pytest.mark.parametrize(
+    ("host", "playing", "group", "counts"),
+    [
+        ("old", ["old", "other"], "mail", True),
+        ("old", ["old"], "exchange_servers", True),
+        ("old", ["old"], "exchange_controllers", True),
+        ("localhost", ["localhost"], "mail", True),
+        # It has nothing to do with the run.
+        ("old", ["old"], "web", False),
+    ],
+)
+def test_the_choice_of_any_host_of_the_run_counts(
+    reader: dict[str, str], protocols: list[str], host: str, playing: list[str], group: str, counts: bool
+) -> None:
+    ntlm = {"mailops_exchange_transport": "ntlm"}
+    groups = {"exchange_servers": ["old"]}
+    groups[group] = [*groups.get(group, ()), "other"]
+    variables = {"groups": groups, "hostvars": {"old": ntlm, "other": CHOSEN}, "ansible_play_hosts_all": playing}
+    transport = "local" if host == "localhost" else "mailops.exchange.winrm"
+    result = run(directory_info, reader, transport, inventory_hostname=host, **variables, **ntlm)
+    assert (NOT_TRIED in result["msg"], "ntlm" in protocols) == (counts, not counts)
 
 
 @pytest.mark.parametrize("place", ["vars", "all", "exchange_servers", "windows", "exchange_se"])

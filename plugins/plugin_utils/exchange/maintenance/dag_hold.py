@@ -20,12 +20,14 @@ from dataclasses import dataclass
 from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.shell import ExchangeShell
+from ...dag.names import short
 from ...dag.state import Dag
+from ...hosts.computer import computer_name
 from ...hosts.errors import CommandFailed, Refused, Unreadable
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import REPLICATION
 from ..state_files.server_record import GROUP, entry_path, read_entry, write_entries
-from . import dags
+from . import dags, obsolete_state
 
 # An infinite time, as .NET writes it [V] and reads it [I]. Spans of over 49 days crash the replication service [V].
 _NEVER = "-00:00:00.0010000"
@@ -81,17 +83,28 @@ class RebalancingHold:
         if found is None:
             return False
         every = found.get("moves_home_every")
+        if "moves_home_every" not in found:
+            self.session.progress(f"its state file has no PreferenceMoveFrequency to restore; check that of {self.dag}")
         try:
             due = every is not None and self.every() is None
         except (CmdletFailed, Unreadable) as error:
             # An unknown interval is no reason to leave it switched off.
             self.session.progress(f"using the saved values: {error.message}")
             due = every is not None
-        if due:
+        if due and self._is_foreign():
+            self.session.progress(f"{self.session.host} is not a member of {self.dag}, which is therefore not changed")
+        elif due:
             self._set(every)
         if not keep:
             write_entries(self.session, {GROUP: None})
         return due or not keep
+
+    def _is_foreign(self) -> bool:
+        """Return whether nothing but the server's own file leads to the DAG: no plan has an obsolete one."""
+        if GROUP not in obsolete_state.judge(self.session).obsolete:
+            return False
+        members = self.shell.one("Get-DatabaseAvailabilityGroup", Identity=self.dag)["Servers"]
+        return short(computer_name(self.session)) not in map(short, members)
 
     def reload(self, timeout: float) -> None:
         """Restart the Replication service of the member with the saved interval, and pause the DAG again afterwards.

@@ -1,0 +1,115 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The names that a server gives itself, as far as the inventory or the directory confirms them.
+
+An administrator of one server can write anything into its registry. That must choose neither where the account of the
+cmdlets logs on, nor which server the cmdlets change.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import Any
+
+from .host_names import dns_name, host_name
+
+KEY = "names"
+"""Key of a server's ``exchange``: the result of ``confirm``, and ``taken_by``, another host with its computer name."""
+REMEDY = (
+    "Check where the host's address leads, and the value ComputerName in the server's registry. If both are right, "
+    "give the host the name of its computer in the inventory, and list no computer twice."
+)
+_NETBIOS = 15
+"""Windows cuts a longer name to this many characters [V, Microsoft's naming conventions in Active Directory]."""
+_ADDRESS = re.compile(r"[\d.]+|.*:.*")
+
+
+def computer_of(name: object) -> str | None:
+    """Return the computer name in a host name, in capitals, or None for an IP address and a malformed name."""
+    found = dns_name(name)
+    return found.partition(".")[0][:_NETBIOS].upper() if found and not _ADDRESS.fullmatch(found) else None
+
+
+def suffix_of(name: object) -> str:
+    """Return the DNS domain in a host name, or an empty text if it has none."""
+    return str(dns_name(name)).partition(".")[2] if computer_of(name) else ""
+
+
+def well_formed(computer: object, inventory: Iterable[str]) -> str | None:
+    """Return the name that a server gives if a computer can have it, or else the one in the inventory, if any."""
+    if (name := host_name(computer)) and "." not in name:
+        return name.upper()
+    return next(filter(None, map(computer_of, inventory)), None)
+
+
+def is_confirmed(computer: str, inventory: Iterable[str]) -> bool:
+    """Return whether the address or the name of a host in the inventory is that of this computer."""
+    return computer[:_NETBIOS].upper() in map(computer_of, inventory)
+
+
+def contradiction(computer: str, names: Mapping[str, Any], servers: Collection[str]) -> str:
+    """Return why a host cannot be the computer that it claims to be, or an empty text. An alias is no contradiction.
+
+    ``names``: see ``KEY``. ``servers``: the servers of the organization, in capitals.
+    """
+    if is_confirmed(computer, names["inventory"]):
+        return ""
+    if names["taken_by"]:
+        return f"it calls itself {computer}, but that is the host {names['taken_by']} of the inventory"
+    own = next((name for name in map(computer_of, names["inventory"]) if name in servers), None)
+    return f"it calls itself {computer}, but the inventory calls it {own}, which is another server" if own else ""
+
+
+def confirm(
+    exchange: Mapping[str, Any], inventory: Sequence[str], domains: Collection[str], realm: str | None
+) -> dict[str, Any]:
+    """Return what the inventory confirms of the full name of a server.
+
+    ``inventory``: address and name of its host. ``domains``: other DNS domains that the operator has written.
+    ``realm``: the domain of the cmdlets' account as it is written, or None if it does not log on by Kerberos.
+
+    The result has ``inventory``, ``confirmed`` (the full name, or None), and ``kerberos`` (see ``_for_kerberos``).
+    """
+    own, written = full_name(exchange), [str(dns_name(name)) for name in inventory if suffix_of(name)]
+    named = is_confirmed(str(exchange["computer_name"]), inventory)
+    # The inventory has the whole of a name that Windows has cut.
+    same = [name for name in written if computer_of(name) == computer_of(own)]
+    confirmed = [name for name in same if suffix_of(name) == exchange["domain"]]
+    return {
+        "inventory": list(inventory),
+        "confirmed": next(iter(confirmed), own if named and exchange["domain"] in domains else None),
+        "kerberos": None if realm is None else _for_kerberos(own, same, realm),
+    }
+
+
+def _for_kerberos(own: str | None, same: Sequence[str], realm: str) -> str | None:
+    r"""Return the name to request a ticket for, or None. A domain controller confirms it by issuing the ticket.
+
+    Kerberos cannot use an IP address or an alias. The realm of ``DOMAIN\name`` is taken from the name of the server
+    (``accounts.principal``), which therefore has to contain it. A realm that is written out may have another DNS name.
+    ``same``: full names of this computer in the inventory.
+    """
+    fitting = [name for name in (*same, own) if name and f".{realm}." in f".{suffix_of(name)}."]
+    return next(iter((*fitting, *same)), None if realm and "." not in realm else own)
+
+
+def full_name(exchange: Mapping[str, Any]) -> str | None:
+    """Return the DNS name that a server gives itself, or None if it is malformed."""
+    name = ".".join(filter(None, (exchange.get("computer_name"), exchange.get("domain"))))
+    return dns_name(name) if exchange.get("computer_name") and computer_of(name) else None
+
+
+def shell_address(exchange: Mapping[str, Any], transport: str | None, listed: Mapping[str, Any]) -> str | None:
+    """Return where to log on for the cmdlets of a server: its own name if confirmed, or its address in the inventory.
+
+    ``listed``: the servers of the directory, if it was read.
+    """
+    own, names = full_name(exchange), exchange.get(KEY)
+    if names is None:
+        # The operator has written this data.
+        return own
+    known = dns_name((listed.get(exchange["computer_name"]) or {}).get("fqdn"))
+    by_kerberos = (known or names["kerberos"]) if transport in (None, "kerberos") and names["kerberos"] else None
+    return str(names["confirmed"] or (own if own == known else None) or by_kerberos or names["inventory"][0])
