@@ -27,7 +27,7 @@ def test_the_requirements_name_the_same_releases() -> None:
     wanted = {each.requirement for name, each in libraries.LIBRARIES.items() if name != "ansible-core"}
     assert wanted - set(LINES) == set()
     least = libraries.LIBRARIES["ansible-core"].least
-    assert f'requires_ansible: ">={least}.0"' in (ROOT / "meta/runtime.yml").read_text(encoding="utf-8")
+    assert f'requires_ansible: ">={least}"' in (ROOT / "meta/runtime.yml").read_text(encoding="utf-8")
 
 
 def test_each_requirement_has_its_reason() -> None:
