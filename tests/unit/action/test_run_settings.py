@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 DIRECTORY = {"uri": "ldap://dc1", "user": "reader@contoso.example", "password": "{{ vault_password }}"}
-SHOWN = ("directory", "copies_left", "hooks", "update")
+SHOWN = ("directory", "copies_left | int", "hooks", "update")
 
 
 def role(name: str, tasks: str, **variables: Any) -> dict[str, Any]:
