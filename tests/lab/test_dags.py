@@ -159,7 +159,7 @@ def test_when_one_of_several_fails_the_others_come_back_and_nothing_new_begins(t
     group = ESTATES["members at once"]
     estate = complete({"speed": 0, **group, "hosts": {**group["hosts"], "ex5": {"product": "2019"}}})
     broken = {"host": "ex1", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
-    with bench(estate, tmp_path, faults=[broken], seed=4, side_by_side=True) as lab:
+    with bench(estate, tmp_path, faults=[broken]) as lab:
         run = lab.run()
         assert run.outcome == "stopped" and "1603" in problems(run)
         assert run.plan["waves"] == [["bari", "ex1", "ex5", "turin"], ["ex2"]]

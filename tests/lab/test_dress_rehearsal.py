@@ -20,8 +20,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.lab.estate.resolved_gates import resolve_gates
+from ansible_collections.mailops.exchange.plugins.action import dress_rehearsal
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
-from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions
 from ansible_collections.mailops.exchange.tests.lab.driven.cases import case
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, serving, write
@@ -29,24 +29,19 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, serv
 #: The balancer's hooks use other collections, and a cluster that does not report its quorum cannot be read.
 NOT_DRIVEN = {"exchange2013", "front_ends_hardware", "gate_quorum"}
 EXAMPLES = sorted({path.stem for path in ESTATES.glob("*.yml")} - NOT_DRIVEN)
+PLAYED = {"well": True, "report": {}, "page": ""}
 ADDRESS = re.compile(r"\d+\.\d+\.\d+\.\d+")
-PLAYS = "mailops.exchange.dress_rehearsal"
 
 
 @pytest.fixture(autouse=True)
 def only_read(monkeypatch: pytest.MonkeyPatch) -> None:
     """End the playbook before it would start a lab of its own."""
-    do = Actions.do
-    monkeypatch.setattr(
-        Actions,
-        "do",
-        lambda self, name, *rest: {"well": True, "report": {}} if name == PLAYS else do(self, name, *rest),
-    )
+    monkeypatch.setattr(dress_rehearsal.ActionModule, "perform_here", lambda *unused: dict(PLAYED))
 
 
-def read(estate: dict[str, Any], folder: Path, extra: dict[str, Any]) -> tuple[Ended, dict[str, Any]]:
+def read(estate: dict[str, Any], folder: Path, extra: dict[str, Any], **options: Any) -> tuple[Ended, dict[str, Any]]:
     """Read the servers of an estate, and return the run and the estate of the model."""
-    with bench(estate, folder, extra={**extra, "rehearsal": str(folder)}) as lab:
+    with bench(estate, folder, extra={**extra, "rehearsal": str(folder)}, **options) as lab:
         run = lab.run("dress_rehearsal")
         assert not [call for call in run.calls if call["changes"]]
         text = (folder / "estate.yml").read_text(encoding="utf-8")
@@ -66,8 +61,8 @@ def planned_the_same(one: Ended, other: Ended) -> None:
 @pytest.mark.rehearsals(8)
 @pytest.mark.parametrize("name", EXAMPLES)
 def test_the_model_of_an_example_has_its_plan_and_its_gates(tmp_path: Path, name: str) -> None:
-    run, model = read(load_estate(ESTATES / f"{name}.yml") | {"speed": 0}, tmp_path, {})
-    again, _model = read(model, tmp_path / "model", {})
+    run, model = read(load_estate(ESTATES / f"{name}.yml") | {"speed": 0}, tmp_path, {}, imitated=True)
+    again, _model = read(model, tmp_path / "model", {}, imitated=True)
     planned_the_same(run, again)
     # All addresses in the model's inventory belong to this machine.
     addresses = ADDRESS.findall((tmp_path / "model/inventory.yml").read_text(encoding="utf-8"))
@@ -126,10 +121,10 @@ def test_the_run_has_the_same_result_on_the_model_as_on_the_servers(
     first, count = (int(pytestconfig.getoption(name)) for name in ("--first-estate", "--random-estates"))
     for seed in range(first, first + max(2, count // 20)):
         found, folder = case(seed), tmp_path / str(seed)
-        run, model = read(found.estate, folder, found.extra)
+        run, model = read(found.estate, folder, found.extra, imitated=True)
         ends = []
         for estate, extra in ((found.estate, found.extra), (model, {})):
-            with bench(estate, folder / "roll", extra=extra) as lab:
+            with bench(estate, folder / "roll", extra=extra, imitated=True) as lab:
                 night = lab.run()
                 lab.settle()
                 report = lab.world.referee.report()

@@ -47,4 +47,4 @@ def test_driven(tmp_path: Path, name: str) -> None:
     # A tool upgrades waiting virtual servers, because the lab's operator would do so between the two runs.
     estate["operator"] = {**(estate["operator"] or {}), "upgrades_virtual_servers": False}
     extra = {"mailops_exchange_upgrade_method": "command", "mailops_exchange_upgrade_command": UPGRADE}
-    assert try_estate(Case(0, {}, extra), estate, tmp_path) == "done"
+    assert try_estate(Case(0, {}, extra), estate, tmp_path, imitated=True) == "done"

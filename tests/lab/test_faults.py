@@ -80,7 +80,9 @@ def test_the_next_run_completes_it(tmp_path: Path, name: str, case: tuple[str, s
         "times": 1,
     }
     estate = complete({"speed": 0, **ESTATES[name]})
-    with bench(estate, tmp_path, faults=[fault], extra=extra(name), side_by_side=name in SIDE_BY_SIDE) as lab:
+    with bench(
+        estate, tmp_path, faults=[fault], extra=extra(name), imitated=True, side_by_side=name in SIDE_BY_SIDE
+    ) as lab:
         run = lab.run()
         if run.killed or run.outcome != "done":
             if not run.killed:

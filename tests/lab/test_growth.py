@@ -43,7 +43,7 @@ def looks(folder: Path, count: int, monkeypatch: pytest.MonkeyPatch) -> float:
         asked[name] += 1
         return find(scope, name)
 
-    with monkeypatch.context() as patched, bench(groups(count), folder) as lab:
+    with monkeypatch.context() as patched, bench(groups(count), folder, imitated=True) as lab:
         patched.setattr(Scope, "_find", counted)
         run = lab.run(check=True)
     assert run.outcome == "planned", run.record["problems"]

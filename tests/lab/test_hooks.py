@@ -15,8 +15,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
-from ansible_collections.mailops.exchange.tests.lab.driven import lab_runs, topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
+from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.support import write
 
@@ -53,20 +52,11 @@ def restarts(run: Ended) -> int:
 
 
 @pytest.mark.parametrize("place", ENDING)
-def test_a_hook_that_was_killed_runs_again_with_those_after_it(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, place: str
-) -> None:
-    runs: list[Conductor] = []
-
-    def keep(*arguments: Any, **options: Any) -> Conductor:
-        runs.append(Conductor(*arguments, **options))
-        return runs[-1]
-
+def test_a_hook_that_was_killed_runs_again_with_those_after_it(tmp_path: Path, place: str) -> None:
     def between(kill: Callable[[], None]) -> None:
-        if any(f"begun {place}" in line for line in runs[0].said):
+        if any(f"begun {place}" in line for line in lab.said):
             kill()
 
-    monkeypatch.setattr(lab_runs, "Conductor", keep)
     with bench(estate("ex1"), tmp_path, extra=hooks(tmp_path, *ENDING)) as lab:
         assert lab.run(between=between).killed
         again = lab.run()

@@ -8,13 +8,10 @@ final state and the outages as the referee and the record report them, there are
 nothing left to do. If the first run is interrupted (killed at some call, or stopped by a mishap), its steps are steps
 of check mode, and the next run fulfils all of the above.
 
-This has to be fast enough for hundreds of estates. A rehearsal takes 10 to 20 CPU seconds, most of them for Ansible's
-forks and templates and for the wire. Ansible's own executor without forks still took 3 seconds for check mode of two
-nodes. Therefore a conductor runs the playbooks and roles in this process (``driven/conductor.py``): the same files,
-actions and lab, with Ansible's filters and rules for variables, but without its executor. test_driven.py checks that
-the results are those of Ansible. Hosts are reached without a network, by command lines or by the messages of SMB and
-remote procedure calls, and in some estates over the real wire. So an estate of Exchange 2003 takes one or two CPU
-seconds, one of 2000 or 5.5 two to six, and one of 2016 and later ten and more.
+This has to be fast enough for hundreds of estates, so the imitation of Ansible runs the playbooks and roles
+(``driven/conductor.py``). Hosts are reached without a network, by command lines or by the messages of SMB and remote
+procedure calls, and in some estates over the real wire. So an estate of Exchange 2003 takes one or two CPU seconds, one
+of 2000 or 5.5 two to six, and one of 2016 and later ten and more.
 
 ``--random-estates N`` sets the number of estates (``make sweep``: thousands), and ``--first-estate N`` the first
 number. An estate and all that happens to it depend only on its number. A failure reports the number, and the smallest
@@ -51,7 +48,7 @@ def test_check_mode_equals_the_run_and_the_plan_predicts_it(
     for seed in range(first, min(first + CHUNK, begin + count)):
         found = case(seed, str(pytestconfig.getoption("--exchange")))
         try:
-            try_case(found, tmp_path / str(seed))
+            try_case(found, tmp_path / str(seed), imitated=True)
         except Broken as error:
             found, error = _smallest(found, error, tmp_path)
             pytest.fail(f"{error}\n\n{found.words()}", pytrace=False)
@@ -68,7 +65,7 @@ def _smallest(found: Case, error: Broken, folder: Path) -> tuple[Case, Broken]:
                 break
             left -= 1
             try:
-                try_case(less, folder / f"smaller-{left}")
+                try_case(less, folder / f"smaller-{left}", imitated=True)
             except Broken as broken:
                 found, error, again = less, broken, True
                 break

@@ -26,23 +26,21 @@ from ansible_collections.mailops.exchange.tests.lab.test_hooks import balancer
 POOL = {name: {**SE, "load_balanced": "owa", "balancer": "nlb"} for name in ("web1", "web2")}
 
 
-def test_a_server_rejoins_its_nlb_cluster_before_the_wait(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_server_rejoins_its_nlb_cluster_before_the_wait(tmp_path: Path) -> None:
     with lab_of(tmp_path, hosts=POOL) as lab:
-        members, at_wait, record = lab.world.balancing.sets["owa"].members, [], _Recorder.task
+        members, at_wait = lab.world.balancing.sets["owa"].members, []
 
         def out_of_pool() -> list[str]:
             return [member.host.name for member in members if not member.in_rotation]
 
-        def watch(recorder: _Recorder, host: str, node: Any, action: str, *more: Any, **named: Any) -> None:
-            if action.endswith("wait_for") and not at_wait:
+        def watch(unused: Any) -> None:
+            if not at_wait and any("waits until then" in line for line in lab.said):
                 at_wait.append((out_of_pool(), server(lab, "web1").offline))
-            record(recorder, host, node, action, *more, **named)
 
         after(lab, "installer_started", 100)
         assert lab.run().killed and out_of_pool() == ["web1"]
-        monkeypatch.setattr(_Recorder, "task", watch)
         # Without release notes, the run ends soon after its wait.
-        run = lab.run(extra=in_three_hours() | {"mailops_exchange_statements": []})
+        run = lab.run(extra=in_three_hours() | {"mailops_exchange_statements": []}, between=watch)
         assert at_wait == [([], False)], run.record["problems"]
         assert lab.world.referee.report()["violations"] == []
 

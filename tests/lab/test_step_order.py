@@ -10,13 +10,12 @@ from __future__ import annotations
 
 from pathlib import Path
 from typing import Any
-from unittest.mock import Mock
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
 from ansible_collections.mailops.exchange.tests.lab.step_order import out_of_order
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse, two_nodes, write
 
@@ -54,9 +53,8 @@ def test_custom_task_files_run_in_the_order_of_each_server(
         "ansible.builtin.import_role": {"name": "mailops.exchange.exchange_roll", "tasks_from": tasks_from},
         "vars": {"exchange_roll_hook": key, "exchange_roll_steps": [{"step": key}]},
     }
-    conductor = Conductor({"all": {"children": {"web": {"hosts": hosts}}}}, Mock(), Mock())
-    assert conductor._run_play({"hosts": "web", "tasks": [task]})
-    assert [line for line in conductor.said if line.startswith("fe2")] == ["fe2: custom one", "fe2: custom two"]
+    run = run_plays([{"hosts": "web", "tasks": [task]}], {"all": {"children": {"web": {"hosts": hosts}}}})
+    assert [line for line in run.said if line.startswith("fe2")] == ["fe2: custom one", "fe2: custom two"]
 
 
 def test_preparations_keep_their_order_if_one_server_has_custom_tasks(tmp_path: Path) -> None:

@@ -75,7 +75,7 @@ def test_two_runs_take_no_more_out_of_service_than_one(seed: int, tmp_path: Path
     kind = list(KINDS)[seed % len(KINDS)]
     estate = complete({"speed": 0, "seed": seed + 1, **KINDS[kind](draw)})
     hosts = sorted(estate["hosts"])
-    with bench(estate, tmp_path, extra={**QUICK, **BY_TOOL}, seed=seed) as lab:
+    with bench(estate, tmp_path, extra={**QUICK, **BY_TOOL}, seed=seed, imitated=True) as lab:
 
         def run(limit: list[str] | None, **options: Any) -> Ended:
             if draw.random() < 0.5:

@@ -52,7 +52,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 def roll(folder: Path, estate: dict[str, Any], name: str, weather: int, **options: Any) -> None:
     """Update an estate, and check that the run succeeds without violations."""
-    with bench(estate, folder, weather=weather, **options) as lab:
+    with bench(estate, folder, weather=weather, imitated=True, **options) as lab:
         run = lab.run()
         befell = dict(lab.world.befell)
         print(f"WEATHER {name} {weather}: {run.outcome}, {len(run.calls)} calls, {befell}")

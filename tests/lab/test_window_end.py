@@ -81,15 +81,16 @@ def test_the_directory_is_not_prepared_if_the_window_ends_during_a_hook(tmp_path
 def test_no_further_package_is_copied_if_the_window_ends_during_a_copy(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    extra, step_done = {END: OPEN}, Record.step_done
+    step_done = Record.step_done
+    monkeypatch.setenv("WINDOW_END", OPEN)
 
     def close_window(self: Record, host: str, result: Mapping[str, Any], at: str, **more: Any) -> None:
         if (result.get("step") or {}).get("step") == "stage_package":
-            extra[END] = CLOSED
+            monkeypatch.setenv("WINDOW_END", CLOSED)
         step_done(self, host, result, at, **more)
 
     monkeypatch.setattr(Record, "step_done", close_window)
-    with bench(complete(SU), tmp_path, extra=extra) as lab:
+    with bench(complete(SU), tmp_path, extra={END: "{{ lookup('env', 'WINDOW_END') }}"}) as lab:
         run = lab.run()
         assert steps(run) == ["ex1 stage_package"]
         assert_left_for_later(lab, run)

@@ -1,12 +1,13 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run the collection's real playbooks and roles in this process, task by task, with the collection's real actions.
+"""Imitate Ansible for the sweeps: run the real playbooks and roles in this process, with the real actions.
 
-``test_properties.py`` explains why. The conductor supports the features of Ansible that the roles use, in Ansible's own
-order: variables and their precedence, inherited conditions of blocks, loops, ``rescue`` and ``always``, includes,
-``run_once``, delegation, ``serial`` with its batches, and hosts that drop out. An unsupported keyword or module raises
-``Unknown``, so that it is never ignored. tests/lab/test_driven.py compares the conductor with Ansible.
+A sweep plays thousands of faults, estates or plans, and this is faster than Ansible (``in_process.py``), which all
+other tests use. The conductor supports the features of Ansible that the roles use, in Ansible's own order: variables
+and their precedence, inherited conditions and keywords, loops, ``rescue`` and ``always``, includes, ``run_once``,
+delegation, ``serial`` with its batches, and hosts that drop out. Any other keyword, module or option raises
+``Unknown``, so that it is never ignored. tests/unit/project/test_imitation.py compares the conductor with Ansible.
 
 With strategy linear, all hosts complete a task, one after the other, before the next task starts. With strategy free,
 one host completes all of its tasks before the next one starts, in an order drawn from ``random``. With ``side_by_side``
@@ -71,12 +72,16 @@ class _Guarded(threading.local):
     blocks = 0
 
 
-class EndBatch(Exception):
-    """The play ends for the only host of a batch."""
-
-
 class EndPlay(Exception):
     """The play ends for all hosts, including batches that have not started."""
+
+
+def variables_of(inventory: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """Return the variables of each host of an inventory in the lab's format."""
+    found: dict[str, dict[str, Any]] = {"localhost": {}}
+    for group in inventory["all"]["children"].values():
+        found |= {host: {**group.get("vars", {}), **(own or {})} for host, own in group["hosts"].items()}
+    return found
 
 
 class Conductor:
@@ -103,16 +108,13 @@ class Conductor:
         self.check = check
         self._limit = None if limit is None else {*limit, "localhost"}
         self.extra = extra or {}
-        self.groups: dict[str, list[str]] = {}
-        self.inventory: dict[str, dict[str, Any]] = {"localhost": {}}
-        for name, group in inventory["all"]["children"].items():
-            self.groups[name] = list(group["hosts"])
-            for host, own in group["hosts"].items():
-                self.inventory[host] = {**group.get("vars", {}), **(own or {})}
+        self.groups = {name: list(group["hosts"]) for name, group in inventory["all"]["children"].items()}
+        self.inventory = variables_of(inventory)
         self.facts: dict[str, dict[str, Any]] = {name: {} for name in self.inventory}
         self.hostvars = HostVars(self)
         self.failed: set[str] = set()
         self._dropped: set[str] = set()
+        self._ended: set[str] = set()
         self.unreachable: set[str] = set()
         self.said: list[str] = []
         self._doer, self._teller = doer, teller
@@ -131,7 +133,7 @@ class Conductor:
     @property
     def play_hosts(self) -> list[str]:
         """Hosts of the play that have not dropped out."""
-        return [host for host in self.play_hosts_all if host not in self.failed | self.unreachable]
+        return [host for host in self.play_hosts_all if host not in self.failed | self.unreachable | self._ended]
 
     def run(self, playbook: str) -> None:
         """Run a playbook of the collection to its end."""
@@ -142,6 +144,7 @@ class Conductor:
     def _run_play(self, play: Node) -> bool:
         """Run a play. Return False if all hosts of a batch have failed, which ends Ansible's run."""
         self._play, self.play_roles = play, imported_roles(play["tasks"], ROOT / "playbooks")
+        self._ended.clear()
         names = Scope(self, "localhost", Place())
         hosts = evaluate(play["hosts"], names)
         every = [hosts] if isinstance(hosts, str) else list(hosts)
@@ -152,7 +155,10 @@ class Conductor:
             if self._limit is None or host in self._limit
         ]
         self.play_check = bool(evaluate(play.get("check_mode", self.check), names))
-        free = str(play.get("strategy", "linear")).rpartition(".")[2] == "free"
+        strategy = play.get("strategy", "linear").removeprefix("ansible.builtin.")
+        if strategy not in ("linear", "free"):
+            raise Unknown(f"the strategy {strategy}")
+        free = strategy == "free"
         for batch in _batches(self.play_hosts_all, evaluate(play.get("serial", []), names)):
             before = self.failed | self.unreachable
             live = [host for host in batch if host not in before]
@@ -164,8 +170,6 @@ class Conductor:
                 else:
                     for together in [[host] for host in live] if free else [live]:
                         self._all_tasks(together)
-            except EndBatch:
-                self._guarded.blocks = 0
             except EndPlay:
                 self._guarded.blocks = 0
                 return True
@@ -180,7 +184,7 @@ class Conductor:
         self._failing.clear()
 
     def _alive(self, hosts: Sequence[str]) -> list[str]:
-        gone = {*self._failing, *self._dropped, *self.unreachable}
+        gone = {*self._failing, *self._dropped, *self._ended, *self.unreachable}
         return [host for host in hosts if host not in gone]
 
     def _tasks(self, hosts: Sequence[str], nodes: Sequence[Node], place: Place) -> list[str]:
@@ -231,18 +235,19 @@ class Conductor:
         action = action_of(node)
         word = action.rpartition(".")[2] if action.startswith("ansible.builtin.") else action
         if word == "meta":
-            self._meta(hosts[0], node, node[action], place)
+            self._meta(hosts, node, node[action], place)
             return
         if word in ("import_tasks", "import_role"):
-            # Ansible reads imports before the run, so their condition applies to each task in them.
-            if set(node) & {"loop", "register", "run_once"}:
-                raise Unknown(f"{word} with more than a condition")
-            place, node = place.within(node), {key: value for key, value in node.items() if key not in ("when", "vars")}
-        if word in ("include_tasks", "include_role", "import_tasks", "import_role"):
-            self._include(hosts, node, word, node[action], place)
+            # Ansible reads imports before the run, so their keywords apply to each task in them.
+            inner = place.within({key: value for key, value in node.items() if key != action})
+            self._include(hosts, {"name": node.get("name")}, word, node[action], inner)
+            return
+        node = place.keywords | node
+        once = bool(evaluate(node.get("run_once"), Scope(self, hosts[0], place, node.get("vars"))))
+        if word in ("include_tasks", "include_role"):
+            self._include(hosts[:1] if once else hosts, node, word, node[action], place)
             return
         uid = {**node, "uuid": str(uuid.uuid4()), "action": action}
-        once = bool(node.get("run_once"))
         for host in hosts[:1] if once else hosts:
             others = self._alive(hosts) if once else [host]
             result = self._perform(host, uid, word, node[action], place, others)
@@ -254,13 +259,16 @@ class Conductor:
                     self.failed.add(other)
                     self._dropped.add(other)
 
-    def _meta(self, host: str, node: Node, what: str, place: Place) -> None:
-        """End the play for all hosts, by the condition of the first one; or for a host that has a batch of its own."""
-        if what != "end_play" and (what, self._play.get("serial")) != ("end_host", 1):
+    def _meta(self, hosts: list[str], node: Node, what: str, place: Place) -> None:
+        """End the play for all hosts, by the condition of the first one; or for each host by its own."""
+        if what not in ("end_play", "end_host"):
             raise Unknown(f"meta: {what}")
-        scope = Scope(self, host, place, node.get("vars"))
-        if self._skipped(scope, (*place.conditions, *conditions(node))) is None:
-            raise EndPlay if what == "end_play" else EndBatch
+        for host in hosts[:1] if what == "end_play" else hosts:
+            if self._skipped(Scope(self, host, place, node.get("vars")), (*place.conditions, *conditions(node))):
+                continue
+            if what == "end_play":
+                raise EndPlay
+            self._ended.add(host)
 
     def _perform(
         self, host: str, node: Node, word: str, arguments: Any, place: Place, receivers: Sequence[str]
@@ -268,8 +276,10 @@ class Conductor:
         """Run a task for a host, with all items of its loop, and return the result to register."""
         scope = Scope(self, host, place, node.get("vars"))
         every = (*place.conditions, *conditions(node))
-        if isinstance(node.get("ignore_errors"), str):
-            node = {**node, "ignore_errors": evaluate(node["ignore_errors"], scope)}
+        switches = {"ignore_errors", "ignore_unreachable", "no_log"} & node.keys()
+        node = node | {name: evaluate(node[name], scope) for name in switches}
+        if node.get("no_log"):
+            raise Unknown(f"no_log in the task {node.get('name')}")
         if "loop" not in node:
             result = self._once(scope, node, word, arguments, every, receivers)
             self._end(host, node, result)
@@ -293,9 +303,6 @@ class Conductor:
                 self._teller.task(host, node, node["action"], each, status, True)
             if "register" in node:
                 self.facts[host][node["register"]] = each
-            now = Scope(self, host, place, node.get("vars"))
-            if holds((node.get("loop_control") or {}).get("break_when", False), now):
-                break
         result = {"changed": any(each.get("changed") for each in results), "results": results}
         if not results or all(each.get("skipped") for each in results):
             result["skipped"] = True
@@ -323,10 +330,6 @@ class Conductor:
             delegated = None if delegated is OMIT else delegated
             if word == "assert":
                 return _assert(arguments, scope)
-            if word not in ("set_fact", "fail", "debug", "wait_for", "set_stats", "raw") and not word.startswith(
-                "mailops.exchange."
-            ):
-                raise Unknown(f"the module {word}")
             known = (node.get("module_defaults", {}), *scope.place.usual)
             arguments = {"line": arguments} if word == "raw" else arguments
             usual = [evaluate(each[word], scope) for each in known if word in each]
@@ -389,10 +392,9 @@ class Conductor:
         A host that includes it several times runs it as often.
         """
         every = (*place.conditions, *conditions(node)) if word.startswith("include") else ()
-        hosts = hosts[:1] if node.get("run_once") else hosts
         together: dict[tuple[str, str, int], tuple[Any, dict[str, Any], list[str]]] = {}
         for host in hosts:
-            scope, times = Scope(self, host, place, node.get("vars")), Counter[tuple[str, str]]()
+            scope, times = Scope(self, host, place.included(node, {}, place.folder)), Counter[tuple[str, str]]()
             try:
                 for what, more in self._what(scope, node, word, arguments, every):
                     same = repr(what), repr(more)
@@ -413,6 +415,8 @@ class Conductor:
                 if not path.exists() and place.roles:
                     path = place.roles[0].folder / "tasks" / what
                 inner = place.included(node, more, path.parent)
+                if isinstance(arguments, dict) and "apply" in arguments:
+                    inner = inner.within(arguments["apply"])
             self._tasks(live, read(path) or [], inner)
 
     def _what(
@@ -434,12 +438,9 @@ class Conductor:
             if self._skipped(each, every):
                 continue
             if word.endswith("_tasks"):
-                given = evaluate(arguments, each)
-                found.append((Path(given["file"] if isinstance(given, dict) else given), more))
+                file = arguments["file"] if isinstance(arguments, dict) else arguments
+                found.append((Path(evaluate(file, each)), more))
             else:
-                unknown = set(arguments) - {"name", "tasks_from", "rolespec_validate"}
-                if unknown:
-                    raise Unknown(f"{word} with {', '.join(unknown)}")
                 given = evaluate(arguments, each)
                 found.append(((given["name"], given.get("tasks_from", "main").removesuffix(".yml")), more))
         return found

@@ -25,17 +25,16 @@ def require(good: bool, *words: Any) -> None:
         raise Broken("\n".join(str(word) for word in words))
 
 
-def try_case(case: Case, folder: Path) -> str:
+def try_case(case: Case, folder: Path, *, imitated: bool = False) -> str:
     """Try a case and return the outcome of the first run. Raises Broken with the expected and the actual result."""
-    return try_estate(case, case.estate, folder)
+    return try_estate(case, case.estate, folder, imitated=imitated)
 
 
-def try_estate(case: Case, estate: dict[str, Any], folder: Path) -> str:
-    """Try a case with another completed estate."""
+def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bool = False) -> str:
+    """Try a case with another completed estate. ``imitated``: see ``lab_runs``."""
     several = (estate["operator"] or {}).get("sites_at_once", 1) != 1
-    with bench(
-        estate, folder, wire=case.wire, seed=case.seed, extra=case.extra, side_by_side=several and not case.wire
-    ) as lab:
+    order = {"seed": case.seed, "side_by_side": several and not case.wire} if imitated else {}
+    with bench(estate, folder, wire=case.wire, extra=case.extra, imitated=imitated, **order) as lab:
         first, closed = "", False
         for attempt in range(ATTEMPTS):
             begun = len(lab.world.journal.entries)

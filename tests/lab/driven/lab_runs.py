@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Run several playbooks on one lab, each with its change record and its calls."""
+"""Run several playbooks on one lab, each with its change record and its calls.
+
+Ansible runs them, in this process (``in_process.py``). Only a sweep asks for the faster imitation (``conductor.py``).
+"""
 
 from __future__ import annotations
 
@@ -10,20 +13,23 @@ import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from functools import partial
 from itertools import count
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule, now
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import run_identity
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import WATCH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions, Killed
-from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
+from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor, variables_of
+from ansible_collections.mailops.exchange.tests.lab.driven.direct_calls import DirectCalls
+from ansible_collections.mailops.exchange.tests.lab.driven.in_process import InProcess
 from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order
 from ansible_collections.mailops.exchange.tests.lab.support import WEATHER
 
@@ -32,12 +38,19 @@ RECORD_DIR = "MAILOPS_EXCHANGE_RECORD_DIR"
 
 
 class _Recorder(CallbackModule):
-    """The callback of the change record. The conductor calls it, and it writes no file."""
+    """The callback of the change record. The bench begins and ends the record, and it writes no file."""
 
     def __init__(self, check: bool) -> None:
         super().__init__()
         self._record = Record(now(), check_mode=check)
         self.last_plan: dict[str, Any] = {}
+        self.errors: list[Exception] = []
+
+    def v2_playbook_on_start(self, playbook: Any) -> None:
+        return None
+
+    def v2_playbook_on_stats(self, stats: Any) -> None:
+        return None
 
     def _write(self, *, page: bool) -> None:
         return None
@@ -46,7 +59,11 @@ class _Recorder(CallbackModule):
         self.last_plan = data["plan"]
 
     def _safely(self, call: Any, *args: Any) -> None:
-        call(*args)
+        try:
+            call(*args)
+        except Exception as error:
+            # Ansible would only warn, in another thread.
+            self.errors.append(error)
 
     def task(
         self, host: str, node: dict[str, Any], action: str, result: dict[str, Any], status: str, item: bool
@@ -95,6 +112,10 @@ class Ended:
     """The journal of this run."""
     killed: bool = False
     said: list[str] = field(default_factory=list)
+    status: int | None = None
+    """Exit code of ansible-playbook. A run that was killed has none, nor has one of the imitation."""
+    files: set[str] = field(default_factory=set)
+    """Task files in which Ansible has run a task."""
 
     @property
     def outcome(self) -> str:
@@ -156,10 +177,14 @@ class Bench:
         wire: bool = False,
         seed: int = 0,
         extra: dict[str, Any],
+        imitated: bool = False,
         side_by_side: bool = False,
     ) -> None:
+        assert imitated or not (seed or side_by_side), "Ansible itself lets the hosts alternate, always in one order"
         self.lab, self.world, self._wire, self._seed, self._extra = lab, lab.world, wire, seed, extra
-        self._side_by_side = side_by_side
+        self._imitated, self._side_by_side = imitated, side_by_side
+        self.said: list[str] = []
+        """What the latest run has printed so far."""
         write_files(lab, folder)
         self._inventory = inventory(lab, folder)
         self.processes = _Processes(folder / "proc")
@@ -167,7 +192,7 @@ class Bench:
 
     def run(
         self,
-        playbook: str = "apply",
+        playbook: str | Path = "apply",
         *,
         check: bool = False,
         limit: Sequence[str] | None = None,
@@ -182,33 +207,31 @@ class Bench:
         recorder = _Recorder(check)
         self._runs += 1
         number, system = self.processes.begin(), self.processes.system
-        actions = Actions(self.lab, {}, wire=self._wire, name=f"ansible-local-{number}{number:08}")
+        actions = Actions(self.lab, wire=self._wire, name=f"ansible-local-{number}{number:08}")
 
         def before_task() -> None:
             if between:
-                between(partial(actions._kill, None))
+                between(actions.kill)
                 self.processes.work_on(system)
 
-        conductor = Conductor(
-            self._inventory,
-            actions,
-            recorder,
-            check=check,
-            # Without further variables this is the test's own mapping, which the test may change during the run.
-            extra={**self._extra, **extra} if extra else self._extra,
-            seed=self._seed * 100 + self._runs,
-            limit=limit,
-            side_by_side=self._side_by_side,
-            between=before_task,
-        )
-        actions._inventory = conductor.inventory
+        options = {"check": check, "extra": {**self._extra, **(extra or {})}, "limit": limit, "between": before_task}
+        executor: Conductor | InProcess
+        if self._imitated:
+            order = {"seed": self._seed * 100 + self._runs, "side_by_side": self._side_by_side}
+            calls = DirectCalls(actions, variables_of(self._inventory))
+            executor = Conductor(self._inventory, calls, recorder, **options, **order)
+        else:
+            executor = InProcess(self._inventory, actions, [recorder], **options)
+        self.said = executor.said
         if not check:
             self.world.referee.run_started()
         begun = len(self.world.journal.entries)
         killed = False
         try:
-            conductor.run(playbook)
-            record = recorder.end(conductor.failed, conductor.unreachable)
+            # Each ansible-playbook has a watch of its own, which the callback starts.
+            with patch.multiple(WATCH, active=not self._imitated, _running={}, _lost={}):
+                executor.run(playbook)
+            record = recorder.end(executor.failed, executor.unreachable)
         except Killed:
             killed = True
             assert recorder._record is not None
@@ -216,8 +239,13 @@ class Bench:
         finally:
             self.world.kill_controller = None
             self.processes.end(number)
+        if recorder.errors:
+            raise recorder.errors[0]
         assert_plan_order(record)
-        return Ended(record, recorder.last_plan, self.world.journal.entries[begun:], killed, conductor.said)
+        ended = Ended(record, recorder.last_plan, self.world.journal.entries[begun:], killed, executor.said)
+        if isinstance(executor, InProcess):
+            ended.status, ended.files = executor.status, executor.files
+        return ended
 
     def settle(self) -> None:
         """Let everything finish that is in progress."""
@@ -233,17 +261,20 @@ def bench(
     wire: bool = False,
     seed: int = 0,
     extra: dict[str, Any] | None = None,
+    imitated: bool = False,
     side_by_side: bool = False,
     weather: int | None = None,
 ) -> Iterator[Bench]:
-    """Yield a lab with a completed estate. ``side_by_side``: see ``conductor``."""
+    """Yield a lab with a completed estate. ``imitated`` is for sweeps; for ``side_by_side`` see ``conductor``."""
     kept = os.environ.get(RECORD_DIR)
     os.environ[RECORD_DIR] = str(folder)
     told, run_identity._PROC = run_identity._PROC, folder / "proc"
     try:
         with Lab(estate, faults) as lab:
             lab.world.weather = weather or int(os.environ.get(WEATHER, 0)) or None
-            yield Bench(lab, folder, wire=wire, seed=seed, extra=extra or {}, side_by_side=side_by_side)
+            yield Bench(
+                lab, folder, wire=wire, seed=seed, extra=extra or {}, imitated=imitated, side_by_side=side_by_side
+            )
     finally:
         run_identity._PROC = told
         if kept is None:

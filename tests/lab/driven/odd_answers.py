@@ -160,7 +160,7 @@ def drive(name: str, faults: list[Fault], folder: Path) -> Tried:
     """Update a topology with odd answers."""
     tried = Tried(None)
     estate = complete({"speed": 0, **ESTATES[name]})
-    with bench(estate, folder, faults=faults, extra=extra(name)) as lab:
+    with bench(estate, folder, faults=faults, extra=extra(name), imitated=True) as lab:
         try:
             with _watched(tried):
                 tried.run = lab.run()
@@ -182,7 +182,7 @@ def undisturbed(name: str) -> tuple[dict[str, Any], tuple[Fault, ...]]:
         TemporaryDirectory() as folder,
         # The next run must not find what the control node has cached about these servers.
         patch.dict(os.environ, ANSIBLE_HOME=f"{folder}/.ansible"),
-        bench(estate, Path(folder), extra=extra(name)) as lab,
+        bench(estate, Path(folder), extra=extra(name), imitated=True) as lab,
     ):
         run = lab.run()
         lab.settle()

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
@@ -14,17 +15,38 @@ import yaml
 
 ROOT = Path(__file__).resolve().parents[3]
 
-#: Keywords of a task that the conductor supports. Any other key is the task's action.
+#: Keywords that a block, an import or ``apply`` passes on to its tasks.
+INHERITED = {"check_mode", "delegate_to", "delegate_facts", "ignore_errors", "ignore_unreachable", "no_log", "run_once"}
+_ANYWHERE = {"name", "when", "vars", "module_defaults"}
+_LOOP = {"loop", "loop_control"}
+#: Keywords that the conductor honours, by the kind of task.
 KEYWORDS = {
-    *("name", "when", "vars", "register", "loop", "loop_control", "run_once", "delegate_to", "delegate_facts"),
-    "changed_when",
-    "failed_when",
-    *("check_mode", "ignore_errors", "ignore_unreachable", "block", "rescue", "always", "no_log", "module_defaults"),
+    "task": _ANYWHERE | INHERITED | _LOOP | {"register", "changed_when", "failed_when"},
+    "block": _ANYWHERE | INHERITED | {"block", "rescue", "always"},
+    "import": _ANYWHERE | INHERITED,
+    "include": _ANYWHERE | _LOOP | {"run_once"},
+    "meta": {"name", "when", "vars"},
 }
-PLAY_KEYWORDS = {
-    *("name", "hosts", "gather_facts", "check_mode", "ignore_unreachable", "tasks", "serial", "strategy"),
-    # These change nothing with the values used in the plays, which tests/unit/project/test_plays.py checks.
-    *("any_errors_fatal", "become", "debugger", "force_handlers", "no_log", "timeout"),
+#: Modules of Ansible that the conductor plays, and the options that it honours. None: any.
+OPTIONS = {
+    "assert": {"that", "fail_msg", "success_msg", "quiet"},
+    "debug": {"msg"},
+    "fail": {"msg"},
+    "import_role": {"name", "tasks_from", "rolespec_validate"},
+    "import_tasks": {"file"},
+    "include_role": {"name", "tasks_from", "rolespec_validate"},
+    "include_tasks": {"file", "apply"},
+    "meta": set(),
+    "raw": set(),
+    "set_fact": None,
+    "set_stats": {"data"},
+    "wait_for": {"timeout"},
+}
+PLAY_KEYWORDS = {"name", "hosts", "check_mode", "ignore_unreachable", "tasks", "serial", "strategy"}
+#: Keywords of a play that the conductor knows with this value alone, with which they change nothing.
+NEUTRAL = {
+    **dict.fromkeys(("any_errors_fatal", "become", "force_handlers", "gather_facts", "no_log"), False),
+    **{"debugger": "never", "timeout": 0},
 }
 
 Node = dict[str, Any]
@@ -75,12 +97,30 @@ def role(name: str) -> Role:
     return found
 
 
+def _refuse(given: Iterable[str], known: Iterable[str], where: str) -> None:
+    if unknown := set(given) - set(known):
+        raise Unknown(f"{', '.join(sorted(unknown))} in {where}")
+
+
 def action_of(node: Node) -> str:
-    """Return the action of a task."""
-    found = [key for key in node if key not in KEYWORDS]
+    """Return the action of a task. Raises Unknown for any keyword, module or option that would be ignored."""
+    where = f"the task {node.get('name')}"
+    found = [key for key in node if key not in KEYWORDS["task"]]
     if len(found) != 1:
-        raise Unknown(f"a task with {', '.join(found) or 'no action'}: {node.get('name')}")
-    return str(found[0])
+        raise Unknown(f"{', '.join(found) or 'no action'} in {where}")
+    (action,) = found
+    word = action.removeprefix("ansible.builtin.")
+    _refuse(set(node) - {action}, KEYWORDS.get(word.partition("_")[0], KEYWORDS["task"]), where)
+    _refuse(node.get("loop_control", ()), ("loop_var", "label"), where)
+    if not action.startswith("mailops.exchange."):
+        _refuse([word], OPTIONS, where)
+        if word != "raw":
+            _refuse({"changed_when", "failed_when"} & node.keys(), (), where)
+        if isinstance(node[action], dict) and (options := OPTIONS[word]) is not None:
+            _refuse(node[action], options, where)
+        elif isinstance(node[action], str) and word not in ("import_tasks", "include_tasks", "meta", "raw"):
+            raise Unknown(f"options as a text in {where}")
+    return action
 
 
 @dataclass(frozen=True)
@@ -88,33 +128,39 @@ class Place:
     """The surroundings of a task in the roles: variables, conditions, roles and folder."""
 
     layers: tuple[dict[str, Any], ...] = ()
-    """Variables of blocks and includes, the innermost first."""
+    """Variables of blocks and imports, the innermost first."""
+    parameters: tuple[dict[str, Any], ...] = ()
+    """The same of includes. They take precedence over facts."""
     conditions: tuple[Any, ...] = ()
     roles: tuple[Role, ...] = ()
     """Roles around the place, the innermost first."""
     folder: Path = field(default=ROOT / "playbooks")
     usual: tuple[dict[str, Any], ...] = ()
     """Default options of modules, those of the innermost block first."""
+    keywords: Node = field(default_factory=dict)
+    """Keywords that tasks inherit, unless they have their own."""
 
     def within(self, node: Node) -> Place:
-        """Return the place inside a block, whose variables and conditions also apply to files included there."""
+        """Return the place inside a block, whose variables, conditions and keywords also apply to included files."""
+        _refuse(node, KEYWORDS["block"], f"the block {node.get('name')}")
         return replace(
-            self, layers=self._layers(node), conditions=(*self.conditions, *conditions(node)), usual=self._usual(node)
+            self,
+            layers=(node["vars"], *self.layers) if node.get("vars") else self.layers,
+            conditions=(*self.conditions, *conditions(node)),
+            usual=self._usual(node),
+            keywords=self.keywords | {name: node[name] for name in INHERITED & node.keys()},
         )
 
     def included(self, node: Node, more: dict[str, Any], folder: Path) -> Place:
         """Return the place inside an included file. The condition of the including task does not apply there."""
-        layers = self._layers(node)
-        return replace(self, layers=(more, *layers) if more else layers, folder=folder, usual=self._usual(node))
+        parameters = (*filter(None, (more, node.get("vars"))), *self.parameters)
+        return replace(self, parameters=parameters, folder=folder, usual=self._usual(node))
 
     def in_role(self, node: Node, more: dict[str, Any], name: str) -> Place:
         """Return the place inside an included role, which sees the variables of the roles around it."""
         found = role(name)
         place = self.included(node, more, found.folder / "tasks")
         return replace(place, roles=(found, *(each for each in self.roles if each is not found)))
-
-    def _layers(self, node: Node) -> tuple[dict[str, Any], ...]:
-        return (node["vars"], *self.layers) if node.get("vars") else self.layers
 
     def _usual(self, node: Node) -> tuple[dict[str, Any], ...]:
         return (node["module_defaults"], *self.usual) if node.get("module_defaults") else self.usual
@@ -150,10 +196,7 @@ def plays(playbook: str) -> list[Node]:
     """Return the plays of a playbook."""
     found: list[Node] = []
     for play in read(ROOT / "playbooks" / f"{playbook}.yml"):
-        if "ansible.builtin.import_playbook" in play:
-            raise Unknown("a playbook that imports another one")
-        unknown = set(play) - PLAY_KEYWORDS
-        if unknown:
-            raise Unknown(f"the keyword {', '.join(unknown)} of a play")
+        unusual = (name for name, value in play.items() if (name, value) not in NEUTRAL.items())
+        _refuse(unusual, PLAY_KEYWORDS, f"the play {play.get('name')}")
         found.append(play)
     return found

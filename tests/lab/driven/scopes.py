@@ -57,6 +57,9 @@ class Scope:
             return magic()
         if name in run.extra:
             return evaluate(run.extra[name], self)
+        for layer in self.place.parameters:
+            if name in layer:
+                return evaluate(layer[name], self)
         # Facts and registered results are never templates.
         if name in facts:
             return facts[name]

@@ -85,6 +85,17 @@ def _listed(function: Callable[..., Any]) -> Callable[..., Any]:
     return listed
 
 
+def _of_defined(test: Callable[..., Any]) -> Callable[..., Any]:
+    """Return a test that fails for an undefined value, as Ansible's do. Jinja's own would return False."""
+
+    def strict(value: Any) -> Any:
+        if isinstance(value, Missing):
+            str(value)  # Raises an error with the name.
+        return test(value)
+
+    return strict
+
+
 def _environment() -> NativeEnvironment:
     found = NativeEnvironment(undefined=Missing, extensions=["jinja2.ext.do"])
     found.context_class = _Lazy
@@ -93,6 +104,8 @@ def _environment() -> NativeEnvironment:
         found.filters.update(module().filters())
     found.filters.update(own)
     found.filters.update({name: _listed(own[name]) for name in _LISTS})
+    for name in ("boolean", "false", "float", "integer", "mapping", "none", "number", "sequence", "string", "true"):
+        found.tests[name] = _of_defined(found.tests[name])
     for tests in (CoreTests, FileTests, MathTests):
         found.tests.update(tests().tests())
         found.tests.update({f"ansible.builtin.{name}": call for name, call in tests().tests().items()})

@@ -21,6 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps imp
 from ansible_collections.mailops.exchange.tests.lab.driven import conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
 from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT, plays, read
+from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import Failures, run_plays
 from ansible_collections.mailops.exchange.tests.unit.rolling import test_edge, test_properties
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, SP3_2000, World, two_nodes
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
@@ -38,6 +39,8 @@ STEP_FILES = (
     "verify_virtual_server",
 )
 """The released files in tasks/steps, which custom tasks include. A new step needs none."""
+CUSTOM = "mailops.exchange.host_look"
+"""A module that no procedure calls, and that stands for a custom task."""
 ANTIVIRUS = {"TrendServer": {"display_name": "Trend", "start_type": "auto", "why": ""}}
 
 
@@ -72,7 +75,10 @@ PLANS: dict[str, Callable[[], Plan]] = {
 
 
 class Run:
-    """The plays of ``apply`` from the preparations to the failback, or the ``tasks`` of a custom play for each wave."""
+    """The plays of ``apply`` from the preparations to the failback, or the ``tasks`` of a custom play for each wave.
+
+    Ansible runs them. The sweeps over all roles, and over random plans, are ``imitated``.
+    """
 
     def __init__(
         self,
@@ -81,6 +87,7 @@ class Run:
         *,
         found: Mapping[str, Any] | None = None,
         answer: Callable[[str, dict[str, Any]], dict[str, Any]] = lambda *unused: {},
+        imitated: bool = False,
         **extra: Any,
     ) -> None:
         self.calls: list[tuple[str, str, dict[str, Any]]] = []
@@ -88,28 +95,39 @@ class Run:
         self._answer = answer
         hosts = {name: {"mailops_exchange_update": "any"} for name in plan["predicted"]["hosts"]}
         inventory = {"all": {"children": {"exchange_servers": {"hosts": hosts}}}}
-        self.run = Conductor(inventory, self, self, extra={"exchange_roll_shell": {"servers": []}, **extra})
-        front = plan["front_waves"]
-        self.run.facts["localhost"] |= {
-            "exchange_roll_plan": plan,
-            "exchange_roll_front_waves": plan["waves"][:front],
-            "exchange_roll_back_waves": plan["waves"][front:],
-        }
-        for name in hosts:
-            self.run.facts[name] |= {
+        front, extra = plan["front_waves"], {"exchange_roll_shell": {"servers": []}, **extra}
+        facts = {
+            name: {
                 "exchange_roll_current": plan,
                 "exchange_roll_found": {"exchange": {}, **(found or {})},
                 "exchange_roll_rotation": {"method": "nlb", "state": "in"},
             }
-        for play in plays("apply"):
-            if any(word in play["name"] for word in ("Fail back", "Prepare", "wave by wave")):
-                self.run._run_play({**play, "tasks": tasks} if tasks and "serial" in play else play)
+            for name in hosts
+        }
+        facts["localhost"] = {
+            "exchange_roll_plan": plan,
+            "exchange_roll_front_waves": plan["waves"][:front],
+            "exchange_roll_back_waves": plan["waves"][front:],
+        }
+        chosen = [
+            {**play, "tasks": tasks} if tasks and "serial" in play else play
+            for play in plays("apply")
+            if any(word in play["name"] for word in ("Fail back", "Prepare", "wave by wave"))
+        ]
+        if imitated:
+            imitation = Conductor(inventory, self, self, extra=extra)
+            self.facts = imitation.facts = facts
+            for play in chosen:
+                imitation._run_play(play)
+        else:
+            callbacks = [Failures(self.failures)]
+            self.facts = run_plays(chosen, inventory, self, callbacks=callbacks, extra=extra, facts=facts).facts
 
     def do(
         self, action: str, seen: Mapping[str, Any], delegated: str | None, arguments: dict[str, Any], check: bool
     ) -> dict[str, Any]:
         """Record the call of a module; see ``conductor.Doer``."""
-        module = action.rpartition(".")[2]
+        module = "custom" if action == CUSTOM else action.rpartition(".")[2]
         self.calls.append((delegated or seen["inventory_hostname"], module, arguments))
         return {"changed": False, "installations": {}, **self._answer(module, arguments)}
 
@@ -149,20 +167,20 @@ def include(file: str, role: str = "exchange_roll", how: str = "include") -> dic
 
 def mark(folder: Path, name: str) -> str:
     """Return a custom task file that is seen among the calls."""
-    return write(folder / f"{name}.yml", {"mailops.exchange.custom": {"state": name}})
+    return write(folder / f"{name}.yml", {CUSTOM: {"state": name}})
 
 
 @pytest.mark.parametrize("role", PLANS)
 def test_a_role_runs_the_steps_of_the_plan_and_custom_steps_make_the_same_calls(role: str, tmp_path: Path) -> None:
     plan = PLANS[role]()
     assert role in {turn["role"] for turn in plan["turns"].values()}
-    run = Run(plan)
+    run = Run(plan, imitated=True)
     assert_as_planned(plan, run)
 
     files = {word: task_of(word) for word in step_words() if task_of(word) in STEP_FILES}
     files |= {"verify_virtual_server": "verify_upgraded"} if role == "exchange2000_cluster" else {}
     own = {word: write(tmp_path / f"{word}.yml", include(f"steps/{file}")) for word, file in files.items()}
-    custom = Run(plan, mailops_exchange_step_tasks=own)
+    custom = Run(plan, imitated=True, mailops_exchange_step_tasks=own)
     assert_as_planned(plan, custom)
     one, other = ([call for call in each.calls if "step" in call[2]] for each in (run, custom))
     assert sorted(one, key=lambda call: call[2]["step"]["index"]) == sorted(
@@ -187,14 +205,14 @@ def test_the_order_holds_for_a_rerun_from_any_moment(product: str, data: st.Data
     for step in plan["steps"][: data.draw(st.integers(0, len(plan["steps"])))]:
         world.do(step)
     plan = make_plan(world.estate(), updates, options)
-    assert_as_planned(plan, Run(plan))
+    assert_as_planned(plan, Run(plan, imitated=True))
 
 
 @pytest.mark.parametrize("role", PLANS)
 def test_a_failure_at_the_head_of_a_role_stops_its_update(role: str, monkeypatch: pytest.MonkeyPatch) -> None:
     main, fail = ROOT / "roles" / role / "tasks/main.yml", {"ansible.builtin.fail": {"msg": "Not tonight."}}
     monkeypatch.setattr(conductor, "read", lambda path: [fail, *read(path)] if path == main else read(path))
-    run = Run(PLANS[role]())
+    run = Run(PLANS[role](), imitated=True)
     assert "Not tonight." in run.failures
     assert {step["phase"] for step in run.steps} <= {"prepare"}
 
@@ -207,7 +225,12 @@ def test_a_custom_playbook_calls_the_role_of_a_topology(role: str) -> None:
 
 @pytest.mark.parametrize("role", [*PLANS, "exchange_roll"])
 def test_a_role_without_a_plan_says_what_to_do(role: str) -> None:
-    run = Run(PLANS["exchange_edge"](), [include("main", role, "import")], exchange_roll_current={"prepare": {}})
+    run = Run(
+        PLANS["exchange_edge"](),
+        [include("main", role, "import")],
+        imitated=True,
+        exchange_roll_current={"prepare": {}},
+    )
     assert "Run the playbook mailops.exchange.apply" in run.failures[-1]
     assert not [step for step in run.steps if step["phase"] != "prepare"]
 
@@ -293,7 +316,7 @@ def test_a_server_counts_as_updated_if_a_step_after_a_custom_one_fails(tmp_path:
         answer=lambda module, options: {"failed": "before" in options, "msg": "Unhealthy."},
         mailops_exchange_step_tasks=own,
     )
-    assert run.run.facts["edge1"]["exchange_roll_version_checked"]
+    assert run.facts["edge1"]["exchange_roll_version_checked"]
 
 
 @pytest.mark.parametrize(

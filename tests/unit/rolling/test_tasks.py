@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven import conductor
-from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor
+from ansible_collections.mailops.exchange.tests.lab.driven.in_process import InProcess
+from ansible_collections.mailops.exchange.tests.lab.driven.stand_ins import run_plays
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
 NAMES = ("n1", "n2")
@@ -35,63 +35,46 @@ class Doer:
         return {"changed": False, **self._answer(word, host)}
 
 
-class Deaf:
-    def task(self, *unused: Any) -> None:
-        """Ignore the task, as there is not a change record."""
-
-
-def conduct(
-    doer: Doer | None = None, hosts: Sequence[str] = NAMES, limit: Sequence[str] | None = None, **variables: Any
-) -> Conductor:
-    """Return a run that has claimed all hosts. ``variables`` override those of the role."""
+def take(
+    file: str, doer: Doer, hosts: Sequence[str] = NAMES, limit: Sequence[str] | None = None, **variables: Any
+) -> InProcess:
+    """Run one task file in a run that has claimed all hosts. ``variables`` override those of the role."""
     inventory = {"all": {"children": {"exchange_servers": {"hosts": {name: {} for name in hosts}}}}}
     claims = {"results": [{"item": name} for name in hosts]}
     known = {"exchange_roll_locks": claims, "exchange_roll_rehearsal": False, "exchange_roll_hooks": {}}
-    return Conductor(inventory, doer or Doer(lambda *unused: {}), Deaf(), extra=known | variables, limit=limit)
-
-
-def take(monkeypatch: pytest.MonkeyPatch, run: Conductor, file: str) -> Conductor:
-    """Run one task file on all hosts."""
     task = {"name": file, "ansible.builtin.import_role": {"name": "mailops.exchange.exchange_roll", "tasks_from": file}}
-    monkeypatch.setattr(conductor, "plays", lambda playbook: [{"hosts": "exchange_servers", "tasks": [task]}])
-    run.run("apply")
-    return run
+    play = {"hosts": "exchange_servers", "tasks": [task]}
+    return run_plays([play], inventory, doer, extra=known | variables, limit=limit)
 
 
 @pytest.mark.parametrize(("place", "silent"), [("before_run", NAMES), ("before_turn", ("n1",))])
 def test_the_locks_of_all_servers_may_stay_silent_during_a_run_wide_hook(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, place: str, silent: tuple[str, ...]
+    tmp_path: Path, place: str, silent: tuple[str, ...]
 ) -> None:
     hook = tmp_path / "snapshots.yml"
     hook.write_text("- {name: Take snapshots, mailops.exchange.host_look: {}}\n", encoding="utf-8")
     doer = Doer(lambda *unused: {"other": None})
-    run = conduct(doer, limit=["n1"], exchange_roll_hook=place, exchange_roll_hooks={place: str(hook)})
-    take(monkeypatch, run, "hook")
+    take("hook", doer, limit=["n1"], exchange_roll_hook=place, exchange_roll_hooks={place: str(hook)})
     asked = [(host, options.get("silent")) for unused, host, options in doer.asked]
     assert asked == [*((host, True) for host in silent), ("n1", None), *((host, False) for host in silent)]
 
 
-def test_the_lock_of_a_host_waiting_for_its_wave_may_stay_silent(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_lock_of_a_host_waiting_for_its_wave_may_stay_silent() -> None:
     doer = Doer(lambda *unused: {"other": None})
     first = {"exchange_roll_progress": {"wave_first": "n1", "wave_pending": False}}
-    run = conduct(
-        doer, exchange_roll_turn={"wave": 0, "steps": []}, exchange_roll_hooks={"after_wave": "unused.yml"}, **first
-    )
-    take(monkeypatch, run, "before_server")
+    hooks = {"after_wave": "unused.yml"}
+    take("before_server", doer, exchange_roll_turn={"wave": 0, "steps": []}, exchange_roll_hooks=hooks, **first)
     assert [options["silent"] for unused, host, options in doer.asked if host == "n2"] == [True, False]
 
 
-def test_paging_fails_for_a_server_that_another_run_took_over(monkeypatch: pytest.MonkeyPatch) -> None:
-    called = [{"computer": "N1", "task": "install"}]
-    run = conduct(Doer(lambda *unused: ROSSI), exchange_roll_called=called, exchange_roll_already_called=True)
-    assert take(monkeypatch, run, "notify_operator").failed == {*NAMES}
+def test_paging_fails_for_a_server_that_another_run_took_over() -> None:
+    called = {"exchange_roll_called": [{"computer": "N1", "task": "install"}], "exchange_roll_already_called": True}
+    assert take("notify_operator", Doer(lambda *unused: ROSSI), **called).failed == {*NAMES}
 
 
-def test_a_group_that_was_taken_over_is_left_to_the_other_run(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_group_that_was_taken_over_is_left_to_the_other_run() -> None:
     plan = two_groups().plan()
-    hosts = sorted(plan["turns"])
     doer = Doer(lambda word, host: ROSSI if (word, host) == ("server_claim", "ex1") else {"other": None})
-    run = conduct(doer, hosts, exchange_roll_current=plan, exchange_roll_shell={})
-    take(monkeypatch, run, "cleanup")
+    take("cleanup", doer, sorted(plan["turns"]), exchange_roll_current=plan, exchange_roll_shell={})
     released = {options["dag"] for word, unused, options in doer.asked if word == "dag_hold"}
     assert released == {"DAG2"}
