@@ -12,7 +12,8 @@
         tasks_from: steps/join_rotation
         rolespec_validate: false
       vars:
-        exchange_roll_steps: [{before: {rotation: out}}]
+        exchange_roll_steps:
+          - "{{ exchange_roll_put_back | combine({'step': 'join_rotation', 'object': exchange_roll_turn.set, 'before': {'rotation': 'out'}}) }}"
       when: exchange2003_frontend_leave | length > 0
 
   always:
