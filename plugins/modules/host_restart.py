@@ -31,6 +31,12 @@ options:
       - Boot time from M(mailops.exchange.exchange_info) or M(mailops.exchange.update_install). The host is restarted
         only if it has not restarted since. If it does not respond, the task waits, because it may be starting.
     type: str
+  cluster_node:
+    description:
+      - Name of the host in its failover cluster, for a DAG member. The restart is refused if that cluster reports that
+        it would lose quorum.
+    type: str
+    version_added: 1.2.0
   timeout:
     description:
       - Seconds to wait for the host to start and its services to settle. Windows may install its own updates during

@@ -32,10 +32,16 @@
       ansible.builtin.set_fact:
         exchange_roll_not_ready: "{{ inventory_hostname }}: {{ exchange_roll_failure }} {{ exchange_roll_failed_result.remedy | default('') }}"
 
+# Each server fails by itself, so that the change record has the reason of each.
+- name: Report why the server is not ready
+  ansible.builtin.fail:
+    msg: "{{ exchange_roll_not_ready }}"
+  when: exchange_roll_not_ready is defined
+
 - name: Stop now instead of at the start of the maintenance window
   ansible.builtin.fail:
-    msg: "{{ exchange_roll_unready | join(' ') }}"
+    msg: The run does not wait for its maintenance window, because of {{ exchange_roll_unready | join(', ') }}.
   vars:
-    exchange_roll_unready: "{{ (ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_not_ready')).values() | select | list }}"
+    exchange_roll_unready: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
   when: exchange_roll_unready | length > 0
   run_once: true

@@ -66,7 +66,6 @@
       {{ [approved_plan_packed] if approved_plan_packed | default('', true)
       else exchange_roll_saved_plans.values() | map(attribute='packed', default='') | select | list }}
     exchange_roll_saved_plans: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'exchange_roll_saved_plan', {}) }}"
-    exchange_roll_interrupted: "{{ exchange_roll_estate.hosts.values() | selectattr('maintenance', 'mapping') | list | length > 0 }}"
   run_once: true
   register: exchange_roll_planned
   # After a failure with run_once, Ansible would run rescue and always only for the first host.

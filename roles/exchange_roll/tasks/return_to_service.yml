@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Returns a server to service that an interrupted run has left without mail, while this run has yet to wait for its
-# maintenance window, or lacks the approval. No update is begun. Health checks, hooks and failback follow with the update.
+# maintenance window, lacks the approval, or cannot read another server. No update is begun. Health checks, hooks and
+# failback follow with the update.
 
 - name: Lock the server
   mailops.exchange.server_claim:
@@ -42,6 +43,7 @@
     - name: Restart the server, if its installer has asked for it
       mailops.exchange.host_restart:
         reason: interrupted update
+        cluster_node: "{{ exchange_roll_found.exchange.computer_name if exchange_roll_found.exchange.member else omit }}"
         required: >-
           {{ exchange_roll_found.maintenance.offline | default(false)
           and exchange_roll_early_info.installations.values() | selectattr('restart_pending') | list | length > 0 }}

@@ -16,11 +16,9 @@
       when:
         - exchange_roll_current.changes
         - not exchange_roll_rehearsal
-        - not exchange_roll_window_closed or exchange_roll_current.begun | length > 0 or exchange_roll_to_restore | length > 0
-      vars:
-        exchange_roll_to_restore: >-
-          {{ exchange_roll_estate.hosts.values() | selectattr('maintenance', 'mapping') | list
-          + exchange_roll_estate.hosts.values() | selectattr('rotation', 'mapping') | selectattr('rotation.state', 'in', ['out', 'draining']) | list }}
+        - >-
+          not exchange_roll_window_closed or exchange_roll_current.begun | length > 0 or exchange_roll_interrupted
+          or exchange_roll_estate.hosts.values() | map(attribute='rotation.state', default='') | intersect(['out', 'draining']) | length > 0
 
     - name: Delete what interrupted runs have left
       ansible.builtin.include_tasks: leftovers.yml
@@ -28,9 +26,13 @@
         - exchange_roll_found.leftovers | default(none) is mapping and not exchange_roll_rehearsal
         - not exchange_roll_window_closed or exchange_roll_locked | length > 0
 
+    # If it only skipped the next tasks and were the first host, those with run_once would be skipped for all.
+    - name: Leave out a server that could not be read
+      ansible.builtin.meta: end_host
+      when: inventory_hostname in exchange_roll_current.set_aside | default([])
+
     - name: Run the tasks before the first change
       ansible.builtin.import_tasks: pre_run.yml
-      when: inventory_hostname not in exchange_roll_current.set_aside | default([])
 
     - name: Record that the run has begun
       ansible.builtin.set_fact:

@@ -53,6 +53,17 @@
     exchange_roll_gates: "{{ preflight_judged.gates }}" # noqa: var-naming[no-role-prefix]
   run_once: true
 
+# Users without mail must not wait for another server. If that is in the same DAG, no update can be finished without it.
+- name: Restore mail service after an interrupted run, although another server cannot be read
+  ansible.builtin.include_role:
+    name: mailops.exchange.exchange_roll
+    tasks_from: return_to_service
+    rolespec_validate: false
+  when:
+    - preflight_restores | default(false)
+    - "'seen' in preflight_judged.problems | map(attribute='rule', default='')" # The rule of the check channel
+    - exchange_roll_without_mail and exchange_roll_found.exchange.build is string
+
 # A separate task, so that the last lines on the terminal are the problems, and not the whole table. It fails for each
 # server, because AWX restarts a job on the hosts that failed.
 - name: Fail if a preflight check has failed

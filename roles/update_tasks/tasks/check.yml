@@ -9,8 +9,6 @@
   ansible.builtin.include_tasks: check_one.yml
   loop: >-
     {{ exchange_roll_found.update_tasks | dict2items | selectattr('value.check')
-    | rejectattr('value.state', 'in', ['prepared', 'begun', 'finished'] if update_tasks_interrupted else []) | map(attribute='key') | list }}
+    | rejectattr('value.state', 'in', ['prepared', 'begun', 'finished'] if exchange_roll_interrupted else []) | map(attribute='key') | list }}
   loop_control:
     loop_var: update_tasks_key
-  vars:
-    update_tasks_interrupted: "{{ exchange_roll_estate.hosts.values() | map(attribute='maintenance', default='') | select | list | length > 0 }}"
