@@ -113,6 +113,9 @@ test: .venv/dev.ready ## The tests of every part (ARGS=... for pytest)
 integration: .venv/dev.ready ## Single actions over the wire, and one whole run by Ansible for each topology
 	@$(PYTEST) --durations=10 $(UNSAMPLED) -m integration tests/lab $(ARGS)
 
+failures: .venv/dev.ready ## Failures, hooks and reruns by Ansible itself: run it after a change to these paths
+	@$(PYTEST) --durations=10 $(UNSAMPLED) -m failures tests/lab $(ARGS)
+
 rehearsals: .venv/dev.ready ## The long ones: whole rolls, also on random estates (ARGS=--all-rehearsals for those that are sampled)
 	@$(REHEARSE) $(if $(findstring tests/,$(ARGS)),,tests/lab) $(ARGS)
 
@@ -252,4 +255,4 @@ clean: ## Remove everything that make has made
 
 .PHONY: FORCE help setup kerberos install powershell lock generate rehearse lab picture test integration rehearsals ansible-versions
 .PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity slow-sanity molecule build import docs nightly night peers
-.PHONY: benchmark next-month least-outages all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean
+.PHONY: failures benchmark next-month least-outages all-rehearsals legacy-rehearsals new-estates new-faults new-weather clean

@@ -82,6 +82,12 @@ SINGLE_ACTIONS = (
     *(f"tests/lab/up_to_2003/test_{name}.py" for name in ("command_processor", "install55", "optimizer_client")),
 )
 """All tests in these folders and files have the marker ``integration``."""
+FAILURES = (
+    *(f"tests/lab/test_{name}.py" for name in ("back_in_service", "hooks", "own_steps", "unreachable_tasks")),
+    *(f"tests/lab/test_{name}.py" for name in ("after_a_bad_night", "interrupted_nights", "reruns_and_plans")),
+    *(f"tests/lab/test_{name}.py" for name in ("earlier_release", "silent_server", "started_again", "window_end")),
+)
+"""All tests in these files have the marker ``failures``."""
 MODERN = (
     *("changelogs/", "docs/", "lab/powershell/", "playbooks/"),
     *(
@@ -132,6 +138,7 @@ def needs_legacy_tests(config: pytest.Config) -> bool:
 def pytest_configure(config: pytest.Config) -> None:
     """Name the markers."""
     config.addinivalue_line("markers", "integration: a test of the lab that runs for each change, not only nightly")
+    config.addinivalue_line("markers", "failures: a test of failures, hooks or reruns, for make failures")
     config.addinivalue_line(
         "markers", "rehearsals(every): run by default is one of so many in the module, without a number none"
     )
@@ -149,6 +156,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     for item in items:
         if item.nodeid.startswith(SINGLE_ACTIONS):
             item.add_marker("integration")
+        if item.nodeid.startswith(FAILURES):
+            item.add_marker("failures")
     legacy = [item for item in items if LEGACY in item.nodeid]
     if legacy and not needs_legacy_tests(config):
         config.hook.pytest_deselected(items=legacy)

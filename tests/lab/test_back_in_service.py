@@ -1,0 +1,213 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each way in which a run returns a server to service, by Ansible itself. These tests run for every change."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.errors import Win32Error
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
+from ansible_collections.mailops.exchange.tests.lab.driven import topologies
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.support import ROOT, write
+from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import SE, SITES, in_three_hours
+from ansible_collections.mailops.exchange.tests.lab.test_every_month import site_tool
+from ansible_collections.mailops.exchange.tests.lab.test_hooks import maintain
+from ansible_collections.mailops.exchange.tests.lab.test_window_end import CU
+
+pytestmark = pytest.mark.integration
+
+FAILED = 2
+"""Exit code of ansible-playbook if a host has failed."""
+OCTOBER = "exchange-2026-10-su"
+ALONE = {"update": OCTOBER, "hosts": {"post": SE}}
+DAG = {"members": ["m1", "m2"], "databases": {"Staff": {"copies": ["m1", "m2"]}}}
+#: Role with a put_back.yml -> its estate, and the server that it updates first.
+ROLES: dict[str, tuple[dict[str, Any], str]] = {
+    "exchange_mailbox_server": (
+        {
+            **ALONE,
+            "hosts": {"post": {**SE, "services": {"SNMP": "running"}, "load_balanced": "owa", "balancer": "nlb"}},
+        },
+        "post",
+    ),
+    "exchange_dag": ({**ALONE, "hosts": {"m1": SE, "m2": SE}, "dags": {"NORTH": DAG}}, "m2"),
+    "exchange_edge": (topologies.ESTATES["edge"], "edge1"),
+    "exchange2003_server": (topologies.ESTATES["2003 server"], "s1"),
+    "exchange2003_cluster": (topologies.ESTATES["2003 cluster"], "n2"),
+    "exchange2000_server": (topologies.ESTATES["2000 server"], "s1"),
+    "exchange2000_cluster": (topologies.ESTATES["2000 cluster"], "n2"),
+    "exchange55_server": (topologies.ESTATES["5.5 server"], "s1"),
+    "exchange55_cluster": (topologies.ESTATES["5.5 cluster"], "n1"),
+}
+
+
+@contextmanager
+def lab_of(folder: Path, estate: dict[str, Any], *faults: dict[str, Any]) -> Iterator[Bench]:
+    extra = topologies.QUICK | (topologies.BY_TOOL if "clusters" in estate else {})
+    with bench(complete({"speed": 0, "weather": "calm", **estate}), folder, faults=list(faults), extra=extra) as lab:
+        yield lab
+
+
+def interrupt(lab: Bench, event: str, seconds: float = 30) -> Ended:
+    """Kill a run while a server is out of service, and let half an hour pass."""
+    after(lab, event, seconds)
+    run = lab.run()
+    wait(lab, 1800)
+    assert run.killed and unavailable(lab)
+    return run
+
+
+def assert_restored(lab: Bench, run: Ended, role: str, file: str, status: int = FAILED) -> None:
+    """Check that every server is in service, that the run has used this task file, and that it says both."""
+    problems = run.record["problems"]
+    # Windows starts some of its services with a delay.
+    lab.settle()
+    assert (unavailable(lab), run.status, run.record["out_of_service"]) == ([], status, {}), problems
+    assert f"roles/{role}/tasks/{file}.yml" in run.files, problems
+    assert lab.world.referee.report()["violations"] == []
+
+
+def installations(lab: Bench) -> dict[str, int]:
+    return lab.world.referee.report()["installations"]
+
+
+def test_each_role_that_restores_a_server_is_tested_here() -> None:
+    shared = {"exchange_roll", "cluster_node"}
+    assert {path.parts[-3] for path in ROOT.glob("roles/*/tasks/put_back.yml")} == {*ROLES, *shared}
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_after_a_failed_installer(tmp_path: Path, role: str) -> None:
+    estate, first = ROLES[role]
+    with lab_of(tmp_path, estate, {"host": first, "on": "install", "do": "exit", "code": 1603}) as lab:
+        assert_restored(lab, lab.run(), role, "put_back")
+        assert installations(lab) == {first: 1}
+
+
+def test_after_a_failed_upgrade_of_a_virtual_server(tmp_path: Path) -> None:
+    fault = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "times": 99}
+    with lab_of(tmp_path, topologies.ESTATES["2003 cluster"], fault) as lab:
+        assert_restored(lab, lab.run(), "cluster_node", "put_back")
+
+
+def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
+    leave = {"name": "mailops.exchange.exchange_roll", "tasks_from": "steps/leave_rotation"}
+    tasks = [
+        {"ansible.builtin.fail": {}, "when": "inventory_hostname == 'fe2'"},
+        {"ansible.builtin.include_role": leave},
+    ]
+    own = {"mailops_exchange_step_tasks": {"leave_rotation": str(write(tmp_path, "leave.yml", tasks))}}
+    with lab_of(tmp_path, topologies.ESTATES["2003 front ends"]) as lab:
+        run = lab.run(extra=own)
+        assert_restored(lab, run, "exchange2003_frontend", "abort")
+        assert (("fe1", "leave_rotation", "web", True) in run.steps, installations(lab)) == (True, {})
+
+
+def test_after_a_failed_second_update_with_the_restart_of_the_first(tmp_path: Path) -> None:
+    extra = site_tool(tmp_path, [{"ansible.builtin.fail": {"msg": "Not tonight."}}])
+    extra["mailops_exchange_catalogue"].append(str(tmp_path / CATALOGUE))
+    with lab_of(tmp_path, ALONE) as lab:
+        run = lab.run(extra=extra | {"mailops_exchange_update": [OCTOBER, "site-tool"]})
+        assert_restored(lab, run, "exchange_mailbox_server", "put_back")
+        assert (installations(lab), lab.world.hosts["post"].pending_restart) == ({"post": 1}, False)
+
+
+def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
+    """Ansible runs no rescue for an unreachable host. The keywords in ``apply`` of hook.yml make a failure of it."""
+    hook = write(tmp_path, "hook.yml", [{"ansible.builtin.raw": "echo", "delegate_to": "monitoring"}])
+    with socket.socket() as closed, lab_of(tmp_path, ALONE) as lab:
+        closed.bind(("127.0.0.1", 0))
+        monitoring = {"ansible_connection": "psrp", "ansible_host": "127.0.0.1", "ansible_psrp_protocol": "http"}
+        monitoring |= {"ansible_port": closed.getsockname()[1], "ansible_psrp_ignore_proxy": True}
+        monitoring |= {"ansible_psrp_auth": "ntlm", "ansible_user": "nobody", "ansible_password": "unused"}
+        lab._inventory["all"]["children"]["others"] = {"hosts": {"monitoring": monitoring}}
+        run = lab.run(extra={"mailops_exchange_hooks": {"before_installation": str(hook)}})
+        assert_restored(lab, run, "exchange_mailbox_server", "put_back")
+        assert ("could not reach monitoring" in str(run.record["problems"]), installations(lab)) == (True, {})
+
+
+def test_by_a_rerun_that_finishes_the_update(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ALONE) as lab:
+        interrupt(lab, "installer_started")
+        assert_restored(lab, lab.run(), "exchange_mailbox_server", "main", status=0)
+        assert installations(lab) == {"post": 1}
+
+
+def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ALONE) as lab:
+        interrupt(lab, "installer_started")
+
+        def stop_at_the_wait(kill: Any) -> None:
+            if any("waits until then" in line for line in lab.said):
+                kill()
+
+        run = lab.run(extra=in_three_hours(), between=stop_at_the_wait)
+        lab.settle()
+        assert (run.killed, unavailable(lab), lab.world.hosts["post"].pending_restart) == (True, [], False)
+        assert "roles/exchange_roll/tasks/return_to_service.yml" in run.files
+
+
+def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
+    # The interrupted server is not the first host, which alone would go on after a failed task with run_once.
+    with lab_of(tmp_path, {**ALONE, "hosts": dict(reversed(SITES.items()))}) as lab:
+        killed = interrupt(lab, "shutdown")
+        assert list(killed.record["out_of_service"]) == ["bergen"]
+        run = lab.run(extra={"approved_plan": killed.plan["digest"]})
+        assert_restored(lab, run, "exchange_roll", "return_to_service")
+        assert (run.outcome, installations(lab)) == ("stopped", {"bergen": 1})
+
+
+def test_by_a_rerun_in_which_the_server_fails_a_preflight_check(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ALONE) as lab:
+        interrupt(lab, "out")
+        run = lab.run(extra={"mailops_exchange_disk_space": 99999999})
+        assert_restored(lab, run, "exchange_roll", "skip_server")
+        assert installations(lab) == {}
+
+
+def test_by_a_rerun_after_the_window_that_cannot_finish_the_update(tmp_path: Path) -> None:
+    """The cumulative update would need Active Directory to be prepared, and nothing begins after the window."""
+    with lab_of(tmp_path, {**CU, "hosts": {"post": {"product": "2019"}}}) as lab:
+        after(lab, "out", 30)
+        assert lab.run(extra={"mailops_exchange_update": OCTOBER}).killed and unavailable(lab)
+        run = lab.run(extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
+        assert_restored(lab, run, "exchange_roll", "skip_server")
+        assert installations(lab) == {}
+
+
+def test_by_a_rerun_that_starts_what_did_not_recover(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ALONE, {"host": "post", "on": "start MSExchangeIS", "do": "fail", "times": 99}) as lab:
+        assert (lab.run().status, bool(unavailable(lab))) == (FAILED, True)
+        lab.world.faults.faults.clear()
+        assert_restored(lab, lab.run(), "exchange_roll", "recover_unhealthy", status=0)
+
+
+def test_by_the_playbook_maintenance(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ALONE) as lab:
+        interrupt(lab, "out")
+        assert_restored(lab, maintain(lab, "post", "left"), "exchange_maintenance", "main", status=0)
+
+
+def test_by_the_playbook_maintenance_after_its_restart_has_failed(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with lab_of(tmp_path, ALONE) as lab:
+
+        def refuse(*unused: Any, **more: Any) -> None:
+            raise Win32Error(5)
+
+        monkeypatch.setattr(type(lab.world.hosts["post"]), "shutdown", refuse)
+        run = maintain(lab, "post", "restarted")
+        assert_restored(lab, run, "exchange_maintenance", "main")
+        assert [call for call in run.calls if call["changes"] and "ServerWideOffline" in call["call"]]
