@@ -278,7 +278,8 @@ class Conductor:
         every = (*place.conditions, *conditions(node))
         switches = {"ignore_errors", "ignore_unreachable", "no_log"} & node.keys()
         node = node | {name: evaluate(node[name], scope) for name in switches}
-        if node.get("no_log"):
+        # The result of set_fact reaches no record, so there is nothing to hide.
+        if node.get("no_log") and word != "set_fact":
             raise Unknown(f"no_log in the task {node.get('name')}")
         if "loop" not in node:
             result = self._once(scope, node, word, arguments, every, receivers)
@@ -340,6 +341,7 @@ class Conductor:
         except BAD_TEMPLATE as error:
             return {"failed": True, "changed": False, "msg": f"{node.get('name')}: {type(error).__name__}: {error}"}
         if word == "set_fact":
+            given = {evaluate(name, scope): value for name, value in given.items()}
             keepers = [delegated] if node.get("delegate_facts") and delegated else receivers
             for keeper in keepers:
                 self.facts[keeper].update(given)

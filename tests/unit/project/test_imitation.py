@@ -98,6 +98,10 @@ PLAYS: dict[str, list[dict[str, Any]]] = {
         fact(later="fact"),
         say("{{ late }}", vars={"late": "{{ later }}", "later": "hidden"}),
     ],
+    "a computed name of a fact": [
+        {**fact(**{"{{ item }}": "set"}), "loop": ["go"], "no_log": True, "delegate_to": "n2", "delegate_facts": True},
+        say("{{ go | default('not set') }}"),
+    ],
     "vars of an include": [
         fact(go="fact"),
         {INCLUDE: "go.yml", "vars": {"go": "include"}, "when": "go == 'include'"},
