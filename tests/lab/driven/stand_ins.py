@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from pathlib import Path
@@ -13,6 +12,8 @@ from tempfile import TemporaryDirectory
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
+
+import yaml
 
 from ansible.plugins.callback import CallbackBase
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
@@ -51,6 +52,6 @@ def run_plays(
         playbook = Path(folder, "plays.yml")
         # Ansible has no hostvars for the hosts of its first play.
         written = [{"gather_facts": False, **play} for play in ({"hosts": "localhost"}, *plays)]
-        playbook.write_text(json.dumps(written), encoding="utf-8")
+        playbook.write_text(yaml.safe_dump(written, sort_keys=False), encoding="utf-8")
         executor.run(playbook)
     return executor
