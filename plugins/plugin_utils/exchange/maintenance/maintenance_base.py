@@ -48,8 +48,8 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     saved = str(note.get("name") or "")
     believed = saved.upper() == session.host.partition(".")[0].upper() or note.get("role") == EDGE
     called = name or (saved if believed else "") or computer_name(session)
-    # Only the note of an Edge Transport server has a role. MAILBOX stands for all others, with databases or not.
-    role = (note.get("role") or MAILBOX) if note else role_of(session)
+    # Only the note of an Edge Transport server has a role. All others have components, and count as MAILBOX.
+    role = note.get("role") or (MAILBOX if "components" in note else role_of(session))
     return called.partition(".")[0].upper(), role
 
 
