@@ -51,7 +51,7 @@ def test_a_server_that_no_setup_upgrades_is_left_as_it_is(tmp_path: Path) -> Non
         assert run.outcome == "done", run.record["problems"]
         assert {step[0] for step in run.steps if step[1] == "install_update"} == {"ex1"}
         assert [text for text in run.record["due"] if text.startswith("old1: stays on Exchange 2016.")]
-        assert (lab.run("verify").outcome, judged(lab)) == ("done", [])
+        assert (lab.run("verify").status, judged(lab)) == (0, [])
 
 
 @pytest.mark.parametrize("copied", [True, False])

@@ -34,24 +34,24 @@ def state(lab: Bench) -> tuple[list[str], dict[str, str]]:
 
 
 def test_between_two_windows_everything_is_as_it_was_found(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    extra = {WINDOW: OPEN}
+    monkeypatch.setenv("WINDOW_END", OPEN)
     told = Record.step_done
 
     def step_done(self: Record, host: str, result: Mapping[str, Any], at: str, **more: Any) -> None:
         """Close the window as soon as the first member is back in service."""
         if (result.get("step") or {}).get("step") == "end_maintenance":
-            extra[WINDOW] = CLOSED
+            monkeypatch.setenv("WINDOW_END", CLOSED)
         told(self, host, result, at, **more)
 
-    with bench(estate(), tmp_path, extra=extra) as lab:
+    with bench(estate(), tmp_path, extra={WINDOW: "{{ lookup('env', 'WINDOW_END') }}"}) as lab:
         monkeypatch.setattr(Record, "step_done", step_done)
         first = lab.run()
-        monkeypatch.undo()
+        monkeypatch.setattr(Record, "step_done", told)
         assert first.outcome == "stopped"
         assert [step[0] for step in first.steps if step[1] == "install_update"] == ["ex3"]
         home = {"DB01": "ex1", "DB02": "ex2", "DB07": "ex1"}
         assert state(lab) == ([], home)
-        extra[WINDOW] = OPEN
+        monkeypatch.setenv("WINDOW_END", OPEN)
         second = lab.run()
         assert second.outcome == "done", second.record["problems"]
         assert [step[0] for step in second.steps if step[1] == "install_update"] == ["ex2", "ex1"]

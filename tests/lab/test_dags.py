@@ -55,16 +55,16 @@ TWO_GROUPS: dict[str, Any] = {
 
 
 def test_after_a_broken_installer_the_member_serves_and_the_next_run_completes_all_groups(tmp_path: Path) -> None:
-    broken = {"host": "ex2", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
+    broken = {"host": "ex4", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
     with bench(complete(TWO_GROUPS), tmp_path, faults=[broken]) as lab:
         run = lab.run()
         assert run.outcome == "stopped" and "1603" in problems(run)
         # The other group has completed the current turn, and no new turn has started.
         installed = {host for host, step, *unused in run.steps if step == "install_update"}
-        assert len(installed) == 2 and "ex2" in installed and "ex1" not in installed, run.steps
-        assert ("ex2", "end_maintenance", "ex2", True) in run.steps
+        assert len(installed) == 2 and "ex4" in installed and "ex3" not in installed, run.steps
+        assert ("ex4", "end_maintenance", "ex4", True) in run.steps
         found = final(lab)
-        assert (found["ex2"]["components"], found["ex2"]["services_down"], found["DAG1"]["paused"]) == ({}, [], [])
+        assert (found["ex4"]["components"], found["ex4"]["services_down"], found["DAG2"]["paused"]) == ({}, [], [])
         done = lab.run()
         assert done.outcome == "done", problems(done)
         assert {each["build"] for name, each in final(lab).items() if name.startswith("ex")} == {"15.2.2562.56"}
@@ -158,8 +158,8 @@ def test_when_one_of_several_fails_the_others_come_back_and_nothing_new_begins(t
     """The installer on the other member is already running, so the run waits for it."""
     group = ESTATES["members at once"]
     estate = complete({"speed": 0, **group, "hosts": {**group["hosts"], "ex5": {"product": "2019"}}})
-    broken = {"host": "ex1", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
-    with bench(estate, tmp_path, faults=[broken]) as lab:
+    broken = {"host": "ex5", "on": "install", "do": "services_disabled", "code": 1603, "times": 1}
+    with bench(estate, tmp_path, faults=[broken], side_by_side=True) as lab:
         run = lab.run()
         assert run.outcome == "stopped" and "1603" in problems(run)
         assert run.plan["waves"] == [["bari", "ex1", "ex5", "turin"], ["ex2"]]

@@ -75,7 +75,7 @@ def test_a_cumulative_update_is_followed_by_a_new_subscription(tmp_path: Path) -
         assert check.steps == run.steps
         assert (builds(lab), judged(lab)) == (DONE, [])
         assert [text for text in run.record["due"] if text.startswith("edge1: renew the Edge subscription")]
-        assert lab.run("verify").outcome == "done"
+        assert lab.run("verify").status == 0
 
 
 def test_maintenance_for_other_work(tmp_path: Path) -> None:

@@ -42,12 +42,13 @@ def killed_after(
     host: str = "",
     limit: list[str] | None = None,
     settings: dict[str, Any] | None = None,
+    side_by_side: bool = False,
 ) -> Iterator[Bench]:
     """Yield a lab on which a run was killed some seconds after an event, which may have to concern ``host``.
 
     The folder has the plan of this run.
     """
-    with bench(complete(estate), folder, extra=settings) as lab:
+    with bench(complete(estate), folder, extra=settings, side_by_side=side_by_side) as lab:
 
         def watch(kind: str, facts: dict[str, Any]) -> None:
             if kind == event and (not host or facts["host"].name == host) and lab.world.kill_controller:
@@ -67,7 +68,7 @@ def builds(lab: Bench) -> dict[str, str]:
 
 @pytest.mark.parametrize(
     ("playbook", "role", "outcome"),
-    [("verify", "mailbox", "refused"), ("plan", "edge", "done"), ("apply", "mailbox", "planned")],
+    [("verify", "mailbox", "refused"), ("plan", "edge", "planned"), ("apply", "mailbox", "planned")],
 )
 @pytest.mark.rehearsals(3)
 def test_a_read_only_run_does_not_wait_for_an_installer(
@@ -112,7 +113,7 @@ def test_the_servers_that_are_out_of_service_come_first(tmp_path: Path) -> None:
     """The killed run was at work in two sites. What was approved for it is approved for the rest, too."""
     hosts = {name: {"product": "2019", "site": name} for name in ("s1", "s2", "s3")}
     estate = {**TWO, "hosts": hosts, "operator": {"sites_at_once": "most"}}
-    with killed_after("installer_started", 120, estate, tmp_path, host="s3") as lab:
+    with killed_after("installer_started", 120, estate, tmp_path, host="s3", side_by_side=True) as lab:
         approved = json.loads((tmp_path / "plan.json").read_text())
         assert approved["waves"] == [["s1", "s3"], ["s2"]]
         run = lab.run(extra={"approved_plan": approved["digest"]})

@@ -100,7 +100,7 @@ def test_rebalancing_is_in_force_again_after_the_run(tmp_path: Path, read_at_sta
 def test_members_that_are_updated_together_all_keep_the_rebalancing_interval(tmp_path: Path) -> None:
     found = estate(members(7), databases={"Staff": {}}, moves_home_read_at_start=True)
     found["operator"] = {**found["operator"], "members_at_once": 2}
-    with bench(found, tmp_path) as lab:
+    with bench(found, tmp_path, side_by_side=True) as lab:
         run = lab.run()
         assert_done(lab, run)
         assert max(map(len, run.plan["waves"])) == 2

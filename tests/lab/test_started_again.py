@@ -121,7 +121,7 @@ def test_a_failed_recovery_is_retried_and_reported_until_it_succeeds(tmp_path: P
         lab.world.faults.faults.clear()
         for playbook in ("apply", "verify"):
             run = lab.run(playbook)
-            assert run.outcome == "done", (playbook, told(run))
+            assert (run.status, told(run)) == (0, "[]"), playbook
         assert lab.world.referee.report()["final"]["ex1"]["services_down"] == []
 
 
@@ -156,7 +156,7 @@ def test_no_member_enters_maintenance_mode_while_copies_are_unhealthy_after_an_u
         database.copy_on(ill).lasting = "Healthy"
         third = lab.run()
         assert third.outcome == "done" and len(updated()) == 4, told(third)
-        assert lab.run("verify").outcome == "done"
+        assert lab.run("verify").status == 0
         assert lab.world.referee.report()["violations"] == []
 
 
@@ -199,4 +199,4 @@ def test_a_store_that_does_not_run_since_a_hotfix_is_named_until_it_does(tmp_pat
         lab.world.faults.faults.clear()
         lab.world.hosts["mbx1"].service_manager.start("MSExchangeIS")
         lab.settle()
-        assert [lab.run(playbook).outcome for playbook in ("apply", "verify")] == ["done", "done"]
+        assert [lab.run(playbook).status for playbook in ("apply", "verify")] == [0, 0]

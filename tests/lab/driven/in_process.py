@@ -5,7 +5,8 @@
 
 Plays, strategies, variables, templates, handlers, callbacks and the exit code are Ansible's. Three things are replaced:
 
-* A worker is no fork. It runs its task at once, so with strategy free the hosts alternate after each task.
+* A worker is no fork, so only one task runs at a time. With strategy free, a host completes its tasks before the next
+  one starts. With ``side_by_side`` they alternate after each task, and a long one delays the others by its whole time.
 * The collection's connections reach the lab without a network (``actions.py``).
 * ``wait_for`` does not wait.
 
@@ -29,6 +30,7 @@ from typing import Any, Protocol
 from unittest.mock import patch
 
 from ansible import context
+from ansible._internal._plugins._strategy import StrategyContext
 from ansible._internal._task import TaskContext, UnifiedTaskResult
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 from ansible.executor import task_queue_manager
@@ -46,6 +48,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT
 
 _GET_CONNECTION, _EXECUTE_MODULE = TaskExecutor._get_connection, ActionBase._execute_module
+_PROCESS_RESULTS = strategy.StrategyBase._process_pending_results
 _RESULT_OF_ERROR = UnifiedTaskResult.create_from_action_exception
 
 
@@ -120,14 +123,24 @@ def _named(path: str) -> str:
 
 
 class _Worker:
-    """Runs a task at once, on copies of what a fork would have for itself."""
+    """Runs a task on copies of what a fork would have for itself."""
 
     pid = exitcode = None
 
     def __init__(self, run: InProcess, **given: Any) -> None:
-        self._run, self._given = run, given
+        self._run, self._given, self._done = run, given, False
 
     def start(self) -> None:
+        current = StrategyContext.current().strategy
+        # Ansible would wait for a free worker without asking for results.
+        has_room = len(current._workers) >= len(self._given["task_vars"]["ansible_play_batch"])
+        if current._load_name.endswith("free") and has_room and not self._run.side_by_side:
+            self._run.waiting.workers[self._given["host"].name] = self
+        else:
+            self.work()
+
+    def work(self) -> None:
+        self._done = True
         self._run.between()
         given = self._given
         task, host = given["task"].copy(exclude_parent=True), given["host"]
@@ -147,10 +160,29 @@ class _Worker:
             given["final_q"].send_task_result(host, task, result)
 
     def is_alive(self) -> bool:
-        return False
+        return not self._done
 
     def close(self) -> None:
         """Do nothing, because there is no process."""
+
+
+class _Waiting:
+    """The tasks that strategy free has started, one for each host. Those of one host run until it has none left."""
+
+    #: Rounds of the strategy without a task of that host, after which it is done. Each meta task takes one.
+    PATIENCE = 20
+
+    def __init__(self) -> None:
+        self.workers: dict[str, _Worker] = {}
+        self._host, self._idle = "", 0
+
+    def work(self) -> None:
+        self._idle += 1
+        if self.workers and self._idle > self.PATIENCE:
+            self._host = next(iter(self.workers))
+        if self._host in self.workers:
+            self._idle = 0
+            self.workers.pop(self._host).work()
 
 
 def _execute_module(action: ActionBase, *arguments: Any, **options: Any) -> dict[str, Any]:
@@ -185,6 +217,8 @@ class InProcess:
     extra: Mapping[str, Any] = field(default_factory=dict)
     limit: Sequence[str] | None = None
     between: Callable[[], None] = lambda: None
+    side_by_side: bool = False
+    waiting: _Waiting = field(default_factory=_Waiting)
     facts: dict[str, dict[str, Any]] = field(default_factory=dict)
     """Host -> what ``set_fact`` and ``register`` have set, before and after the run."""
     said: list[str] = field(default_factory=list)
@@ -235,9 +269,14 @@ class InProcess:
             self.hosts.connect(connection, executor._task.delegate_to or executor._host.name)
             return connection
 
+        def process_results(*arguments: Any, **options: Any) -> Any:
+            self.waiting.work()
+            return _PROCESS_RESULTS(*arguments, **options)
+
         with ExitStack() as stack:
             for owner, name, value in (
                 (strategy, "WorkerProcess", partial(_Worker, self)),
+                (strategy.StrategyBase, "_process_pending_results", process_results),
                 (task_queue_manager, "FinalQueue", _Results),
                 (TaskExecutor, "_get_connection", get_connection),
                 (ActionBase, "_execute_module", _execute_module),

@@ -33,7 +33,7 @@ def try_case(case: Case, folder: Path, *, imitated: bool = False) -> str:
 def try_estate(case: Case, estate: dict[str, Any], folder: Path, *, imitated: bool = False) -> str:
     """Try a case with another completed estate. ``imitated``: see ``lab_runs``."""
     several = (estate["operator"] or {}).get("sites_at_once", 1) != 1
-    order = {"seed": case.seed, "side_by_side": several and not case.wire} if imitated else {}
+    order = {"seed": case.seed if imitated else 0, "side_by_side": several and not case.wire}
     with bench(estate, folder, wire=case.wire, extra=case.extra, imitated=imitated, **order) as lab:
         first, closed = "", False
         for attempt in range(ATTEMPTS):

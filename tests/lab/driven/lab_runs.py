@@ -180,7 +180,7 @@ class Bench:
         imitated: bool = False,
         side_by_side: bool = False,
     ) -> None:
-        assert imitated or not (seed or side_by_side), "Ansible itself lets the hosts alternate, always in one order"
+        assert imitated or not seed, "Ansible itself takes the hosts in the order of the play"
         self.lab, self.world, self._wire, self._seed, self._extra = lab, lab.world, wire, seed, extra
         self._imitated, self._side_by_side = imitated, side_by_side
         self.said: list[str] = []
@@ -215,11 +215,11 @@ class Bench:
                 self.processes.work_on(system)
 
         options = {"check": check, "extra": {**self._extra, **(extra or {})}, "limit": limit, "between": before_task}
+        options["side_by_side"] = self._side_by_side
         executor: Conductor | InProcess
         if self._imitated:
-            order = {"seed": self._seed * 100 + self._runs, "side_by_side": self._side_by_side}
             calls = DirectCalls(actions, variables_of(self._inventory))
-            executor = Conductor(self._inventory, calls, recorder, **options, **order)
+            executor = Conductor(self._inventory, calls, recorder, seed=self._seed * 100 + self._runs, **options)
         else:
             executor = InProcess(self._inventory, actions, [recorder], **options)
         self.said = executor.said
@@ -265,7 +265,7 @@ def bench(
     side_by_side: bool = False,
     weather: int | None = None,
 ) -> Iterator[Bench]:
-    """Yield a lab with a completed estate. ``imitated`` is for sweeps; for ``side_by_side`` see ``conductor``."""
+    """Yield a lab with a completed estate. ``imitated`` is for sweeps; for ``side_by_side`` see ``in_process``."""
     kept = os.environ.get(RECORD_DIR)
     os.environ[RECORD_DIR] = str(folder)
     told, run_identity._PROC = run_identity._PROC, folder / "proc"
