@@ -147,7 +147,7 @@ def test_a_member_without_its_state_file_is_done_only_when_it_is_in_its_cluster(
         host.files.delete(STATE_FILE)
 
         def leave() -> Ended:
-            return lab.run("maintenance", limit=[name], extra={"maintenance": "left", "ansible_limit": name})
+            return lab.run("maintenance", limit=[name], extra={"maintenance": "left"})
 
         commands = leave().record["problems"][0]["remedy"].rstrip(".").split("; ")
         administrator.type_commands(lab, name, [each for each in commands if "ComponentState" in each])

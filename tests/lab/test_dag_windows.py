@@ -47,7 +47,7 @@ def test_between_two_windows_everything_is_as_it_was_found(tmp_path: Path, monke
         monkeypatch.setattr(Record, "step_done", step_done)
         first = lab.run()
         monkeypatch.setattr(Record, "step_done", told)
-        assert first.outcome == "stopped"
+        assert first.outcome == "stopped", first.record["problems"]
         assert [step[0] for step in first.steps if step[1] == "install_update"] == ["ex3"]
         home = {"DB01": "ex1", "DB02": "ex2", "DB07": "ex1"}
         assert state(lab) == ([], home)

@@ -32,7 +32,7 @@ def problems(run: Ended) -> str:
 
 @pytest.mark.parametrize("member", ["ex1", "ex3"])
 def test_one_member_is_restarted_while_the_others_serve(tmp_path: Path, member: str) -> None:
-    with bench(complete({**ESTATE, "update": []}), tmp_path, extra={"ansible_limit": member}) as lab:
+    with bench(complete({**ESTATE, "update": []}), tmp_path) as lab:
         before = lab.world.referee.report()["final"]
         run = lab.run("maintenance", limit=[member])
         assert not run.record["problems"], problems(run)
@@ -115,7 +115,7 @@ def test_the_survey_of_awx_names_the_server_in_place_of_a_limit(tmp_path: Path, 
 
 
 def test_maintenance_does_not_take_the_setting_rehearsal_for_check_mode(tmp_path: Path) -> None:
-    extra = {"ansible_limit": "ex1", "maintenance": "restarted", "mailops_exchange_rehearsal": True}
+    extra = {"maintenance": "restarted", "mailops_exchange_rehearsal": True}
     with bench(complete({**ESTATE, "update": []}), tmp_path, extra=extra) as lab:
         run = lab.run("maintenance", limit=["ex1"])
     assert "needs --check for check mode" in problems(run)
@@ -123,7 +123,7 @@ def test_maintenance_does_not_take_the_setting_rehearsal_for_check_mode(tmp_path
 
 
 def test_a_mistyped_word_for_maintenance_changes_nothing(tmp_path: Path) -> None:
-    extra = {"ansible_limit": "ex1", "maintenance": "enter"}
+    extra = {"maintenance": "enter"}
     with bench(complete({**ESTATE, "update": []}), tmp_path, extra=extra) as lab:
         run = lab.run("maintenance", limit=["ex1"])
         assert "expected restarted, entered or left" in problems(run)

@@ -80,7 +80,7 @@ def test_a_cumulative_update_is_followed_by_a_new_subscription(tmp_path: Path) -
 
 def test_maintenance_for_other_work(tmp_path: Path) -> None:
     """The server stays out of service until the operator ends it. A pause set by others is left alone."""
-    said = {"ansible_limit": "edge1", "maintenance": "entered"}
+    said = {"maintenance": "entered"}
     with bench(alone(), tmp_path, extra=said) as lab:
         services = lab.world.hosts["edge1"].services
         states = []

@@ -109,7 +109,7 @@ def test_always_runs_once_if_the_hook_before_the_run_fails(tmp_path: Path, serve
 
 
 def maintain(lab: Bench, host: str, state: str, **more: Any) -> Ended:
-    return lab.run("maintenance", limit=[host], extra={"ansible_limit": host, "maintenance": state, **more})
+    return lab.run("maintenance", limit=[host], extra={"maintenance": state, **more})
 
 
 def balancer(folder: Path, state: str) -> dict[str, Any]:

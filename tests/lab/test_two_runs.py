@@ -173,7 +173,7 @@ def test_a_server_that_an_administrator_put_into_maintenance_mode_is_left_alone(
     with bench(complete({"speed": 0, **group()}), tmp_path, extra=QUICK) as lab:
 
         def maintain(host: str, state: str) -> Ended:
-            return lab.run("maintenance", limit=[host], extra={"ansible_limit": host, "maintenance": state})
+            return lab.run("maintenance", limit=[host], extra={"maintenance": state})
 
         assert maintain("ex1", "entered").outcome == "done"
         for run in (lab.run(), lab.run(limit=["ex2"]), maintain("ex2", "entered")):
@@ -195,7 +195,7 @@ def test_a_run_that_works_elsewhere_keeps_the_servers_that_wait(tmp_path: Path) 
         claims[0]["alive"] -= 2 * run_claim.QUIET
         for host, claim in zip(hosts, claims, strict=True):
             host.files.write(note, json.dumps(claim).encode())
-        run = lab.run("maintenance", limit=["ex1"], extra={"ansible_limit": "ex1"})
+        run = lab.run("maintenance", limit=["ex1"])
         assert run.outcome == "refused" and "rossi is working there" in told(run), told(run)
         assert json.loads(hosts[0].files.read(note))["run"] == "theirs"
 
@@ -297,7 +297,7 @@ def test_members_that_leave_at_the_same_moment(tmp_path: Path, member: str, ende
 
         begun: list[float] = []
         lab.world.observers.append(leave)
-        run = lab.run("maintenance", limit=[member], extra={"ansible_limit": member, "maintenance": "entered"})
+        run = lab.run("maintenance", limit=[member], extra={"maintenance": "entered"})
         assert begun and run.outcome == ended, told(run)
         assert ended == "done" or "entering maintenance mode right now; EX2 stays in service" in told(run), told(run)
         assert (servers[member].state("HubTransport") == "Active") is (ended == "stopped")

@@ -41,6 +41,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.plugins import strategy
 from ansible.plugins.action import ActionBase
 from ansible.plugins.callback import CallbackBase
+from ansible.template import trust_as_template
 from ansible.utils import vars as variables
 from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.utils.context_objects import CLIArgs
@@ -254,7 +255,7 @@ class InProcess:
         return {
             "check": self.check,
             "connection": "ssh",
-            "extra_vars": (json.dumps(self.extra, default=str),),
+            "extra_vars": (trust_as_template(json.dumps(self.extra, default=str)),),
             "forks": int(self.extra.get("ansible_forks", 25)),
             "start_at_task": None,
             "subset": None if self.limit is None else ",".join(self.limit),
