@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each way in which a run returns a server to service, by Ansible itself. These tests run for every change."""
+"""Each way in which a run returns a server to service, by Ansible itself. These tests run for every change.
+
+test_silent_server.py has those for a rerun that cannot read another server.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOG
 from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, write
+from ansible_collections.mailops.exchange.tests.lab.support import ROOT, merge, write
 from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import SE, SITES, in_three_hours
 from ansible_collections.mailops.exchange.tests.lab.test_every_month import site_tool
 from ansible_collections.mailops.exchange.tests.lab.test_hooks import maintain
@@ -99,6 +102,25 @@ def test_after_a_failed_upgrade_of_a_virtual_server(tmp_path: Path) -> None:
     fault = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "times": 99}
     with lab_of(tmp_path, topologies.ESTATES["2003 cluster"], fault) as lab:
         assert_restored(lab, lab.run(), "cluster_node", "put_back")
+
+
+def test_by_another_node_after_the_owner_of_a_virtual_server_has_crashed(tmp_path: Path) -> None:
+    with lab_of(tmp_path, topologies.ESTATES["2003 cluster"]) as lab:
+        after(lab, "owner", 5, lambda: lab.world.hosts["n2"].crash(comes_back=False))
+        run = lab.run()
+        assert (run.status, unavailable(lab)) == (FAILED, []), run.record["problems"]
+        assert [step["step"] for step in run.record["steps"] if step["status"] == "ok"][-1] == "bring_online"
+
+
+def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> None:
+    """That one gets its services back, but stays out of the pool, because it has another version."""
+    estate = merge(topologies.ESTATES["2003 front ends"], {"hosts": {"fe2": {"services": {"SNMP": "running"}}}})
+    with lab_of(tmp_path, estate, {"host": "fe2", "on": "install", "do": "exit", "code": 1603}) as lab:
+        run = lab.run(extra={"mailops_exchange_set_failure": "serve_with_updated"})
+        assert (run.status, unavailable(lab), [*run.record["out_of_service"]]) == (FAILED, ["fe2: web"], ["fe2"])
+        assert {("fe2", "stop_services", True), ("fe2", "start_services", True)} <= {
+            (host, step, changed) for host, step, _object, changed in run.steps
+        }
 
 
 def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:

@@ -91,6 +91,12 @@ def assert_only_oslo_is_open(lab: Bench, run: Ended) -> None:
     assert run.record["out_of_service"] == {}
 
 
+@pytest.mark.integration
+def test_a_rerun_restores_another_member_of_its_dag(tmp_path: Path) -> None:
+    with interrupted(tmp_path, "its DAG", first=False) as lab:
+        assert_only_oslo_is_open(lab, lab.run())
+
+
 @pytest.mark.parametrize("settings", SETTINGS)
 def test_a_rerun_restores_the_other_server_with_any_settings(tmp_path: Path, settings: str) -> None:
     with interrupted(tmp_path, "single", first=True) as lab:
