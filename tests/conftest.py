@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import subprocess
 import sys
@@ -59,6 +60,9 @@ def _points(mark: str) -> Any:
 
 structure.Structure.findAddressFieldFor = _points("&")
 structure.Structure.findLengthFieldFor = _points("-")
+
+# With Python's threshold, looking for garbage takes a twentieth of the time of a run.
+gc.set_threshold(100_000)
 
 # A machine may tell Python to keep no byte code: each of the many processes would compile all that it imports.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)

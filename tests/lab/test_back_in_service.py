@@ -28,7 +28,6 @@ from ansible_collections.mailops.exchange.tests.lab.test_every_month import site
 from ansible_collections.mailops.exchange.tests.lab.test_hooks import maintain
 from ansible_collections.mailops.exchange.tests.lab.test_window_end import CU
 
-pytestmark = pytest.mark.integration
 
 FAILED = 2
 """Exit code of ansible-playbook if a host has failed."""
@@ -58,6 +57,8 @@ ROLES: dict[str, tuple[dict[str, Any], str]] = {
 @contextmanager
 def lab_of(folder: Path, estate: dict[str, Any], *faults: dict[str, Any]) -> Iterator[Bench]:
     extra = topologies.QUICK | (topologies.BY_TOOL if "clusters" in estate else {})
+    # Short installers need fewer polls.
+    estate = merge(estate, {"hosts": {name: {"setup": {"minutes": 2}} for name in estate["hosts"]}})
     with bench(complete({"speed": 0, "weather": "calm", **estate}), folder, faults=list(faults), extra=extra) as lab:
         yield lab
 
@@ -85,12 +86,16 @@ def installations(lab: Bench) -> dict[str, int]:
     return lab.world.referee.report()["installations"]
 
 
+@pytest.mark.integration
 def test_each_role_that_restores_a_server_is_tested_here() -> None:
     shared = {"exchange_roll", "cluster_node"}
     assert {path.parts[-3] for path in ROOT.glob("roles/*/tasks/put_back.yml")} == {*ROLES, *shared}
 
 
-@pytest.mark.parametrize("role", ROLES)
+# The roles of Exchange 2000 only import the task files of Exchange 2003, so they are tested nightly.
+@pytest.mark.parametrize(
+    "role", [pytest.param(role, marks=() if "2000" in role else pytest.mark.integration) for role in ROLES]
+)
 def test_after_a_failed_installer(tmp_path: Path, role: str) -> None:
     estate, first = ROLES[role]
     with lab_of(tmp_path, estate, {"host": first, "on": "install", "do": "exit", "code": 1603}) as lab:
@@ -98,12 +103,14 @@ def test_after_a_failed_installer(tmp_path: Path, role: str) -> None:
         assert installations(lab) == {first: 1}
 
 
+@pytest.mark.integration
 def test_after_a_failed_upgrade_of_a_virtual_server(tmp_path: Path) -> None:
     fault = {"cluster": "mail", "on": "upgrade EVS1", "do": "error", "times": 99}
     with lab_of(tmp_path, topologies.ESTATES["2003 cluster"], fault) as lab:
         assert_restored(lab, lab.run(), "cluster_node", "put_back")
 
 
+@pytest.mark.integration
 def test_by_another_node_after_the_owner_of_a_virtual_server_has_crashed(tmp_path: Path) -> None:
     with lab_of(tmp_path, topologies.ESTATES["2003 cluster"]) as lab:
         after(lab, "owner", 5, lambda: lab.world.hosts["n2"].crash(comes_back=False))
@@ -112,6 +119,7 @@ def test_by_another_node_after_the_owner_of_a_virtual_server_has_crashed(tmp_pat
         assert [step["step"] for step in run.record["steps"] if step["status"] == "ok"][-1] == "bring_online"
 
 
+@pytest.mark.integration
 def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> None:
     """That one gets its services back, but stays out of the pool, because it has another version."""
     estate = merge(topologies.ESTATES["2003 front ends"], {"hosts": {"fe2": {"services": {"SNMP": "running"}}}})
@@ -123,6 +131,7 @@ def test_after_a_failed_installer_on_one_front_end_of_a_pool(tmp_path: Path) -> 
         }
 
 
+@pytest.mark.integration
 def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
     leave = {"name": "mailops.exchange.exchange_roll", "tasks_from": "steps/leave_rotation"}
     tasks = [
@@ -136,6 +145,7 @@ def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
         assert (("fe1", "leave_rotation", "web", True) in run.steps, installations(lab)) == (True, {})
 
 
+@pytest.mark.integration
 def test_after_a_failed_second_update_with_the_restart_of_the_first(tmp_path: Path) -> None:
     extra = site_tool(tmp_path, [{"ansible.builtin.fail": {"msg": "Not tonight."}}])
     extra["mailops_exchange_catalogue"].append(str(tmp_path / CATALOGUE))
@@ -145,6 +155,7 @@ def test_after_a_failed_second_update_with_the_restart_of_the_first(tmp_path: Pa
         assert (installations(lab), lab.world.hosts["post"].pending_restart) == ({"post": 1}, False)
 
 
+@pytest.mark.integration
 def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
     """Ansible runs no rescue for an unreachable host. The keywords in ``apply`` of hook.yml make a failure of it."""
     hook = write(tmp_path, "hook.yml", [{"ansible.builtin.raw": "echo", "delegate_to": "monitoring"}])
@@ -159,6 +170,7 @@ def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
         assert ("could not reach monitoring" in str(run.record["problems"]), installations(lab)) == (True, {})
 
 
+@pytest.mark.integration
 def test_by_a_rerun_that_finishes_the_update(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "installer_started")
@@ -166,6 +178,7 @@ def test_by_a_rerun_that_finishes_the_update(tmp_path: Path) -> None:
         assert installations(lab) == {"post": 1}
 
 
+@pytest.mark.integration
 def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "installer_started")
@@ -180,6 +193,7 @@ def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
         assert "roles/exchange_roll/tasks/return_to_service.yml" in run.files
 
 
+@pytest.mark.integration
 def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
     # The interrupted server is not the first host, which alone would go on after a failed task with run_once.
     with lab_of(tmp_path, {**ALONE, "hosts": dict(reversed(SITES.items()))}) as lab:
@@ -190,6 +204,7 @@ def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
         assert (run.outcome, installations(lab)) == ("stopped", {"bergen": 1})
 
 
+@pytest.mark.integration
 def test_by_a_rerun_in_which_the_server_fails_a_preflight_check(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "out")
@@ -198,6 +213,7 @@ def test_by_a_rerun_in_which_the_server_fails_a_preflight_check(tmp_path: Path) 
         assert installations(lab) == {}
 
 
+@pytest.mark.integration
 def test_by_a_rerun_after_the_window_that_cannot_finish_the_update(tmp_path: Path) -> None:
     """The cumulative update would need Active Directory to be prepared, and nothing begins after the window."""
     with lab_of(tmp_path, {**CU, "hosts": {"post": {"product": "2019"}}}) as lab:
@@ -208,6 +224,7 @@ def test_by_a_rerun_after_the_window_that_cannot_finish_the_update(tmp_path: Pat
         assert installations(lab) == {}
 
 
+@pytest.mark.integration
 def test_by_a_rerun_that_starts_what_did_not_recover(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE, {"host": "post", "on": "start MSExchangeIS", "do": "fail", "times": 99}) as lab:
         assert (lab.run().status, bool(unavailable(lab))) == (FAILED, True)
@@ -215,12 +232,14 @@ def test_by_a_rerun_that_starts_what_did_not_recover(tmp_path: Path) -> None:
         assert_restored(lab, lab.run(), "exchange_roll", "recover_unhealthy", status=0)
 
 
+@pytest.mark.integration
 def test_by_the_playbook_maintenance(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "out")
         assert_restored(lab, maintain(lab, "post", "left"), "exchange_maintenance", "main", status=0)
 
 
+@pytest.mark.integration
 def test_by_the_playbook_maintenance_after_its_restart_has_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -12,8 +12,9 @@ import pytest
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 
-#: For each change, test_main_job.py has a DAG, and test_step_order.py has the front-ends of Exchange 2003.
-ONLY_NIGHTLY = ("availability group", "members at once", "2003 front ends")
+#: For each change, test_main_job.py has a DAG, and test_step_order.py has the front-ends of Exchange 2003, whose
+#: role those of Exchange 2000 use, too.
+ONLY_NIGHTLY = ("availability group", "members at once", "2003 front ends", "2000 front ends")
 
 
 @pytest.mark.parametrize(

@@ -220,7 +220,7 @@ def test_a_failure_at_the_head_of_a_role_stops_its_update(role: str, monkeypatch
 @pytest.mark.parametrize("role", ["exchange_edge", "exchange2003_cluster", "exchange2003_frontend"])
 def test_a_custom_playbook_calls_the_role_of_a_topology(role: str) -> None:
     plan = PLANS[role]()
-    assert Run(plan, [include("main", role, "import")]).calls == Run(plan).calls
+    assert Run(plan, [include("main", role, "import")], imitated=True).calls == Run(plan, imitated=True).calls
 
 
 @pytest.mark.parametrize("role", [*PLANS, "exchange_roll"])
