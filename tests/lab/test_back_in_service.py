@@ -28,7 +28,6 @@ from ansible_collections.mailops.exchange.tests.lab.test_every_month import site
 from ansible_collections.mailops.exchange.tests.lab.test_hooks import maintain
 from ansible_collections.mailops.exchange.tests.lab.test_window_end import CU
 
-
 FAILED = 2
 """Exit code of ansible-playbook if a host has failed."""
 OCTOBER = "exchange-2026-10-su"
