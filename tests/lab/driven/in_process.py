@@ -282,11 +282,12 @@ class InProcess:
                 (TaskExecutor, "_get_connection", get_connection),
                 (ActionBase, "_execute_module", _execute_module),
                 (UnifiedTaskResult, "create_from_action_exception", staticmethod(_result_of_error)),
-                # What Ansible keeps for the life of its process.
+                # Ansible keeps these for its whole process, and a test may start a run within another one.
                 (context, "CLIARGS", CLIArgs(self._options())),
                 (variables.load_extra_vars, "extra_vars", None),
                 (variables.load_options_vars, "options_vars", None),
                 (AnsibleCollectionConfig, "_default_collection", None),
+                (StrategyContext, "_current", None),
             ):
                 stack.enter_context(patch.object(owner, name, value, create=name.endswith("_vars")))
             for number in (signal.SIGINT, signal.SIGTERM):
