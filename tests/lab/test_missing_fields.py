@@ -54,13 +54,13 @@ CASES: dict[str, tuple[dict[str, Any], tuple[str, ...]]] = {
 """Each estate, and the files or entries that are tried with it."""
 
 
-def started(name: str, folder: Path) -> AbstractContextManager[Bench]:
+def started(name: str, folder: Path, *, imitated: bool) -> AbstractContextManager[Bench]:
     settings = extra(name) if name in ESTATES else dict(QUICK)
     if name == "custom tasks":
         folder.mkdir(exist_ok=True)
         (folder / "hook.yml").write_text("- ansible.builtin.debug: {msg: done}")
         settings["mailops_exchange_hooks"] = {"after_turn": str(folder / "hook.yml")}
-    return bench(complete({"speed": 0, "weather": "calm", **CASES[name][0]}), folder, extra=settings)
+    return bench(complete({"speed": 0, "weather": "calm", **CASES[name][0]}), folder, extra=settings, imitated=imitated)
 
 
 def state_files(lab: Bench) -> Iterator[tuple[Any, str, Any]]:
@@ -87,9 +87,9 @@ def fields_of(path: str, content: Any) -> dict[Field, dict[str, Any]]:
     return dict(fields(content, (path.rpartition("\\")[2],)))
 
 
-def rerun_without(field: Field, name: str, folder: Path) -> str:
+def rerun_without(field: Field, name: str, folder: Path, *, imitated: bool = False) -> str:
     """Kill a run when it has saved a field, delete the field, and rerun. Return what is wrong then."""
-    with started(name, folder) as lab:
+    with started(name, folder, imitated=imitated) as lab:
 
         def spoil(kill: Callable[[], None]) -> None:
             for files, path, content in state_files(lab):
@@ -118,7 +118,7 @@ def test_the_interval_of_a_dag(tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", CASES)
 def test_each_field(tmp_path: Path, name: str) -> None:
     found: dict[Field, Any] = {}
-    with started(name, tmp_path) as lab:
+    with started(name, tmp_path, imitated=True) as lab:
 
         def collect(kill: Callable[[], None]) -> None:
             for _files, path, content in state_files(lab):
@@ -130,5 +130,7 @@ def test_each_field(tmp_path: Path, name: str) -> None:
         own = [field for field in found if "/".join(field).startswith(wanted)]
         assert own, f"the run has not written {wanted}"
         tried += own
-    wrong = {field: rerun_without(field, name, tmp_path / str(number)) for number, field in enumerate(tried)}
+    wrong = {
+        field: rerun_without(field, name, tmp_path / str(number), imitated=True) for number, field in enumerate(tried)
+    }
     assert {field: what for field, what in wrong.items() if what} == {}

@@ -172,7 +172,7 @@ def test_it_refuses_such_plays(monkeypatch: pytest.MonkeyPatch, more: dict[str, 
 def test_only_sweeps_use_it() -> None:
     files = (path for folder in ("lab", "unit") for path in (ROOT / "tests" / folder).rglob("*.py"))
     assert {path.stem for path in files if re.search(r"imitated=True|Conductor\(", path.read_text("utf-8"))} == {
-        *("test_faults", "odd_answers", "test_weather"),  # faults at every call, and any weather
+        *("test_faults", "odd_answers", "test_weather", "test_missing_fields"),  # every call, weather and field
         *("test_properties", "test_two_runs"),  # random estates, and random orders of two runs
         *("test_examples", "test_dress_rehearsal", "test_procedures", "test_growth"),  # all examples, roles, sizes
         *("lab_runs", "test_imitation"),
