@@ -16,6 +16,7 @@ This uses private names of the ansible-core in requirements/dev.txt. test_driven
 from __future__ import annotations
 
 import json
+import os
 import pickle
 import queue
 import signal
@@ -292,4 +293,7 @@ class InProcess:
                 stack.enter_context(patch.object(owner, name, value, create=name.endswith("_vars")))
             for number in (signal.SIGINT, signal.SIGTERM):
                 stack.callback(signal.signal, number, signal.getsignal(number))
+            # Ansible makes these private, so that programs started by later tests would have no standard input.
+            for number in range(3):
+                stack.callback(os.set_inheritable, number, os.get_inheritable(number))
             yield

@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
@@ -183,3 +185,8 @@ def test_an_undefined_variable_in_a_role_fails_the_test_and_not_only_the_task() 
     role = {"ansible.builtin.import_role": {"name": "mailops.exchange.exchange_roll", "tasks_from": "leftovers"}}
     with pytest.raises(Crashed, match=r"leftovers\.yml:\d+: 'exchange_roll_found' is undefined"):
         run_plays([{"hosts": "both", "tasks": [{"block": [role], "rescue": [say("hidden")]}]}], INVENTORY, Echo())
+
+
+def test_a_run_in_this_process_leaves_the_standard_streams_to_programs_that_start_later() -> None:
+    run_plays([], INVENTORY)
+    subprocess.run([sys.executable, "-c", "import os; [os.fstat(number) for number in range(3)]"], check=True)
