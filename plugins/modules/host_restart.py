@@ -33,8 +33,9 @@ options:
     type: str
   cluster_node:
     description:
-      - Name of the host in its failover cluster, for a DAG member. The restart is refused if that cluster reports that
-        it would lose quorum.
+      - Name of the host in its failover cluster, for a DAG member. The restart is refused if the other members would
+        lose quorum, or if the Cluster service is running and cannot be asked.
+      - Clusters before Windows Server 2012 do not report this. There the restart is refused if another member is down.
     type: str
     version_added: 1.2.0
   timeout:

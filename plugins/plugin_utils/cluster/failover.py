@@ -142,6 +142,16 @@ class FailoverCluster:
             raise self._silent(error) from None
         return not found["ReturnValue"]
 
+    def can_spare(self, node: str, *, complete: bool) -> bool:
+        """Return whether the node may go offline. ``complete``: no other node is lost. Raises Unreadable if unknown."""
+        try:
+            return self.keeps_majority_without(node)
+        except Unreadable:
+            # Clusters before Windows Server 2012 cannot tell [V]. Then it is enough that no other node is lost.
+            if not complete:
+                raise
+            return True
+
     def _core(self) -> Row:
         rows = self._ask("SELECT GroupType, Name, OwnerNode FROM MSCluster_ResourceGroup WHERE IsCore=TRUE")
         core = next((each for each in rows if each["GroupType"] == _CORE), None)

@@ -112,7 +112,7 @@ class Membership:
         self._there = {name for name, each in plain["members"].items() if each["up"] and name != self.name}
         self._asked = (copies_left, dead)
         gone = [other.name for other in dag.members.values() if other.is_lost]
-        if not against and len(dag.members) > 1 and not self._dispensable(gone):
+        if not against and len(dag.members) > 1 and not self._cluster.can_spare(self.name, complete=not gone):
             why, remedy = "", VOTES
             if gone:
                 why, remedy = f", because {', '.join(gone)} is down", member_removal_advice(gone, self.group)
@@ -147,16 +147,6 @@ class Membership:
             # Copies with a complete index. Exchange 2013 and 2016 move no database to a copy without one.
             "indexed": sorted(row["DatabaseName"] for row in rows if row.value("ContentIndexState") == HEALTHY),
         }
-
-    def _dispensable(self, gone: Sequence[str]) -> bool:
-        """Return whether the cluster keeps its majority without the member, by its own count of votes."""
-        try:
-            return self._cluster.keeps_majority_without(self.name)
-        except Unreadable:
-            # Clusters before Windows Server 2012 cannot tell [V]. Then our own count is enough unless a member is lost.
-            if gone:
-                raise
-            return True
 
     def may_leave(self, copies_left: int | None, dead: Sequence[str]) -> bool:
         """Return whether the others can do without this member. Wait for members that are down, as during a restart."""
