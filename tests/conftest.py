@@ -10,18 +10,14 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator
-from functools import cache
 from itertools import count
 from pathlib import Path
 from runpy import run_path
-from typing import Any
 
 import pytest
 import yaml
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
-from impacket import structure
-from impacket.dcerpc.v5 import ndr
 
 # Settings of the person who runs the tests must not decide them; children inherit what is set here.
 for name in list(os.environ):
@@ -36,33 +32,6 @@ settings.register_profile("mailops", deadline=None, derandomize=True, suppress_h
 settings.load_profile("mailops")
 # Hypothesis also draws from the constants of all our modules that are loaded, which depend on the tests before.
 providers._get_local_constants = lambda: providers._local_constants
-
-# impacket keeps the layout of its messages as Python text and compiles a piece of it for each field of each message:
-# a tenth of the time of all tests that speak to servers by remote procedure calls.
-_compiled = cache(lambda text: compile(text.strip(), "<layout>", "eval"))
-structure.eval = ndr.eval = lambda text, *names: eval(_compiled(text), *(names or (vars(ndr),)))
-
-
-# It also goes through all fields of a message for each field, to see whether another one holds its address or length.
-@cache
-def _pointing(layout: tuple[tuple[Any, ...], ...]) -> dict[str, str]:
-    found: dict[str, str] = {}
-    for name, code, *_rest in layout:
-        for at, mark in enumerate(code):
-            if mark in "&-":
-                found.setdefault(code[at:], name)
-    return found
-
-
-def _points(mark: str) -> Any:
-    return lambda each, field: _pointing((*each.commonHdr, *each.structure)).get(f"{mark}{field}")
-
-
-structure.Structure.findAddressFieldFor = _points("&")
-structure.Structure.findLengthFieldFor = _points("-")
-
-# With Python's threshold, looking for garbage takes a twentieth of the time of a run.
-gc.set_threshold(100_000)
 
 # A machine may tell Python to keep no byte code: each of the many processes would compile all that it imports.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -178,6 +147,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if left:
         config.hook.pytest_deselected(items=left)
         items[:] = kept
+
+
+def pytest_collection_finish() -> None:
+    """Exempt the collected tests from garbage collection, which pefile starts for each program that it closes."""
+    gc.freeze()
 
 
 HOMES = count()

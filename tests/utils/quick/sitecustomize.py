@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Cache byte code that Ansible compiles again and again: of collections in each process, of templates in each worker.
+"""Cache what Ansible and impacket compute again and again, such as the byte code of collections and templates.
 
 Python loads this file at each start if its folder is in PYTHONPATH, which the Makefile sets for tests. With some
 hundred runs this saves minutes. The cache for templates is for tests only, because a template may contain a password
@@ -16,6 +16,7 @@ import sys
 from collections.abc import Callable
 from contextlib import suppress
 from contextvars import ContextVar
+from functools import cache
 from hashlib import sha256
 from importlib.abc import MetaPathFinder
 from importlib.machinery import ModuleSpec, PathFinder
@@ -96,8 +97,54 @@ def templates(module: ModuleType) -> None:
     environment.compile, environment.compile_expression = one, expression
 
 
+def argument_specs(module: ModuleType) -> None:
+    """Read the argument specs of a role once. Ansible copies them for each import, a sixth of a run without forks."""
+    role: Any = vars(module)["Role"]
+    read, known = role._get_role_argspecs, {}
+
+    def once(self: Any) -> Any:
+        file = Path(self._role_path, "meta/argument_specs.yml")
+        if not file.exists():
+            return read(self)
+        key = file, file.stat().st_mtime_ns
+        if key not in known:
+            known[key] = read(self)
+        return known[key]
+
+    role._get_role_argspecs = once
+
+
+def layouts(module: ModuleType) -> None:
+    """Compile each piece of a message's layout once. impacket keeps it as Python text, and does that for each field."""
+    compiled = cache(lambda text: compile(text.strip(), "<layout>", "eval"))
+    vars(module)["eval"] = lambda text, *names: eval(compiled(text), *(names or (vars(module),)))
+
+
+def structures(module: ModuleType) -> None:
+    """Also look up once which field holds the address or length of another. impacket searches all for each field."""
+    layouts(module)
+
+    @cache
+    def pointing(layout: tuple[tuple[Any, ...], ...]) -> dict[str, str]:
+        names: dict[str, str] = {}
+        for name, code, *_rest in layout:
+            for at, mark in enumerate(code):
+                if mark in "&-":
+                    names.setdefault(code[at:], name)
+        return names
+
+    def points(mark: str) -> Any:
+        return lambda each, field: pointing((*each.commonHdr, *each.structure)).get(f"{mark}{field}")
+
+    structure: Any = vars(module)["Structure"]
+    structure.findAddressFieldFor, structure.findLengthFieldFor = points("&"), points("-")
+
+
 STEPS_IN = {
+    "ansible.playbook.role": argument_specs,
     "ansible.utils.collection_loader._collection_finder": modules,
+    "impacket.dcerpc.v5.ndr": layouts,
+    "impacket.structure": structures,
     "jinja2.environment": templates,
     "yaml": hide_later_releases,
 }
