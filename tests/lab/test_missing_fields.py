@@ -110,7 +110,6 @@ def rerun_without(field: Field, name: str, folder: Path, *, imitated: bool = Fal
         return "" if run.outcome == "done" or field[0] in said else said
 
 
-@pytest.mark.integration
 def test_the_interval_of_a_dag(tmp_path: Path) -> None:
     assert rerun_without(("server.json", "group", "moves_home_every"), "dag", tmp_path) == ""
 

@@ -12,9 +12,11 @@ import pytest
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 
-#: For each change, test_main_job.py has a DAG, and test_step_order.py has the front-ends of Exchange 2003, whose
-#: role those of Exchange 2000 use, too.
-ONLY_NIGHTLY = ("availability group", "members at once", "2003 front ends", "2000 front ends")
+ONLY_NIGHTLY = (
+    *("availability group", "members at once"),  # For each change, test_main_job.py has a DAG,
+    *("today's server", "2003 front ends"),  # and test_silent_server.py and test_step_order.py have these.
+    *("2000 front ends", "2000 server"),  # Their roles only import those of Exchange 2003.
+)
 
 
 @pytest.mark.parametrize(

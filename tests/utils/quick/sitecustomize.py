@@ -10,6 +10,7 @@ from a vault. The file also applies last_release.py.
 
 from __future__ import annotations
 
+import gc
 import marshal
 import os
 import sys
@@ -169,5 +170,7 @@ class Finder(MetaPathFinder):
         return spec
 
 
+# With Python's threshold, looking for garbage takes a twentieth of the time of a run.
+gc.set_threshold(200_000)
 if sys.pycache_prefix:
     sys.meta_path.insert(0, Finder())
