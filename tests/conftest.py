@@ -54,7 +54,7 @@ SINGLE_ACTIONS = (
     *(f"tests/lab/test_{name}.py" for name in ("jobs_cut_off", "kept_configuration")),
     *(f"tests/lab/up_to_2003/test_{name}.py" for name in ("command_processor", "install55", "optimizer_client")),
 )
-"""All tests in these folders and files have the marker ``integration``."""
+"""The tests in these folders and files have the marker ``integration``. Of sampled ones, only the sample has it."""
 FAILURES = (
     *(f"tests/lab/test_{name}.py" for name in ("back_in_service", "hooks", "own_steps", "unreachable_tasks")),
     *(f"tests/lab/test_{name}.py" for name in ("after_a_bad_night", "interrupted_nights", "reruns_and_plans")),
@@ -119,6 +119,19 @@ def pytest_configure(config: pytest.Config) -> None:
         os.environ["LAB_WEATHER"] = str(config.getoption("--weather"))
 
 
+def outside_the_sample(items: list[pytest.Item]) -> set[pytest.Item]:
+    """Return the tests that the marker ``rehearsals`` leaves out by default."""
+    seen: dict[str, int] = {}
+    left = set()
+    for item in items:
+        marker = item.get_closest_marker("rehearsals")
+        module = item.nodeid.partition("::")[0]
+        seen[module] = seen.get(module, -1) + 1
+        if marker and (not marker.args or seen[module] % marker.args[0]):
+            left.add(item)
+    return left
+
+
 @pytest.hookimpl(tryfirst=True)  # before -m selects
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Leave out tests of modules that are sampled, always the same ones: each is a whole roll, or several.
@@ -126,8 +139,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     What rolls by Ansible itself takes ten times as long as the rest: it comes first, so that no core waits at the end.
     """
     items.sort(key=lambda item: not {"rehearse", "serving"} & set(vars(getattr(item, "module", item))))
+    left = outside_the_sample(items)
     for item in items:
-        if item.nodeid.startswith(SINGLE_ACTIONS):
+        if item.nodeid.startswith(SINGLE_ACTIONS) and item not in left:
             item.add_marker("integration")
         if item.nodeid.startswith(FAILURES):
             item.add_marker("failures")
@@ -137,16 +151,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = [item for item in items if LEGACY not in item.nodeid]
     if config.getoption("--all-rehearsals") or config.getoption("--night") or any("::" in word for word in config.args):
         return
-    seen: dict[str, int] = {}
-    kept, left = [], []
-    for item in items:
-        marker = item.get_closest_marker("rehearsals")
-        module = item.nodeid.partition("::")[0]
-        seen[module] = seen.get(module, -1) + 1
-        (left if marker and (not marker.args or seen[module] % marker.args[0]) else kept).append(item)
-    if left:
-        config.hook.pytest_deselected(items=left)
-        items[:] = kept
+    config.hook.pytest_deselected(items=[item for item in items if item in left])
+    items[:] = [item for item in items if item not in left]
 
 
 def pytest_collection_finish() -> None:

@@ -12,10 +12,12 @@ import pytest
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 
+#: For each change, other tests run these procedures.
 ONLY_NIGHTLY = (
-    *("availability group", "members at once"),  # For each change, test_main_job.py has a DAG,
-    *("today's server", "2003 front ends"),  # and test_silent_server.py and test_step_order.py have these.
-    *("2000 front ends", "2000 server"),  # Their roles only import those of Exchange 2003.
+    *("availability group", "members at once"),  # test_main_job.py
+    "today's server",  # test_silent_server.py
+    *("2003 front ends", "2003 server"),  # test_step_order.py: a front-end is updated like a single server
+    *("2000 front ends", "2000 server"),  # their roles only import those of Exchange 2003
 )
 
 
