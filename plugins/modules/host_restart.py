@@ -35,7 +35,8 @@ options:
     description:
       - Name of the host in its failover cluster, for a DAG member. The restart is refused if the other members would
         lose quorum, or if the Cluster service is running and cannot be asked.
-      - Clusters before Windows Server 2012 do not report this. There the restart is refused if another member is down.
+      - A cluster before Windows Server 2012 cannot tell whether it would keep quorum. There the restart is refused if
+        another member is down.
     type: str
     version_added: 1.2.0
   timeout:
