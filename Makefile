@@ -110,7 +110,7 @@ UNSAMPLED := --all-rehearsals $(SWEEPS:%=--ignore=%)
 test: .venv/dev.ready ## The tests of every part (ARGS=... for pytest)
 	@$(PYTEST) --durations=10 $(if $(findstring tests/,$(ARGS)),,tests/unit) $(ARGS)
 
-integration: .venv/dev.ready ## Single actions over the wire, and one whole run by Ansible for each procedure
+integration: .venv/dev.ready ## Single actions over the wire, and whole runs by Ansible
 	@$(PYTEST) --durations=10 $(UNSAMPLED) -m integration tests/lab $(ARGS)
 
 failures: .venv/dev.ready ## Failures, hooks and reruns by Ansible itself: run it after a change to these paths

@@ -12,8 +12,10 @@ import pytest
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, QUICK
 from ansible_collections.mailops.exchange.tests.lab.support import rehearse
 
-#: For each change, other tests run these procedures.
 ONLY_NIGHTLY = (
+    # These are the longest runs, and Microsoft no longer supports their versions.
+    *("2000 cluster", "5.5 cluster", "2013 client access"),
+    # For each change, other tests run these procedures.
     *("availability group", "members at once"),  # test_main_job.py
     "today's server",  # test_silent_server.py
     *("2003 front ends", "2003 server"),  # test_step_order.py: a front-end is updated like a single server
