@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.action import server_lock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import Session
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import is_host_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
 
 _UNCHANGED = "Nothing was changed."
@@ -24,11 +24,12 @@ class ActionModule(server_lock.ActionModule):
             return {"msg": "This run yields to another one.", "locked": False}
         state = "observed" if options["only_read"] else "taken"
         result = super().perform(session, {**options, "state": state, "maintenance": None, "silent": False})
-        host, other, found = self._host_name, result["other"], server_state(result if is_host_facts(result) else {})
+        host, other = self._host_name, result["other"]
+        state_now = server_state(read_host_facts(result, host))
         if other and not (options["only_read"] and other["over"]):
             result["refusal"] = f"{host}: {result['msg']} {_UNCHANGED}"
         # The plan itself evaluates the members of a DAG.
-        elif found.offline and not found.policy:
+        elif state_now.offline and not state_now.policy:
             result["refusal"] = (
                 f"{host} is out of service after an interrupted run, so"
                 f" {', '.join(self._task_variables['ansible_play_hosts_all'])} must stay in service. {_UNCHANGED} Rerun"

@@ -5,25 +5,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account, account_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate, with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import (
+    DirectoryServer,
     Exchange,
     HostFacts,
-    is_exchange_facts,
+    read_host_facts,
+    read_hosts,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import locked_servers
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan, Turn
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import role_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.run_end import pending_hooks
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.server_summary import is_modern, summarise
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.server_summary import (
+    Summary,
+    is_modern,
+    summarise,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import excluded_hosts as inventory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.server_names import shell_address
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
@@ -73,8 +80,8 @@ def survey(
 ) -> dict[str, Any]:
     """Return what the tasks for a whole run ask about its servers. ``listed``: see ``remote_shell``."""
     hosts = list(hosts)
-    found = of_hosts(hosts, variables, "exchange_roll_found", {}).values()
-    modern = [each["exchange"] for each in found if is_modern(each.get("exchange") or Exchange())]
+    found = read_hosts(of_hosts(hosts, variables, "exchange_roll_found", {}), "hosts").values()
+    modern = [each["exchange"] for each in found if "exchange" in each and is_modern(each["exchange"])]
     saved = of_hosts(hosts, variables, "exchange_roll_saved_plan", {}).values()
     return {
         "exchange": modern,
@@ -123,7 +130,8 @@ def remote_shell(
         user, password = account_of(host, Account(user, password))
     servers = list(servers)
     names = [each for each in servers if isinstance(each, str)]
-    today = [each for each in servers if is_exchange_facts(each) and _has_shell(each)]
+    given = (read_as(Exchange, each, "a server") for each in servers if isinstance(each, Mapping))
+    today = [each for each in given if _has_shell(each)]
     # The newest server comes first. Older ones may lack cmdlets or parameters.
     today.sort(key=lambda each: [int(part) for part in str(each["build"]).split(".")], reverse=True)
     own = setting(said, "shell") or {}
@@ -138,17 +146,44 @@ def _has_shell(exchange: Exchange) -> bool:
 
     The management tools alone are no server.
     """
-    return is_modern(exchange) and exchange.get("role") not in ("edge", "tools")
+    return is_modern(exchange) and exchange["role"] not in ("edge", "tools")
 
 
 def taken_servers(plan: Plan, estate: Estate) -> list[str]:
     """Return the hosts that a run locks while it carries out a plan. See ``rolling.locked_servers``."""
-    return locked_servers.servers_to_lock(locked_servers.affected_hosts(plan), estate, plan.get("waves") or ())
+    return standing_in(locked_servers.affected_hosts(plan), estate, plan.get("waves") or ())
+
+
+def standing_in(working: Iterable[str], estate: Estate, waves: Collection[Iterable[str]] = ()) -> list[str]:
+    """See ``locked_servers.servers_to_lock``."""
+    return locked_servers.servers_to_lock(working, with_complete_facts(estate), waves)
+
+
+def summary(facts: object, listed: object = None) -> Summary:
+    """See ``server_summary.summarise``."""
+    return summarise(read_host_facts(facts, "facts"), read_as(dict[str, DirectoryServer], listed, "listed"))
+
+
+def hosts_with_pending_hooks(hosts: object) -> dict[str, list[str]]:
+    """See ``run_end.pending_hooks``."""
+    return pending_hooks(read_hosts(hosts, "hosts"))
+
+
+def steps_of_role(
+    turns: Sequence[Turn], custom: Collection[str], facts: object = None, stage: str = ""
+) -> Sequence[Mapping[str, object]]:
+    """See ``rolling.role_steps``."""
+    return role_steps(turns, custom, read_host_facts(facts, "facts"), stage)
+
+
+def _exchange_of(hosts: Mapping[str, HostFacts | None]) -> dict[str, Exchange]:
+    """Return only Exchange of each host, because the other facts are large."""
+    return {host: read_as(Exchange, each and each.get("exchange"), f"{host}.exchange") for host, each in hosts.items()}
 
 
 def shell_host(found: Mapping[str, HostFacts | None], default: str) -> str:
     """Return the first host with cmdlets, by the data of each, or ``default`` if there is none."""
-    return next((host for host, each in found.items() if _has_shell((each or {}).get("exchange") or {})), default)
+    return next((host for host, each in _exchange_of(found).items() if _has_shell(each)), default)
 
 
 def domain_host(found: Mapping[str, HostFacts | None], default: str) -> str:
@@ -157,16 +192,17 @@ def domain_host(found: Mapping[str, HostFacts | None], default: str) -> str:
     An Edge Transport server is in no domain. ``default``: the preferred host, unless it is such a server. A host with
     only the management tools comes last, because it may have accounts of its own.
     """
-    roles = {host: ((each or {}).get("exchange") or {}).get("role") for host, each in found.items()}
+    roles = {host: each["role"] for host, each in _exchange_of(found).items()}
     within = [host for host in [default, *found] if roles.get(host) != "edge"]
     return next(iter(sorted(within, key=lambda host: roles.get(host) == "tools")), "")
 
 
 def mend_first(estate: Estate) -> str:
     """Return what has to be repaired before a run can continue. ``estate``: ``hosts`` and ``dags``."""
+    estate = with_complete_facts(estate)
     # The run itself returns servers in maintenance to service.
-    there = [found for found in estate["hosts"].values() if found and not server_state(found).maintained]
-    return unhealthy_copies.next_repairs(there, estate.get("dags") or {})
+    there = [found for found in estate["hosts"].values() if not server_state(found).maintained]
+    return unhealthy_copies.next_repairs(there, estate["dags"])
 
 
 class FilterModule:
@@ -177,15 +213,15 @@ class FilterModule:
         own: dict[str, Callable[..., Any]] = {
             "of_hosts": of_hosts,
             "hosts_without": hosts_without,
-            "pending_hooks": pending_hooks,
+            "pending_hooks": hosts_with_pending_hooks,
             "observed": collect_observations,
             "outside": outside,
             "by_item": by_item,
             "custom_places": custom_places,
-            "summary": summarise,
+            "summary": summary,
             "survey": survey,
-            "role_steps": role_steps,
+            "role_steps": steps_of_role,
         }
-        own |= {"packed": pack, "taken_servers": taken_servers, "standing_in": locked_servers.servers_to_lock}
+        own |= {"packed": pack, "taken_servers": taken_servers, "standing_in": standing_in}
         own |= {"mend_first": mend_first}
         return {**own, "remote_shell": remote_shell, "shell_host": shell_host, "domain_host": domain_host}

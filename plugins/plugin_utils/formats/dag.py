@@ -6,7 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TypedDict
+from typing import NotRequired, TypedDict
+
+from .incoming import read_as
 
 
 class CopyFacts(TypedDict, total=False):
@@ -21,12 +23,12 @@ class CopyFacts(TypedDict, total=False):
     index: str
 
 
-class DatabaseFacts(TypedDict, total=False):
+class DatabaseFacts(TypedDict):
     """A database."""
 
     active: str | None
     mounted: bool | None
-    recovery: bool
+    recovery: NotRequired[bool]
     copies: dict[str, CopyFacts]
 
 
@@ -45,7 +47,7 @@ class MemberFacts(TypedDict, total=False):
     dead: bool
 
 
-class DagFacts(TypedDict, total=False):
+class DagFacts(TypedDict):
     """A database availability group."""
 
     members: dict[str, MemberFacts]
@@ -54,3 +56,8 @@ class DagFacts(TypedDict, total=False):
     witness: str | None
     witness_works: bool | None
     moves_home_every: float | None
+
+
+def read_dag_facts(dags: object, where: str) -> dict[str, DagFacts]:
+    """Return the DAGs from a playbook by their names, completed. ``where`` names them in errors. Raises WrongForm."""
+    return read_as(dict[str, DagFacts], dags, where)

@@ -8,8 +8,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
-from .dag import DagFacts
-from .host import Exchange, HostFacts
+from .dag import DagFacts, read_dag_facts
+from .directory import DirectoryFacts
+from .host import Exchange, HostFacts, read_hosts
+from .incoming import read_as
 
 
 class AbsentHost(TypedDict, total=False):
@@ -37,3 +39,15 @@ class Estate(TypedDict, total=False):
     absent: Mapping[str, object]
     absent_sets: Mapping[str, str | None]
     """With ``absent``: ``inventory`` as the role passes it, before ``rolling_plan`` has read it."""
+
+
+def with_complete_facts(estate: Estate, where: str = "estate") -> Estate:
+    """Return an estate from a playbook with complete facts of its hosts, DAGs and directory. Raises WrongForm."""
+    given = read_as(dict[str, Any], estate, where)
+    directory = given.get("directory")
+    return {
+        **estate,
+        "hosts": read_hosts(given.get("hosts"), f"{where}.hosts"),
+        "dags": read_dag_facts(given.get("dags"), f"{where}.dags"),
+        "directory": read_as(DirectoryFacts, directory, f"{where}.directory") if directory else None,
+    }

@@ -3,15 +3,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The facts of a host, as ``facts/host.py`` reads them.
 
-They come back through Ansible's variables, and a playbook may pass only some of them. So no key is required.
+They come back through Ansible's variables, and a playbook may pass only some of them. ``read_host_facts`` completes
+them where they enter. A key is required if it can be completed with None, an empty mapping or an empty list.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypedDict, TypeGuard
+from typing import Any, NotRequired, Required, TypedDict
 
 from .articles import Article, Offer
+from .cluster import ClusterFacts
+from .incoming import read_as
+from .organization import Certificates
 from .state_files import SavedDatabases, SavedMember, SavedOwners, SavedService
 
 
@@ -44,14 +48,14 @@ class ServerNames(TypedDict, total=False):
     """Another host with its computer name."""
 
 
-class Exchange(TypedDict, total=False):
+class Exchange(TypedDict):
     """Exchange and Windows on a host, as ``exchange_info`` returns them."""
 
     computer_name: str | None
     domain: str | None
-    names: ServerNames
+    names: NotRequired[ServerNames]
     """Since Exchange 2013."""
-    installed: bool
+    installed: NotRequired[bool]
     """False without Exchange, even if its Setup key has survived a removal. Product and level are None then."""
     product: str | None
     version: str | None
@@ -64,31 +68,31 @@ class Exchange(TypedDict, total=False):
     """Such as CU15 or RTM."""
     security_update: str | None
     """Such as exchange-2026-10-su. None if there is none, or an unknown one."""
-    unfinished_setup: str
+    unfinished_setup: NotRequired[str]
     """upgrade or install if a setup has failed, otherwise empty."""
     role: str | None
     """Since Exchange 2013: mailbox, client_access, edge, or tools for the management tools alone."""
     hotfixes: list[str]
     earlier_hotfixes: list[str]
     """Hotfixes that were installed for an earlier service pack, and prove nothing for this one."""
-    unproven_hotfixes: list[str]
+    unproven_hotfixes: NotRequired[list[str]]
     """Hotfixes that have to be installed again, because files were in use. They are not in ``hotfixes``."""
     edition: str | None
     """small_business or conferencing."""
     suite_service_pack: int | None
     """That of Small Business Server."""
     os: Windows
-    clustered: bool
+    clustered: NotRequired[bool]
     """Whether it is a cluster node of Exchange 2003 or earlier."""
-    member: bool
+    member: NotRequired[bool]
     """Whether it is a member of a DAG."""
     services: dict[str, ServiceFacts]
-    left_disabled: dict[str, str]
+    left_disabled: NotRequired[dict[str, str]]
     """Services that an update has left disabled, with their default start types."""
-    site: str | None
+    site: NotRequired[str | None]
     """Its site of Active Directory, if there are only the management tools."""
-    pending_restart: bool
-    boot_time: str
+    pending_restart: NotRequired[bool]
+    boot_time: NotRequired[str]
     store_version: str | None
     """File version of store.exe."""
 
@@ -113,9 +117,10 @@ class StagedPackage(TypedDict, total=False):
 class CheckAnswer(TypedDict, total=False):
     """The result of the check for an update without a package."""
 
-    needed: bool
-    articles: list[Article]
-    problem: str
+    needed: object
+    articles: object
+    problem: object
+    """These three are whatever a custom task has set. ``updates/task_updates.py`` reads them."""
     remedy: str
     left_out: list[Offer]
     unmatched: list[list[str]]
@@ -160,7 +165,7 @@ class Installation(TaskProgress, total=False):
     restart_pending: bool
     """Whether the installer has asked for a restart that has not happened yet."""
     reported: bool
-    """Whether it has failed, and an earlier run has reported that. The next attempt starts anew."""
+    """Whether it has failed, and an earlier run has reported that. The next attempt is a new one."""
     in_use: list[str]
     """Files that were in use during the installation."""
     unproven: bool
@@ -213,8 +218,8 @@ class OtherRun(TypedDict, total=False):
 class Unrecovered(TypedDict, total=False):
     """The services and databases that have not recovered after an update."""
 
-    services: list[str]
-    databases: list[str]
+    services: Required[list[str]]
+    databases: Required[list[str]]
     no_mail: bool
     """Whether users have no mail because of that."""
     before: Mapping[str, Any] | None
@@ -222,10 +227,20 @@ class Unrecovered(TypedDict, total=False):
     member: SavedMember | None
 
 
-class Interfering(TypedDict, total=False):
+class InterferingService(TypedDict, total=False):
+    """A service that would interfere with an installer."""
+
+    display_name: str
+    start_type: str | None
+    why: str
+    kept: bool
+    """Only for one that keeps running: true if the operator wants that, false if it cannot be stopped."""
+
+
+class Interfering(TypedDict):
     """The services that would interfere with an installer."""
 
-    running: dict[str, dict[str, Any]]
+    running: dict[str, InterferingService]
     """Those to stop, in their order."""
     note: dict[str, SavedService] | None
     """Those that a run has stopped."""
@@ -271,34 +286,136 @@ class Connector(TypedDict, total=False):
     """Whether a run has started that setup and not yet compared the schema maps. Then it counts as due."""
 
 
-class Leftovers(TypedDict, total=False):
+class Leftovers(TypedDict):
     """The entries of the state file, the jobs and the scheduled tasks that ``stale_state`` deletes."""
 
     entries: list[str]
     jobs: list[str]
     tasks: list[str]
     told: list[str]
-    dag: str
+    dag: NotRequired[str]
+
+
+class DatabaseBackup(TypedDict):
+    """The newest full backup of a database."""
+
+    file: str
+    group: str
+    """Its storage group."""
+    age: float
+    """Hours since its end."""
+    spoiled: bool
+    """Whether a backup of its storage group has failed later or in the same second: events have no finer time."""
+
+
+class EngineBackups(TypedDict):
+    """The backups that the events of the database engine prove."""
+
+    databases: dict[str, DatabaseBackup]
+    """By the path in small letters."""
+    failed: dict[str, float]
+    """Storage group -> hours since its last failure."""
+    running: list[str]
+    """Storage groups with a backup that has begun and not ended."""
+
+
+class BackupEvidence(TypedDict):
+    """The backups that the event log proves."""
+
+    engine: EngineBackups | None
+    """None on a domain controller."""
+    system_state: float | None
+    """Hours since the newest backup of the system state."""
+    problem: str | None
+    """Why the event log cannot be read."""
+
+
+Drive = TypedDict("Drive", {"free": int | None, "for": list[str], "size": NotRequired[int]})
+"""A volume: its free bytes or None if they are unknown, its purposes, and its size in bytes."""
+
+
+class SourceFile(TypedDict, total=False):
+    """A package at its source."""
+
+    size: int | None
+    """None if there is no such file."""
+    sha256: str | None
+    """None if it was not computed."""
+    open: str
+    """A file of installation media on the control node that any user can change."""
+    problem: str | None
+    """Why it cannot be read."""
+    remedy: str
+
+
+class SetupPrerequisites(TypedDict):
+    """What updates of Exchange 2013 and later need on a host, apart from Exchange itself."""
+
+    framework: int | None
+    """The release number of .NET Framework, or None without it."""
+    found: list[str]
+    """Installed components, in the words of the gates' setup.yml."""
+    lost_packages: list[str]
+    lost_patches: list[str]
+    """Installed products, and their security updates, whose package is missing, each with its file."""
+    lost_folders: list[str]
+    """Missing folders that Setup would look for."""
+    script_policy: NotRequired[bool]
+    """Whether Group Policy restricts scripts of PowerShell."""
+    event_log_closed: NotRequired[bool]
+    """Whether administrators may not write to the Application log."""
+    deleted_services: list[str]
+    """Services of Exchange that Windows is about to delete."""
+    foreign_agents: list[str]
+    """Enabled transport agents of other makers."""
+
+
+class AccountTrial(TypedDict, total=False):
+    """The logon of the setup account for a job on a host."""
+
+    name: str
+    administrator: bool | None
+    """Missing if the logon was not tried."""
+    file: str | None
+    sees: bool | None
+    """Whether the job sees ``file``, a file of installation media on a share."""
+    problem: str
+    remedy: str
+    exit_code: int | None
+    """The error of Windows."""
+    left_out: str
+    """Why it was not tried."""
+
+
+class SetupTrial(TypedDict, total=False):
+    """The result of ``setup_trial``."""
+
+    account: AccountTrial | None
+    copying: dict[str, str] | None
+    """``problem`` and ``remedy``, both empty if files can be copied from the control node."""
+    packages: dict[str, SourceFile]
+    """The packages on shares as the host reads them, by their paths in small letters."""
+    left_out: str
+    """Why something was not tried."""
 
 
 class PreflightFacts(TypedDict, total=False):
     """The facts that only the preflight checks need. A part that could not be read is None."""
 
-    problems: dict[str, str]
+    problems: Required[dict[str, str]]
     """Part -> why it could not be read."""
-    time: float | None
+    time: Required[float | None]
     """Epoch seconds by the host's clock."""
-    drift: float | None
+    drift: Required[float | None]
     """Seconds by which that clock is ahead of the control node's."""
-    system: str | None
+    system: Required[str | None]
     """nt4, 2000, server2003 and so on, or workstation."""
-    backup: dict[str, Any]
-    """``engine``, ``system_state`` and ``problem``."""
+    backup: Required[BackupEvidence]
     server_backup: bool
     """Whether its own backup program is Windows Server Backup, which writes no event that is read here."""
-    processes: list[str] | None
-    packages: dict[str, dict[str, Any]]
-    """The packages on its shares."""
+    processes: Required[list[str] | None]
+    packages: Required[dict[str, SourceFile]]
+    """The packages on its shares, by their paths in small letters."""
 
     # Only a domain controller has these.
     domain: str | None
@@ -312,7 +429,7 @@ class PreflightFacts(TypedDict, total=False):
     """administrator, none or unknown."""
     administrators: list[str] | None
     services: dict[str, ServiceFacts] | None
-    drives: dict[str, dict[str, Any]]
+    drives: dict[str, Drive]
     pending_restart: list[str] | None
     waiting_files: list[str] | None
     """The first files that wait for that restart."""
@@ -337,30 +454,30 @@ class PreflightFacts(TypedDict, total=False):
     """Whether a policy forbids the storage of passwords, which a scheduled task needs."""
     automatic_updates: bool | None
     """Whether a policy lets Windows install updates and restart by itself."""
-    setup: dict[str, Any] | None
-    """See ``setup_prerequisites.read``."""
-    store: dict[str, Any] | None
+    setup: SetupPrerequisites | None
+    store: Certificates | None
     """The certificates of an Edge Transport server."""
 
 
-class HostFacts(TypedDict, total=False):
+class HostFacts(TypedDict):
     """All facts of a host. A part is None where it does not apply, and has the form of the module that reads it."""
 
-    exchange: Exchange
+    exchange: NotRequired[Exchange]
+    """Missing if the host was not read."""
     packages: dict[str, StagedPackage]
     installations: dict[str, Installation]
     update_tasks: dict[str, TaskUpdate]
     """Like the two before it, by the key of the update."""
-    survived_restart: list[str]
+    survived_restart: NotRequired[list[str]]
     """Reasons for a pending restart that the last restart has not removed. They need no further one."""
     note: SavedOwners | None
-    cluster: dict[str, Any] | None
-    """As ``cluster_info`` returns it."""
+    cluster: ClusterFacts | None
     cluster_problem: str | None
     cluster_remedy: str | None
     """With ``cluster_problem``: why the cluster could not be read."""
     rotation: Rotation | None
-    maintenance: MaintenanceFacts | None
+    maintenance: NotRequired[MaintenanceFacts | None]
+    """None if the server is not in maintenance mode, missing if that is unknown."""
     dag_note: SavedDatabases | None
     nodes: dict[str, str] | None
     """The states of the DAG's members in its cluster."""
@@ -369,11 +486,12 @@ class HostFacts(TypedDict, total=False):
     majority: bool | None
     """Whether the cluster keeps its majority without this host."""
     quarantined_until: str | None
-    at_work: OtherRun | None
+    at_work: NotRequired[OtherRun | None]
+    """None if no other run has the lock, missing if that is unknown."""
     other_work: list[str]
     """What the host does besides Exchange."""
     pending_hooks: list[str]
-    in_service: bool
+    in_service: NotRequired[bool]
     """Whether an earlier run has left something, but the server works without it."""
     leftovers: Leftovers | None
     unwell: Unrecovered | None
@@ -383,33 +501,32 @@ class HostFacts(TypedDict, total=False):
     exchange55: dict[str, Any] | None
     """See ``observe55``."""
     optimizer_by_hand: dict[str, Any] | None
-    gate_facts: PreflightFacts | None
+    gate_facts: NotRequired[PreflightFacts | None]
     """As ``preflight_facts`` returns them."""
 
     # These are added for the planner.
-    under_way: bool
+    under_way: NotRequired[bool]
     """Whether an earlier run has begun here. Then the host is finished even after a failure or after the window."""
-    front_end: bool | None
-    internet_facing: bool
+    front_end: NotRequired[bool | None]
+    internet_facing: NotRequired[bool]
     """With ``front_end``: as set by the operator."""
-    unreachable: str
+    unreachable: NotRequired[str]
     """Why the host could not be read."""
-    remedy: str
-    setup_at_work: dict[str, str]
+    remedy: NotRequired[str]
+    setup_at_work: NotRequired[dict[str, str]]
     """``words`` and ``computer``, if an installer works there. Such a host reports little else."""
 
     # These are added for the preflight checks.
-    facts: PreflightFacts
+    facts: NotRequired[PreflightFacts | None]
     """The same as ``gate_facts``."""
-    tried: dict[str, Any]
-    """The result of ``setup_trial``."""
+    tried: NotRequired[SetupTrial]
 
 
-class DirectoryServer(TypedDict, total=False):
+class DirectoryServer(TypedDict):
     """A server as Active Directory shows it."""
 
-    name: str
-    serial_number: str
+    name: NotRequired[str]
+    serial_number: NotRequired[str]
     product: str | None
     service_pack: int | None
     build: int | str | None
@@ -422,15 +539,35 @@ class DirectoryServer(TypedDict, total=False):
     dag: str | None
     organization: str | None
     administrative_group: str | None
-    elsewhere: str
+    elsewhere: NotRequired[str]
     """Its full name, if that is outside of the forest's domains and no computer account confirms it."""
+    databases: NotRequired[list[dict[str, str]] | None]
+    """Only from ``directory_info``: each ``name`` and ``file``, or None if the directory does not list them."""
+    queues: NotRequired[list[str]]
+    """With ``databases``: the folders of its SMTP queues."""
 
 
-def is_exchange_facts(value: object) -> TypeGuard[Exchange]:
-    """Return whether a value from Ansible can be read as the result of ``exchange_info``."""
-    return isinstance(value, Mapping)
+def read_host_facts(value: object, where: str) -> HostFacts:
+    """Return the facts of a host from a playbook, completed. ``where`` names them in errors. Raises WrongForm.
+
+    An empty part stays "nothing", and is not completed. Without any facts, the host counts as not read.
+    """
+    if isinstance(value, Mapping):
+        value = {key: None if part == {} else part for key, part in value.items() if part or key != "exchange"}
+    return read_as(HostFacts, value, where)
 
 
-def is_host_facts(value: object) -> TypeGuard[HostFacts]:
-    """Return whether a value from Ansible can be read as the facts of a host."""
-    return isinstance(value, Mapping)
+def read_hosts(hosts: object, where: str) -> dict[str, HostFacts]:
+    """Return ``read_host_facts`` for each host."""
+    given = read_as(dict[str, object], hosts, where)
+    return {name: read_host_facts(facts, f"{where}.{name}") for name, facts in given.items()}
+
+
+def no_facts() -> HostFacts:
+    """Return the facts of a host that was not read."""
+    return read_as(HostFacts, {}, "")
+
+
+def no_exchange() -> Exchange:
+    """Return the facts of Exchange if nothing is known of it."""
+    return read_as(Exchange, {}, "")

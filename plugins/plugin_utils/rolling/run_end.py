@@ -11,7 +11,7 @@ from typing import Any, Literal, TypedDict
 from ..formats.checks import CheckResult
 from ..formats.host import HostFacts
 from .data_format import Plan
-from .progress import FOUND, GATES, Hosts, Progress, progress, unique
+from .progress import GATES, Hosts, Progress, progress, unique
 from .run_start import saving_host
 from .run_state import ALWAYS, ended_the_play
 from .server_summary import stopped_services
@@ -70,7 +70,7 @@ def due_at_end(
     everybody = unique(hosts.play, hosts.planned)
     problems = unique(*(_problems(hosts, host, hooks) for host in everybody))
     stopped = bool(seen["open"] or seen["dropped"] or problems or hosts.run.refusal or "refusal" in plan)
-    pending = pending_hooks({host: hosts.fact(host, FOUND) for host in hosts.play})
+    pending = pending_hooks({host: hosts.host_facts(host, "pending_hooks") for host in hosts.play})
     last = [place for place in _last_hooks(hosts, seen, pending["after_run"], complete=complete) if place in hooks]
     savers = {"after_wave": [wave[0] for wave in plan["waves"][-1:]]}
     clear = complete and not (stopped or "always" in last or rehearsal)
@@ -163,7 +163,7 @@ def _describe(waiting: Sequence[str], unhealthy: Sequence[str]) -> str:
 def _expected_version(hosts: Hosts) -> dict[str, Any]:
     plan, name = hosts.plan, hosts.name
     # Even without changes, an earlier run may have stopped because of a service that still does not run.
-    if not plan["changes"] and (hosts.own.problems or not stopped_services(hosts.fact(name, FOUND))):
+    if not plan["changes"] and (hosts.own.problems or not stopped_services(hosts.host_facts(name))):
         return {}
     expected = dict(plan["predicted"]["hosts"][name])
     for step in plan["turns"].get(name, {}).get("steps", ()):
@@ -173,7 +173,7 @@ def _expected_version(hosts: Hosts) -> dict[str, Any]:
 
 def _last_hooks(hosts: Hosts, seen: Progress, caught_up: Collection[str], *, complete: bool) -> list[str]:
     """Return the places that are due. ``caught_up``: the servers on which an earlier run has left ``after_run``."""
-    left = hosts.planned and any(hosts.fact(host, FOUND).get("pending_hooks") for host in hosts.play)
+    left = hosts.planned and any(hosts.host_facts(host, "pending_hooks")["pending_hooks"] for host in hosts.play)
     begun = hosts.those(unique(hosts.play, hosts.planned), lambda each: each.always_begun)
     due = {
         "after_wave": hosts.plan["waves"] and not seen["unfinished"],
@@ -190,7 +190,7 @@ def pending_hooks(hosts: Mapping[str, HostFacts]) -> dict[str, list[str]]:
 
 
 def _jobs(hosts: Hosts) -> list[str]:
-    found, steps = hosts.fact(hosts.name, FOUND), hosts.plan["turns"].get(hosts.name, {}).get("steps", ())
+    found, steps = hosts.host_facts(hosts.name), hosts.plan["turns"].get(hosts.name, {}).get("steps", ())
     # An installer that has ended while no run was watching is in no plan.
     jobs = found.get("installations") or {} if (found.get("at_work") or {}).get("over", True) else {}
     ended = (key for key, job in jobs.items() if job["phase"] not in ("none", "running"))

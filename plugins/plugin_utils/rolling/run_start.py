@@ -11,7 +11,7 @@ from typing import Any, TypedDict
 from ..formats.host import HostFacts
 from ..updates.server_state import server_state
 from .data_format import Plan, Step
-from .progress import FOUND, Hosts, is_out_of_pool, progress
+from .progress import Hosts, is_out_of_pool, progress
 
 _PREPARATIONS = ("prepare_directory", "stage_package", "note_databases")
 _SAVINGS = ("note_owners", "export_schema_maps", "save_tuning")
@@ -52,8 +52,8 @@ class Start(TypedDict):
 def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsal: bool) -> Start:
     """Return what is due. ``hooks``: the places that have any. ``closed``: the maintenance window has ended."""
     plan, name = hosts.plan, hosts.name
-    everybody = [hosts.fact(host, FOUND) for host in hosts.play]
-    found, order = hosts.fact(name, FOUND), [host for wave in plan["waves"] for host in wave]
+    everybody = [hosts.host_facts(host, "maintenance", "rotation", "under_way") for host in hosts.play]
+    found, order = hosts.host_facts(name), [host for wave in plan["waves"] for host in wave]
     under_way = plan["begun"] or any(
         server_state(each).maintained or is_out_of_pool(each.get("rotation")) for each in everybody
     )

@@ -59,8 +59,8 @@ class ObservedServers:
 
     def missing(self, host: str) -> str:
         """Return why a host cannot be in the estate, or "" if it can."""
-        found = self.hosts[host] or {}
-        if not found or found.get("unreachable"):
+        found = self.hosts[host]
+        if "exchange" not in found or found.get("unreachable"):
             return not_read(found)[0]
         if not found["exchange"]["installed"]:
             return "it has no Exchange."

@@ -1,0 +1,65 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cluster of Exchange 2003 or earlier, as ``cluster_info`` returns it. ``up_to_2003/cluster/model.py`` makes it."""
+
+from __future__ import annotations
+
+from typing import NotRequired, TypedDict
+
+
+class NodeFacts(TypedDict):
+    """A node."""
+
+    id: NotRequired[int]
+    state: str
+    """up, down, paused, joining or unknown."""
+
+
+class Hold(TypedDict):
+    """The System Attendant resource of a virtual server. During an update, its owners keep it on updated nodes."""
+
+    resource: str
+    possible_owners: list[str]
+
+
+class GroupFacts(TypedDict):
+    """A cluster group."""
+
+    owner: str
+    state: str
+    preferred_owners: list[str]
+    possible_owners: list[str]
+    """The nodes that may own all of its resources."""
+    virtual_server: NotRequired[bool]
+    quorum: NotRequired[bool]
+    """Whether it has the quorum resource."""
+    network_name: str | None
+    hold: Hold | None
+    failback: NotRequired[bool]
+    """Whether it moves back to a preferred owner by itself when that node joins the cluster again."""
+
+
+class ResourceFacts(TypedDict):
+    """A resource."""
+
+    group: str
+    owner: NotRequired[str]
+    state: str
+    type: NotRequired[str]
+    possible_owners: list[str]
+    depends_on: list[str]
+
+
+class ClusterFacts(TypedDict):
+    """A cluster as one of its nodes sees it. It is empty if the Cluster service does not run there."""
+
+    service: NotRequired[str]
+    """The state of the Cluster service on that node."""
+    name: str | None
+    quorum_resource: str | None
+    language_known: NotRequired[bool]
+    """Whether all words for states are known in the language of cluster.exe."""
+    nodes: dict[str, NodeFacts]
+    groups: dict[str, GroupFacts]
+    resources: dict[str, ResourceFacts]

@@ -1,0 +1,66 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Facts from a playbook are completed, and a wrong form is refused where it enters."""
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.filter.run import FilterModule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_facts, read_host_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import WrongForm
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
+
+WRONG = {"exchange": {"hotfixes": "KB1"}}
+
+
+def test_missing_parts_are_completed():
+    facts = read_host_facts({"exchange": {"product": "2019"}}, "facts")
+    assert (facts["installations"], facts["cluster"], facts["interfering"]["held"]) == ({}, None, {})
+    assert (facts["exchange"]["product"], facts["exchange"]["hotfixes"]) == ("2019", [])
+
+
+@pytest.mark.parametrize("given", [None, "", {}, {"exchange": None}, {"exchange": {}}])
+def test_a_host_without_facts_counts_as_not_read(given):
+    assert read_host_facts(given, "facts") == no_facts()
+    assert {"exchange", "maintenance", "at_work"}.isdisjoint(no_facts())
+
+
+def test_an_empty_part_does_not_become_unfinished_work():
+    facts = read_host_facts({"note": {}, "dag_note": {}, "unwell": {}, "cluster": {}, "maintenance": {}}, "facts")
+    assert not server_state(facts).unit_begun
+    assert (facts["unwell"], facts["cluster"], facts["maintenance"]) == (None, None, None)
+
+
+@pytest.mark.parametrize("articles", ["KB1", ["KB1", {"kb": "KB2"}], {"KB1": "a title"}])
+def test_the_answer_of_a_custom_task_stays_as_it_is(articles):
+    rows = {"key": {"answer": {"needed": ["yes"], "articles": articles}}}
+    assert read_host_facts({"update_tasks": rows}, "facts")["update_tasks"] == rows
+
+
+def test_an_empty_directory_is_none():
+    assert with_complete_facts({"directory": {}}) == {"hosts": {}, "dags": {}, "directory": None}
+
+
+@pytest.mark.parametrize(
+    ("name", "arguments"),
+    [
+        ("summary", [WRONG]),
+        ("role_steps", [[], [], WRONG]),
+        ("pending_hooks", [{"ex1": WRONG}]),
+        ("shell_host", [{"ex1": WRONG}, "ex1"]),
+        ("domain_host", [{"ex1": WRONG}, "ex1"]),
+        ("remote_shell", [[WRONG["exchange"]]]),
+        ("survey", [["ex1"], {"ex1": {"exchange_roll_found": WRONG}}]),
+        ("mend_first", [{"hosts": {"ex1": WRONG}}]),
+        ("standing_in", [["ex1"], {"hosts": {"ex1": WRONG}}]),
+    ],
+)
+def test_a_filter_names_the_part_with_a_wrong_form(name, arguments):
+    with pytest.raises(Exception, match=r"\.hotfixes is a single value\. Expected is a list\."):
+        FilterModule().filters()[name](*arguments)
+
+
+def test_a_wrong_dag_is_named():
+    with pytest.raises(WrongForm, match=r"^estate\.dags\.DAG1\.members is a list\. Expected is a mapping\.$"):
+        with_complete_facts({"dags": {"DAG1": {"members": ["EX1"]}}})
