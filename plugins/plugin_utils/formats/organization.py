@@ -79,7 +79,8 @@ class OrganizationServer(Aspects):
     cumulative_update: str | None
     version: str | None
     """The build of its cumulative update. A security update does not change it."""
-    newest_update: str | None
+    newest_update: dict[str, str] | None
+    """The last security update for its cumulative update."""
     edition: str | None
     roles: list[str]
     site: str | None
