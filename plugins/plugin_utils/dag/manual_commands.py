@@ -6,14 +6,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 
-from ..formats.state_files import SavedMaintenance, SavedMember
+from ..formats.state_files import SavedMaintenance, SavedMember, ServiceEntry
 from .names import quote
 
 _REQUESTER, _ACTIVE = "Maintenance", "Active"
 _TRANSPORT, _WIDE, _CALLS, _COPIES = "HubTransport", "ServerWideOffline", "UMCallRouter", "HighAvailability"
-_USUAL_POLICY = "Unrestricted"
+USUAL_POLICY = "Unrestricted"
 _START_WORDS = {"auto": "auto", "manual": "demand"}
 
 
@@ -23,7 +22,7 @@ def end_maintenance_commands(
     *,
     requests: Iterable[tuple[str, str]] = (),
     member: bool = False,
-    services: Mapping[str, Mapping[str, Any]] | None = None,
+    services: Mapping[str, ServiceEntry] | None = None,
 ) -> list[str]:
     """Return the commands in the order of Microsoft's procedure. All texts are quoted, as they come from the server.
 
@@ -35,7 +34,7 @@ def end_maintenance_commands(
     first = service_commands(services or {})
     if saved.get("apart") and not saved.get("offline"):
         return [*first, "Start-Service ClusSvc", f"Resume-ClusterNode {name}"]
-    node = saved.get("member") or ({"policy": _USUAL_POLICY} if member else {})
+    node = saved.get("member") or ({"policy": USUAL_POLICY} if member else None)
     before = saved.get("components") or {}
     states = {
         (component, _REQUESTER): (before[component] or {}).get(_REQUESTER) or _ACTIVE
@@ -52,20 +51,21 @@ def end_maintenance_commands(
     return [*first, *member_commands(server, node), *last]
 
 
-def member_commands(server: str, saved: SavedMember) -> list[str]:
+def member_commands(server: str, saved: SavedMember | None) -> list[str]:
     """Return the commands that let a DAG member host active databases again. ``saved``: ``paused`` and ``policy``."""
     if not saved:
         return []
-    name, policy = quote(server), quote(str(saved.get("policy") or _USUAL_POLICY))
+    name, policy = quote(server), quote(saved["policy"])
     resume = [] if saved.get("paused") else [f"Resume-ClusterNode {name}"]
     return [*resume, f"Set-MailboxServer {name} -DatabaseCopyAutoActivationPolicy {policy}"]
 
 
-def service_commands(services: Mapping[str, Mapping[str, Any]]) -> list[str]:
+def service_commands(services: Mapping[str, ServiceEntry]) -> list[str]:
     """Return the commands that enable services, and start those that were running."""
     enabled = {quote(name): was for name, was in services.items() if was.get("start_type") in _START_WORDS}
     words = {
-        name: "delayed-auto" if was.get("delayed") else _START_WORDS[was["start_type"]] for name, was in enabled.items()
+        name: "delayed-auto" if was.get("delayed") else _START_WORDS[str(was["start_type"])]
+        for name, was in enabled.items()
     }
     return [
         *(f"sc.exe config {name} start= {word}" for name, word in words.items()),

@@ -26,7 +26,6 @@ from ..exchange.state_files import backups_due, lock_file, pending_hooks, restar
 from ..exchange.state_files.json_files import question
 from ..exchange.state_files.server_record import GROUP, MAINTENANCE, MISSING, OTHER_SERVICES, TRACKS_HOOKS, questions
 from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpdate
-from ..formats.state_files import is_saved_databases
 from ..formats.update import Update
 from ..gates.concurrent_work import LEFT_OVER
 from ..hosts.console import machine
@@ -95,8 +94,7 @@ def read_host(session: Session, wanted: Wanted, reach: Reach[Any]) -> tuple[Host
     modern = security.parts(exchange["build"])
     saved = obsolete_state.judge(session) if modern else obsolete_state.Judged({})
     facts["maintenance"] = saved.maintenance
-    places = saved.entries.get(GROUP)
-    facts["dag_note"] = places if exchange["member"] and is_saved_databases(places) else None
+    facts["dag_note"] = saved.entries.get(GROUP) if exchange["member"] else None
     facts[task_updates.KEY] = _without_package(session, wanted, facts["installations"])
     facts |= _membership(session, exchange["computer_name"]) if exchange["member"] else _UNKNOWN_MEMBERSHIP
     facts |= _cluster(session, wanted, reach, exchange)

@@ -1,19 +1,25 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The content of the state files on a server. A file of an earlier release may lack any key."""
+"""The content of the state files on a server.
+
+A key is required if the code that reads the file refuses it without that key. Any other may be missing in a file of an
+earlier release. None is completed, because runs write back what they have read.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import TypedDict, TypeGuard
+from typing import NotRequired, Required, TypedDict
+
+from .articles import Article, Offer
 
 
 class SavedMember(TypedDict, total=False):
     """A member of a DAG before its maintenance."""
 
     group: str
-    policy: str
+    policy: Required[str]
     paused: bool
     active: list[str]
     not_ready: list[str]
@@ -43,56 +49,176 @@ class SavedMaintenance(TypedDict, total=False):
     """Release 1.0.0 has neither this nor a file with the pending hooks."""
 
 
-class SavedService(TypedDict, total=False):
+class SavedService(TypedDict):
     """A service before a run has stopped it."""
 
     start_type: str | None
+    delayed: NotRequired[bool]
+    """True if an automatic service starts only after the others."""
     state: str
+    order: NotRequired[int]
+    """Of an interfering service: the lowest is stopped first."""
+    since: NotRequired[float]
+    given_back: NotRequired[bool]
+    """True if it did not start when its server returned to service."""
+
+
+class ServiceEntry(TypedDict, total=False):
+    """A ``SavedService`` that is not checked yet. A damaged one matters only to the code that restores services."""
+
+    start_type: str | None
     delayed: bool
-    order: int
+    state: str
     since: float
     given_back: bool
-    """True if it did not start when its server returned to service."""
+
+
+class SavedHealth(TypedDict, total=False):
+    """The health of a server before an update, as ``server_check`` compares it."""
+
+    at: float | None
+    found: dict[str, dict[str, str] | None]
+    """Aspect -> thing -> its problem, or "" if it is healthy. None if the aspect is unknown."""
+    last: dict[str, dict[str, str] | None]
+    """The same right after the update."""
+    idle: SavedHealth
+    """That of an earlier update, or an empty one. It counts until an installer starts."""
+
+
+class SavedRecovery(TypedDict, total=False):
+    """What did not recover when a server returned to service."""
+
+    services: list[str]
+    databases: list[str]
+    before: SavedHealth | None
+    member: SavedMember | None
+    """The member before its maintenance, while its copies are unhealthy."""
+
+
+class SavedRotation(TypedDict):
+    """Network Load Balancing before a run took the host out of the rotation."""
+
+    interfaces: dict[str, int | None]
+    """Registry key -> its ClusterModeOnStart."""
+
+
+class SavedProgress(TypedDict, total=False):
+    """The progress of an update that is a task file."""
+
+    state: str
+    at: float
+    articles: list[Article]
+    left_out: list[Offer]
+    """Missing if there are too many."""
+    restart_after: str | None
+    """The boot time after which the server needs a restart."""
 
 
 class SavedDatabases(TypedDict, total=False):
     """A DAG as the first run found it."""
 
-    dag: str
+    dag: Required[str]
     databases: dict[str, str]
     """Database -> the member on which it was active."""
     moves_home_every: float | None
     since: float
 
 
-class SavedOwners(TypedDict, total=False):
+class ServerRecord(TypedDict, total=False):
+    """The entries of ``server.json``. Each exists only while there is something to restore or to continue."""
+
+    maintenance: SavedMaintenance
+    services: Mapping[str, ServiceEntry | None]
+    """Those of Exchange before an update."""
+    other_services: Mapping[str, ServiceEntry | None]
+    """Those that were stopped because they interfere with it."""
+    missing: SavedRecovery
+    group: SavedDatabases
+    rotation: SavedRotation
+    tasks: Mapping[str, SavedProgress | None]
+    """By the key of the update."""
+
+
+class RecordChanges(TypedDict, total=False):
+    """The entries to write into ``server.json``. None removes one."""
+
+    maintenance: SavedMaintenance | None
+    services: Mapping[str, SavedService] | Mapping[str, ServiceEntry] | None
+    other_services: Mapping[str, SavedService] | None
+    missing: SavedRecovery | None
+    group: SavedDatabases | None
+    rotation: SavedRotation | None
+    tasks: Mapping[str, SavedProgress | None] | None
+
+
+class SavedOwners(TypedDict):
     """A cluster of Exchange 2003 or earlier as the first run found it."""
 
     owners: dict[str, str]
     """Group -> node."""
     possible_owners: dict[str, list[str]]
     """Virtual server -> nodes."""
-    offline: dict[str, list[str]]
+    offline: NotRequired[dict[str, list[str]]]
     """Virtual server -> resources. Missing if there are none."""
 
 
-class SavedBackupDue(TypedDict, total=False):
-    """The service pack after which a backup is due. ``backups_due`` checks the keys when it reads the file."""
+class SavedBackupDue(TypedDict):
+    """The service pack after which a backup is due."""
 
     update: str
     begun_at: float
     installed_at: float | None
     """None before the installation has ended."""
     databases: list[str]
-    earlier: SavedBackupDue | None
+    earlier: NotRequired[SavedBackupDue | None]
     """An earlier service pack whose backup is still due."""
 
 
-def is_saved_owners(value: object) -> TypeGuard[SavedOwners]:
-    """Return whether there is such a file. ``owners.py`` checks its fields when it reads it."""
-    return isinstance(value, Mapping)
+class SavedRestartMarks(TypedDict):
+    """The reasons for a pending restart that a restart has not removed."""
+
+    reasons: list[str]
+    boot_time: str
+    updates: list[str]
+    """The Windows updates that the server had then."""
 
 
-def is_saved_databases(value: object) -> TypeGuard[SavedDatabases]:
-    """Return whether there is such an entry. ``server_record`` checks its fields when it reads the file."""
-    return isinstance(value, dict)
+class SavedConfiguration(TypedDict):
+    """The last backup of Exchange's configuration files."""
+
+    update: str
+    build: str
+    """That of Exchange before the update."""
+    told: bool
+    """Whether lost settings were reported."""
+
+
+class SavedConnector(TypedDict):
+    """The Active Directory Connector before its setup."""
+
+    update: str
+    version: str | None
+    ran: bool
+    """Whether its service was running."""
+
+
+class SavedOptimizer(TypedDict):
+    """The progress of the Performance Optimizer of Exchange 5.5."""
+
+    update: NotRequired[str | None]
+    optimizer: str | None
+    """due, begun or None."""
+    tuning_saved: bool
+    tuning: NotRequired[object]
+    """The registry values. ``tuning.is_values`` checks them, and damaged ones count as not saved."""
+    stopped: dict[str, SavedService]
+    level: NotRequired[list[int | str | None]]
+    """Service pack and build of Exchange when the optimizer became due."""
+
+
+class SavedOptimizerLog(TypedDict):
+    """The Performance Optimizer's log on a cluster node, right after a service pack."""
+
+    update: str
+    log: int
+    """Its size."""

@@ -8,11 +8,11 @@ The entry stays until the whole run is complete, so that a rerun leaves out the 
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
-from ...formats.articles import Article
+from ...formats.articles import Article, Offer
 from ...formats.host import Installation
+from ...formats.state_files import SavedProgress
 from ...formats.update import Update
 from ...hosts.errors import ConnectionLost, Unreachable, Unreadable, WaitTimeout
 from ...hosts.jobs import has_boot_time_changed
@@ -42,7 +42,7 @@ def observe(session: Session, update: Update) -> Installation:
     can tell what unfinished tasks have left.
     """
     entries, windows = obsolete_state.judge(session).entries, update["id"] == WINDOWS_UPDATES
-    saved, maintained = (entries.get(TASKS) or {}).get(update["id"]) or {}, MAINTENANCE in entries
+    saved, maintained = entries.get(TASKS, {}).get(update["id"]) or {}, MAINTENANCE in entries
     age = abs(session.host_time() - (saved.get("at") or 0)) if saved else LASTS
     state = saved["state"] if age < LASTS and saved.get("state") in (PREPARED, BEGUN, FINISHED) else "none"
     counts = saved if state != "none" else {}
@@ -95,16 +95,22 @@ def save(
     key: str,
     state: str,
     articles: Sequence[Article],
-    left_out: Sequence[Mapping[str, Any]] = (),
+    left_out: Sequence[Offer] = (),
     restart_after: str | None = None,
 ) -> None:
     """Save the progress of an update. ``restart_after``: the current boot time, if the server needs a restart."""
-    saved = {"state": state, "at": session.host_time(), "articles": articles[:_MOST], "restart_after": restart_after}
-    saved |= {"left_out": list(left_out)} if len(articles) + len(left_out) <= _MOST else {}
-    write_entries(session, {TASKS: {**(read_record(session).get(TASKS) or {}), key: saved}})
+    saved: SavedProgress = {
+        "state": state,
+        "at": session.host_time(),
+        "articles": list(articles[:_MOST]),
+        "restart_after": restart_after,
+    }
+    if len(articles) + len(left_out) <= _MOST:
+        saved["left_out"] = list(left_out)
+    write_entries(session, {TASKS: {**read_record(session).get(TASKS, {}), key: saved}})
 
 
 def clear(session: Session, key: str) -> None:
     """Remove the progress of an update."""
-    others = {name: each for name, each in (read_record(session).get(TASKS) or {}).items() if name != key}
+    others = {name: each for name, each in read_record(session).get(TASKS, {}).items() if name != key}
     write_entries(session, {TASKS: others or None})

@@ -12,8 +12,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
+from ...formats.state_files import SavedConfiguration
 from ...hosts.console.commands import check_name, quote
 from ...hosts.console.files import content
 from ...hosts.errors import CommandFailed, ConnectionLost, HostError, Unreachable, Unreadable
@@ -31,6 +31,12 @@ _MOST = 8
 _BUILD = re.compile(r"\d+(?:\.\d+)+")
 
 
+class Backup(SavedConfiguration):
+    """The state file of the last copy, and where that is."""
+
+    place: str
+
+
 def back_up_files(session: Session, update: str, build: str) -> None:
     """Copy the files, unless that was done for the same update. Raises CommandFailed if they cannot be copied."""
     answers = session.ask([question(session, STATE_FILE)], values=[SETUP_KEY])
@@ -39,7 +45,7 @@ def back_up_files(session: Session, update: str, build: str) -> None:
         if not state_file["told"]:
             return
         if state_file["place"] == session.place:
-            _write(session, state_file, told=False)
+            _write(session, state_file["update"], state_file["build"], told=False)
             return
     root, folder = folder_of(answers.registry.key(SETUP_KEY)), session.own(rf"{FOLDER}\{build}")
     if not root or _copy(session, check_name(root, "folder"), folder).exit_code:
@@ -48,7 +54,7 @@ def back_up_files(session: Session, update: str, build: str) -> None:
             remedy="Check the free space on the drive, or manually copy Exchange's Bin folder and all other files you "
             "have customized there. Then rerun.",
         )
-    _write(session, {"update": update, "build": build}, told=False)
+    _write(session, update, build, told=False)
 
 
 def _copy(session: Session, root: str, folder: str) -> Output:
@@ -56,12 +62,11 @@ def _copy(session: Session, root: str, folder: str) -> Output:
     return session.run(session.closed_first() + _copying(root, folder), changes=True, timeout=1800)
 
 
-def parse(session: Session, text: str | None) -> dict[str, Any] | None:
+def parse(session: Session, text: str | None) -> Backup | None:
     """Return the state file of the last copy from its text, or None if it is not valid, so that a new copy is made.
 
-    ``update``; ``build`` of Exchange before it; ``told``: whether lost settings were reported; ``place``: folder that
-    contains the copy. An earlier release wrote whole paths (``folder``, ``root``), of which only the build is used: no
-    path from a state file becomes part of a command line.
+    An earlier release wrote whole paths (``folder``, ``root``), of which only the build is used: no path from a state
+    file becomes part of a command line.
     """
     try:
         found = parse_json(session, STATE_FILE, text)
@@ -76,8 +81,8 @@ def parse(session: Session, text: str | None) -> dict[str, Any] | None:
     return {"update": str(found["update"]), "build": build, "told": bool(found["told"]), "place": place}
 
 
-def _write(session: Session, state_file: Mapping[str, Any], *, told: bool) -> None:
-    write_json(session, STATE_FILE, {"update": state_file["update"], "build": state_file["build"], "told": told})
+def _write(session: Session, update: str, build: str, *, told: bool) -> None:
+    write_json(session, STATE_FILE, SavedConfiguration(update=update, build=build, told=told))
 
 
 def find_settings_lost_in_setup(session: Session) -> list[str]:
@@ -96,7 +101,7 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
             f"{session.host}: {_words(f'{root}{chr(92)}{name}', settings)} {folder}\\{name}."
             for name, settings in _changes(session, folder, root).items()
         ]
-        _write(session, state_file, told=True)
+        _write(session, state_file["update"], state_file["build"], told=True)
     except (Unreachable, ConnectionLost):
         raise
     except HostError as error:

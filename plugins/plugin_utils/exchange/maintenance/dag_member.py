@@ -353,7 +353,7 @@ class Membership:
     def allow(self, saved: SavedMember) -> None:
         """Restore the previous activation policy, unless it was changed in the meantime."""
         if saved["policy"] != BLOCKED and self.policy == BLOCKED:
-            self._set_policy(str(saved["policy"]))
+            self._set_policy(saved["policy"])
 
     def wait_until_healthy(self, saved: SavedMember, seconds: float) -> None:
         """Wait until the copies have caught up and replication works. Raises CommandFailed with what is unhealthy.

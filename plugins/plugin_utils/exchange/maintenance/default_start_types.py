@@ -73,7 +73,7 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
         )
     # Written to the server, so that the next run can continue if this one is interrupted.
     running_too = {name: "running" for name in table["running"]}
-    state_file = {
+    state_file: service_snapshot.SavedServices = {
         name: {"start_type": was, "state": running_too.get(name, _STATES[was])} for name, was in found.items()
     }
     write_entries(session, {SERVICES: {**state_file, **(kept.state_file or {})}})

@@ -8,19 +8,19 @@ The server already has its update, so the next run would find nothing to do if i
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Final
 
 from ...formats.host import Unrecovered
-from ...formats.state_files import SavedMember
+from ...formats.state_files import RecordChanges, SavedHealth, SavedMaintenance, SavedMember, SavedRecovery
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import MAIL
 from ..state_files.server_record import MAINTENANCE, MISSING, SERVICES, read_record, write_entries
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
 
-IDLE = "idle"
+IDLE: Final = "idle"
 
 
 @dataclass(frozen=True)
@@ -31,7 +31,7 @@ class IncompleteRecovery:
     """Services that ran before and do not run now."""
     databases: tuple[str, ...] = ()
     """Databases that were mounted before and are not mounted now."""
-    before: Mapping[str, Any] | None = None
+    before: SavedHealth | None = None
     """Health before the update, of everything that is worse since, as ``server_check`` compares it.
 
     Until an installer starts, this contains ``idle``: the same from an earlier update, or nothing. It counts if no
@@ -56,20 +56,20 @@ class IncompleteRecovery:
         return bool(self.databases or MAIL.intersection(self.services))
 
     @property
-    def before_installer(self) -> Mapping[str, Any] | None:
+    def before_installer(self) -> SavedHealth | None:
         """Health before the last update whose installer has started."""
         return (self.before or {}).get(IDLE, self.before) or None
 
     @classmethod
-    def read(cls, state_file: Mapping[str, Any] | None) -> IncompleteRecovery:
+    def read(cls, state_file: SavedRecovery | None) -> IncompleteRecovery:
         """Return the contents of a state file, which are empty if there is none."""
-        found = state_file or {}
-        services, databases = (tuple(map(str, found.get(key) or ())) for key in ("services", "databases"))
-        return cls(services, databases, found.get("before") or None, found.get("member") or None)
+        saved = state_file or {}
+        services, databases = tuple(saved.get("services") or ()), tuple(saved.get("databases") or ())
+        return cls(services, databases, saved.get("before") or None, saved.get("member"))
 
-    def plain(self) -> Unrecovered | None:
+    def plain(self) -> SavedRecovery | None:
         """Return the contents as plain data, or None if nothing is missing."""
-        lists: Unrecovered = {"services": list(self.services), "databases": list(self.databases)}
+        lists: SavedRecovery = {"services": list(self.services), "databases": list(self.databases)}
         return {**lists, "before": self.before, "member": self.member} if self else None
 
     def with_services(self, session: Session, names: Sequence[str]) -> IncompleteRecovery:
@@ -84,21 +84,25 @@ class IncompleteRecovery:
         return replace(self, services=(*self.services, *down))
 
     def save(
-        self, kept: ServiceSnapshot, wrong: DeferredErrors, retried: Container[str] | None, left: Any = None
+        self,
+        kept: ServiceSnapshot,
+        wrong: DeferredErrors,
+        retried: Container[str] | None,
+        left: SavedMaintenance | None = None,
     ) -> None:
         """Write what is missing at the end of a maintenance, in place of how the server was before.
 
         ``retried``: services that a later run starts again, or None to keep the whole snapshot. ``left``: what remains
         of the state file of the maintenance.
         """
-        changes = {MISSING: self.plain(), MAINTENANCE: left}
+        changes: RecordChanges = {MISSING: self.plain(), MAINTENANCE: left}
         if retried is not None:
             wrong.attempt(lambda: changes.update({SERVICES: kept.only(retried)}))
         if not kept.session.read_only:
             wrong.attempt(lambda: write_entries(kept.session, changes))
 
 
-def save_health_baseline(session: Session, before: Mapping[str, Any] | None) -> None:
+def save_health_baseline(session: Session, before: SavedHealth | None) -> None:
     """Save the previous health of everything that is worse now, or None if nothing is worse any more."""
     if session.read_only:
         return
@@ -109,8 +113,20 @@ def save_health_baseline(session: Session, before: Mapping[str, Any] | None) -> 
 def reset_health_baseline(session: Session) -> None:
     """Forget the health before earlier updates, because an installer starts."""
     now = IncompleteRecovery.read(read_record(session).get(MISSING))
-    if IDLE in (now.before or {}):
-        save_health_baseline(session, {key: each for key, each in (now.before or {}).items() if key != IDLE})
+    if now.before and IDLE in now.before:
+        before = now.before.copy()
+        del before[IDLE]
+        save_health_baseline(session, before)
+
+
+def read_current(session: Session) -> IncompleteRecovery:
+    """Return the contents of a server's state file, with the health that counts now."""
+    entries = read_record(session)
+    missing = IncompleteRecovery.read(entries.get(MISSING))
+    if missing.before and IDLE in missing.before and MAINTENANCE not in entries:
+        # The turn has ended without starting an installer.
+        return replace(missing, before=missing.before_installer)
+    return missing
 
 
 def observe(session: Session, *, member: bool = False) -> Unrecovered | None:
@@ -119,10 +135,13 @@ def observe(session: Session, *, member: bool = False) -> Unrecovered | None:
     ``no_mail``: whether users have no mail because of that. The databases of a ``member`` of an availability group are
     active on other members.
     """
-    entries = read_record(session)
-    found = IncompleteRecovery.read(entries.get(MISSING))
-    if IDLE in (found.before or {}) and MAINTENANCE not in entries:
-        # The turn has ended without starting an installer.
-        found = replace(found, before=found.before_installer)
-    plain = found.plain()
-    return plain and {**plain, "no_mail": found.stops_mail and not member}
+    found = read_current(session)
+    if not found:
+        return None
+    return {
+        "services": list(found.services),
+        "databases": list(found.databases),
+        "before": found.before,
+        "member": found.member,
+        "no_mail": found.stops_mail and not member,
+    }

@@ -19,7 +19,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, TypeGuard
 
 from ...formats.host import Interfering
 from ...formats.state_files import SavedService
@@ -28,8 +28,7 @@ from ...hosts.models import Service
 from ...hosts.session import Session
 from ..state_files.server_record import OTHER_SERVICES, entry_path, invalid_entry, read_entry, write_entries
 from .restore_services import NOT_DONE, put_back_each
-from .start_types import SERVICES, delayed_services, saved_start_type
-from .start_types import entry_to_save as type_to_save
+from .start_types import SERVICES, delayed_services, entry_to_save, saved_start_type
 
 ACTIVE = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
 """States of a service whose program is loaded."""
@@ -52,21 +51,23 @@ Find = Callable[[Table], Mapping[str, Mapping[str, Any]]]
 
 
 def read_state_file(session: Session) -> SavedServices | None:
-    """Return the state file: service -> ``start_type``, ``state``, ``order`` (0 is stopped first); None if there is
-    none."""
-    found = read_entry(session, OTHER_SERVICES)
-    if found is None:
+    """Return the services that a run has stopped, or None if there is no state file. Raises Unreadable."""
+    entries = read_entry(session, OTHER_SERVICES)
+    if entries is None:
         return None
-    good = all(
+    if not _is_complete(entries):
+        raise invalid_entry(session, OTHER_SERVICES, "restore the services manually")
+    return entries
+
+
+def _is_complete(entries: Mapping[str, object]) -> TypeGuard[SavedServices]:
+    return all(
         isinstance(entry, dict)
         and entry.get("start_type") in START_TYPES
         and entry.get("state") in ACTIVE | {"stopped"}
         and isinstance(entry.get("order"), int)
-        for entry in found.values()
+        for entry in entries.values()
     )
-    if not good:
-        raise invalid_entry(session, OTHER_SERVICES, "restore the services manually")
-    return found
 
 
 def observe(
@@ -110,9 +111,10 @@ def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout
         ]
         saved = _extend_saved(state_file or {}, running, delayed_services(session, new))
         if saved != state_file:
-            # See ``obsolete_state``.
-            since: SavedService = {} if session.is_legacy else {"since": session.host_time()}
-            saved = {name: {**entry, **since} for name, entry in saved.items()}
+            if not session.is_legacy:
+                # See ``obsolete_state``.
+                since = session.host_time()
+                saved = {name: {**entry, "since": since} for name, entry in saved.items()}
             write_entries(session, {OTHER_SERVICES: saved})
         refused = _stop_each(session, running, timeout)
         if refused:
@@ -217,7 +219,7 @@ def _restore_one(session: Session, found: Service, saved: SavedService, timeout:
     # A disabled service cannot be started, but one that was disabled after its start may be running.
     first = "manual" if starts and start_type == "disabled" else start_type
     if found.start_type != first:
-        session.set_start_type(name, saved_start_type({**saved, "start_type": first}))
+        session.set_start_type(name, saved_start_type(saved) if first == start_type else "manual")
     if starts:
         session.progress(f"starting {name} again")
         session.start_service(name, timeout)
@@ -302,11 +304,7 @@ def _extend_saved(
     for number, (name, entry) in enumerate(running.items()):
         if name not in saved:
             start_type = entry["start_type"] or "auto"
-            saved[name] = {
-                **type_to_save(start_type, late=name in late),
-                "state": "running",
-                "order": first + number,
-            }
+            saved[name] = {**entry_to_save(start_type, "running", late=name in late), "order": first + number}
     return saved
 
 

@@ -20,7 +20,7 @@ from ...dag.names import quote
 from ...formats.state_files import SavedMaintenance
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import Refused
-from ..state_files.server_record import MAINTENANCE, SERVICES, TRACKS_HOOKS, read_maintenance, write_entries
+from ..state_files.server_record import MAINTENANCE, SERVICES, TRACKS_HOOKS, read_entry, write_entries
 from . import maintenance_end, service_snapshot, standalone_databases
 from .components import (
     CALLS,
@@ -70,7 +70,7 @@ class Maintenance(MaintenanceBase):
             self.member.at_once = at_once
         states = self.components.read()
         served = not maintenance_components(states)
-        state_file = read_maintenance(self.session)
+        state_file = read_entry(self.session, MAINTENANCE)
         if state_file and state_file.get("drained") and states[WIDE].get(REQUESTER) == INACTIVE:
             changed = self.components.ask(states, TRANSPORT, REQUESTER, DRAINING)
             changed = (bool(state_file.get("member")) and self._step_back(states)) or changed

@@ -9,12 +9,12 @@ from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import end_maintenance_commands
+from ...formats.state_files import SavedMaintenance
 from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
@@ -42,7 +42,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
         values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS],
         services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION, WMI],
     )
-    state_file: dict[str, Any] = {}
+    state_file: SavedMaintenance = {}
     with suppress(Unreadable):
         state_file = read_entry(session, MAINTENANCE) or {}
     saved = str(state_file.get("name") or "")

@@ -16,7 +16,7 @@ from ...dag.manual_commands import end_maintenance_commands
 from ...hosts.errors import HostError
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import EDGE
-from ..state_files.server_record import OTHER_SERVICES, maintenance_in
+from ..state_files.server_record import MAINTENANCE, OTHER_SERVICES
 from . import components, edge, obsolete_state
 from .maintenance_base import MaintenanceBase
 from .standalone_databases import mount_states
@@ -32,7 +32,7 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, 
     server.
     """
     judged = obsolete_state.judge(session)
-    state_file = maintenance_in(judged.entries)
+    state_file = judged.entries.get(MAINTENANCE)
     if state_file["role"] == EDGE if state_file and "role" in state_file else edge.is_edge(session):
         paused = edge.EdgeMaintenance(session, name, 0, 0).is_paused()
         lines = [f"sc continue {edge.SERVICE}"] if paused else []

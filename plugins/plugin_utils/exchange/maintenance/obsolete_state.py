@@ -10,15 +10,14 @@ out of maintenance mode by hand, and changed it on purpose since. The registry s
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import Any
 
 from ...cluster.failover import UP, FailoverCluster
 from ...dag.manual_commands import member_commands, service_commands
 from ...formats.host import MaintenanceFacts
-from ...formats.state_files import SavedMaintenance
+from ...formats.state_files import SavedMaintenance, ServerRecord, ServiceEntry
 from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable
 from ...hosts.session import Session
@@ -30,9 +29,9 @@ from ..state_files.server_record import (
     MISSING,
     OTHER_SERVICES,
     SERVICES,
-    Entries,
-    maintenance_in,
     read_record,
+    removal_of,
+    select_entries,
     write_entries,
 )
 from .components import SAVED_COMPONENTS, SETUP, TRANSPORT, WIDE
@@ -60,27 +59,27 @@ WITH_MAINTENANCE = (MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING)
 class Judged:
     """The state file of a server, divided into the entries that count and the obsolete ones."""
 
-    entries: Entries
-    obsolete: Entries = field(default_factory=dict)
+    entries: ServerRecord
+    obsolete: ServerRecord = field(default_factory=lambda: ServerRecord())
     ended: bool = False
     """True if the entry ``maintenance`` counts, although the server has left maintenance mode a short while ago."""
 
     @property
     def maintenance(self) -> MaintenanceFacts | None:
         """How far a run has put the server into maintenance mode, or None if it has not."""
-        state_file = maintenance_in(self.entries)
+        state_file = self.entries.get(MAINTENANCE)
         if state_file is None:
             return None
         offline = bool(state_file.get("offline")) and not self.ended
         leaving = not (offline or self.ended or state_file.get("apart"))
-        policy = (state_file.get("member") or {}).get("policy")
+        policy = member["policy"] if (member := state_file.get("member")) else None
         return {"offline": offline, "leaving": leaving, "policy": policy, "since": state_file.get("since")}
 
 
 def judge(session: Session) -> Judged:
     """Read the state file, and compare it with the server. Raises Unreadable if the file is not valid."""
-    entries = {} if session.is_legacy else read_record(session)
-    state_file = maintenance_in(entries)
+    entries: ServerRecord = {} if session.is_legacy else read_record(session)
+    state_file = entries.get(MAINTENANCE)
     quiet = None if state_file is None else _seconds_since_end(session, state_file)
     if state_file is not None and quiet is None:
         return Judged(entries)
@@ -90,13 +89,13 @@ def judge(session: Session) -> Judged:
     elif state_file is None and OTHER_SERVICES in entries and not _still_stopped(session, entries[OTHER_SERVICES]):
         gone.add(OTHER_SERVICES)
     return Judged(
-        {name: entry for name, entry in entries.items() if name not in gone},
-        {name: entry for name, entry in entries.items() if name in gone},
+        select_entries(session, entries, entries.keys() - gone),
+        select_entries(session, entries, gone),
         ended=quiet is not None and MAINTENANCE not in gone,
     )
 
 
-def _ages(entries: Entries) -> dict[str, float | None]:
+def _ages(entries: ServerRecord) -> dict[str, float | None]:
     """Return when the entries were written that expire after ``FORGOTTEN``, or None if that is unknown.
 
     The health before an update expires only if no run has compared it with the health afterwards.
@@ -104,8 +103,9 @@ def _ages(entries: Entries) -> dict[str, float | None]:
     stopped = [(was or {}).get("since") or 0 for was in entries.get(OTHER_SERVICES, {}).values()]
     missing = IncompleteRecovery.read(entries.get(MISSING))
     before = missing.before or {}
+    group = entries.get(GROUP)
     ages = {
-        GROUP: entries.get(GROUP, {}).get("since") or entries.get(MAINTENANCE, {}).get("since"),
+        GROUP: (group.get("since") if group else None) or entries.get(MAINTENANCE, {}).get("since"),
         OTHER_SERVICES: max(stopped, default=None),
         MISSING: None if missing.lacks or before.get("last") or before.get(IDLE) else before.get("at"),
     }
@@ -171,22 +171,23 @@ def _has_joined(session: Session, name: str) -> bool:
     return any(node.upper() == name.upper() and state == UP for node, state in FailoverCluster(session).nodes().items())
 
 
-def _still_stopped(session: Session, saved: Mapping[str, Any]) -> bool:
+def _still_stopped(session: Session, saved: Iterable[str]) -> bool:
     """Return whether one of the services that a run has stopped is still disabled, or has not been started."""
     return any(
         each.start_type == "disabled" or each.state != "running" for each in session.services(sorted(saved)).values()
     )
 
 
-def describe(session: Session, obsolete: Entries) -> list[str]:
+def describe(session: Session, obsolete: ServerRecord) -> list[str]:
     """Return sentences on the obsolete entries, with the commands for what is not restored from them."""
     told, state_file = [], obsolete.get(MAINTENANCE) or {}
-    saved = {name: was or {} for key in (SERVICES, OTHER_SERVICES) for name, was in obsolete.get(key, {}).items()}
+    both = {**obsolete.get(SERVICES, {}), **obsolete.get(OTHER_SERVICES, {})}
+    saved: dict[str, ServiceEntry] = {name: was or {} for name, was in both.items()}
     now = session.all_services() if saved else {}
     off = {name: was for name, was in saved.items() if name in now and now[name].start_type == "disabled"}
     lines = [
         *service_commands(off),
-        *member_commands(state_file.get("name") or session.host, state_file.get("member") or {}),
+        *member_commands(state_file.get("name") or session.host, state_file.get("member")),
     ]
     if state_file or lines:
         why = (
@@ -209,11 +210,12 @@ def clear(session: Session) -> list[str]:
     disabled one stays disabled.
     """
     judged = judge(session)
-    obsolete = {name: entry for name, entry in judged.obsolete.items() if name != GROUP}
+    obsolete = select_entries(session, judged.obsolete, judged.obsolete.keys() - {GROUP})
     told = describe(session, obsolete)
-    changes: dict[str, Any] = dict.fromkeys(obsolete)
+    changes = removal_of(obsolete)
     if judged.ended and SERVICES in judged.entries:
-        changes[SERVICES] = {name: {**(was or {}), GIVEN_BACK: True} for name, was in judged.entries[SERVICES].items()}
+        mark: ServiceEntry = {GIVEN_BACK: True}
+        changes[SERVICES] = {name: (was or {}) | mark for name, was in judged.entries[SERVICES].items()}
     if changes:
         write_entries(session, changes)
     return told

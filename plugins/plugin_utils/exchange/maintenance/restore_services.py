@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any
 
+from ...formats.state_files import SavedService
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Session
 
@@ -16,7 +16,11 @@ NOT_DONE = (CommandFailed, WaitTimeout)
 
 
 def put_back_each(
-    session: Session, names: Iterable[str], put_back: Callable[[str], object], place: str, state_file: Mapping[str, Any]
+    session: Session,
+    names: Iterable[str],
+    put_back: Callable[[str], object],
+    place: str,
+    state_file: Mapping[str, SavedService],
 ) -> None:
     """Restore each service, even if another one fails. Raises CommandFailed for all failed ones at the end.
 

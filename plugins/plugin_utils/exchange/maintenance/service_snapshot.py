@@ -16,9 +16,9 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property, partial
-from typing import Final
+from typing import Final, TypeGuard
 
-from ...formats.state_files import SavedService
+from ...formats.state_files import SavedService, ServiceEntry
 from ...hosts.console.commands import LINE_LIMIT, command, quote
 from ...hosts.console.service_control import WORDS
 from ...hosts.errors import WaitTimeout
@@ -64,10 +64,7 @@ def take_snapshot(session: Session) -> SavedServices:
     services = stopped_by_installers(session.all_services())
     late = delayed_services(session, [name for name, each in services.items() if each.start_type == "auto"])
     states = {name: each.state for name, each in services.items()} | dict.fromkeys(older.missing(services), "running")
-    return {
-        name: {**entry_to_save(each.start_type, late=name in late), "state": states[name]}
-        for name, each in services.items()
-    }
+    return {name: entry_to_save(each.start_type, states[name], late=name in late) for name, each in services.items()}
 
 
 def start_again(session: Session, names: Sequence[str]) -> list[str]:
@@ -248,13 +245,15 @@ def _read(session: Session) -> SavedServices | None:
     state_file = entries.get(SERVICES)
     if state_file is None:
         return None
-    if not all(
-        isinstance(was, dict) and was.get("start_type") in START_TYPES and "state" in was for was in state_file.values()
-    ):
+    if not _is_complete(state_file):
         raise invalid_entry(session, SERVICES, "restore the services manually")
-    others = entries.get(OTHER_SERVICES) or {}
+    others = entries.get(OTHER_SERVICES, {})
     # Services that the run itself has stopped for the installer stay stopped until that state file is processed.
     return {name: was for name, was in state_file.items() if name not in others}
+
+
+def _is_complete(entries: Mapping[str, ServiceEntry | None]) -> TypeGuard[SavedServices]:
+    return all(was and was.get("start_type") in START_TYPES and "state" in was for was in entries.values())
 
 
 def _was_disabled_since(service: Service, was: SavedService) -> bool:
@@ -268,10 +267,10 @@ def _left_by_failed_installer(services: Mapping[str, Service]) -> bool:
 
 
 def enable_wmi(session: Session, state_file: Mapping[str, SavedService]) -> None:
-    """Start WMI, which reports the services, as an installer may have disabled it. ``note``: previous states."""
+    """Start WMI, which reports the services, as an installer may have disabled it. ``state_file``: previous states."""
     found = session.services([WMI]).get(WMI)
     if found is None or found.state in ACTIVE:
         return
     if found.start_type == "disabled":
-        session.set_start_type(WMI, saved_start_type(state_file.get(WMI) or {"start_type": "auto"}))
+        session.set_start_type(WMI, saved_start_type(state_file[WMI]) if WMI in state_file else "auto")
     session.start_service(WMI, TIMEOUT)

@@ -22,9 +22,12 @@ def delayed_services(session: Session, names: Collection[str]) -> set[str]:
     return {name for name, key in zip(names, keys, strict=True) if key.value("DelayedAutostart", 0)}
 
 
-def entry_to_save(start_type: str | None, *, late: bool) -> SavedService:
+def entry_to_save(start_type: str | None, state: str, *, late: bool) -> SavedService:
     """Return the entry of a service for a state file."""
-    return {"start_type": start_type, **({"delayed": True} if late else {})}
+    entry: SavedService = {"start_type": start_type, "state": state}
+    if late:
+        entry["delayed"] = True
+    return entry
 
 
 def saved_start_type(was: SavedService) -> str:

@@ -73,8 +73,11 @@ def begin(session: Session, update: str) -> bool:
     state_file = read_state_file(session)
     if state_file is not None and state_file["update"] == update:
         return False
-    earlier = state_file if state_file and state_file["installed_at"] is not None else (state_file or {}).get("earlier")
-    _write(session, {"update": update, "begun_at": session.local_time(), "installed_at": None, "earlier": earlier})
+    earlier = state_file.get("earlier") if state_file and state_file["installed_at"] is None else state_file
+    begun = SavedBackupDue(
+        update=update, begun_at=session.local_time(), installed_at=None, databases=[], earlier=earlier
+    )
+    write_json(session, STATE_FILE, begun)
     return True
 
 
@@ -97,8 +100,10 @@ def complete(session: Session, update: str, databases: Iterable[str], newest: Ne
         except HostError as error:
             session.progress(f"the databases are unknown: {error.message}")
     begun = state_file["begun_at"] if state_file is not None and state_file["update"] == update else now
-    content: SavedBackupDue = {"update": update, "begun_at": begun, "installed_at": now, "earlier": None}
-    _write(session, {**content, "databases": sorted(files.values())})
+    done = SavedBackupDue(
+        update=update, begun_at=begun, installed_at=now, databases=sorted(files.values()), earlier=None
+    )
+    write_json(session, STATE_FILE, done)
     return True
 
 
@@ -178,7 +183,3 @@ def words(host: str, backup: BackupDue, title: str, *, old: bool = False) -> str
 def iso(epoch: float) -> str:
     """Return epoch seconds as ISO 8601, UTC."""
     return datetime.fromtimestamp(epoch, UTC).isoformat(timespec="seconds")
-
-
-def _write(session: Session, content: SavedBackupDue) -> None:
-    write_json(session, STATE_FILE, {"databases": [], **content})

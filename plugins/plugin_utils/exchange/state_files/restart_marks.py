@@ -9,11 +9,11 @@ Without it, every run would restart the server for them. It counts only until Wi
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
+from ...formats.state_files import SavedRestartMarks
 from ...hosts.jobs import has_boot_time_changed
 from ...hosts.session import Session
-from .json_files import read_json, replace_json
+from .json_files import read_json, remove_json, write_json
 
 STATE_FILE = "restart_marks.json"
 
@@ -31,11 +31,12 @@ def read(session: Session) -> list[str]:
 
 def save(session: Session, reasons: Sequence[str]) -> None:
     """Save the reasons that are there after a restart."""
-    saved: dict[str, Any] = {}
-    if reasons:
-        saved = {
-            "reasons": list(reasons),
-            "boot_time": session.boot_time(),
-            "updates": sorted(session.windows_updates()),
-        }
-    replace_json(session, STATE_FILE, saved)
+    if not reasons:
+        remove_json(session, STATE_FILE)
+        return
+    saved: SavedRestartMarks = {
+        "reasons": list(reasons),
+        "boot_time": session.boot_time(),
+        "updates": sorted(session.windows_updates()),
+    }
+    write_json(session, STATE_FILE, saved)

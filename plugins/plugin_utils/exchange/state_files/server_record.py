@@ -12,37 +12,43 @@ up to Windows Server 2003 keep format 1.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Final, TypeGuard
+from collections.abc import Container, Iterator, Mapping
+from typing import Any, Final, Literal, TypeGuard, overload
 
-from ...formats.state_files import SavedMaintenance
+from ...formats.state_files import (
+    RecordChanges,
+    SavedDatabases,
+    SavedMaintenance,
+    SavedRecovery,
+    SavedRotation,
+    ServerRecord,
+    ServiceEntry,
+)
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from .json_files import has_earlier, parse_json, path_of, question, read_json, remove_json, write_json
 
 STATE_FILE, FORMAT = "server.json", 2
+MAINTENANCE: Final = "maintenance"
+SERVICES: Final = "services"
+OTHER_SERVICES: Final = "other_services"
+MISSING: Final = "missing"
+GROUP: Final = "group"
+ROTATION: Final = "rotation"
+TASKS: Final = "tasks"
 FIRST_FORMAT = {
-    "maintenance": "maintenance.json",
-    "services": "exchange-services.json",
-    "other_services": "services.json",
-    "missing": "unwell.json",
-    "group": "databases.json",
-    "rotation": "balancing.json",
+    MAINTENANCE: "maintenance.json",
+    SERVICES: "exchange-services.json",
+    OTHER_SERVICES: "services.json",
+    MISSING: "unwell.json",
+    GROUP: "databases.json",
+    ROTATION: "balancing.json",
 }
-"""Entry -> its file in format 1.
-
-``maintenance``: the server before it, and how far it has come. ``services``: those of Exchange before an update.
-``other_services``: those that were stopped because they interfere with it. ``missing``: what has not recovered since.
-``group``: the original places of databases. ``rotation``: settings of Network Load Balancing.
-"""
-MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP, ROTATION = FIRST_FORMAT
+"""Entry -> its file in format 1, which does not have ``tasks``."""
 TRACKS_HOOKS: Final = "tracks_hooks"
 """Field of ``maintenance``. Release 1.0.0 has neither this nor a file with the pending hooks."""
-TASKS = "tasks"
-"""Entry with the progress of updates that are task files. Format 1 does not have it."""
 
-Entries = dict[str, dict[str, Any]]
-
+_ENTRIES: Final = (MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP, ROTATION, TASKS)
 _TEXT, _FLAG, _NUMBER, _NAMES = (str,), (bool,), (int, float), [(str,)]
 _MEMBER = {
     **{"group": _TEXT, "policy": _TEXT, "paused": _FLAG},
@@ -72,14 +78,32 @@ def questions(session: Session, *entries: str) -> list[str]:
     return [question(session, file) for file in (STATE_FILE, *FIRST_FORMAT.values())] * len(entries)
 
 
-def read_record(session: Session) -> Entries:
+def read_record(session: Session) -> ServerRecord:
     """Return all entries. Raises Unreadable if the record is not valid."""
     return _read(session)[0]
 
 
-def read_entry(session: Session, name: str) -> dict[str, Any] | None:
-    """Return an entry, or None if there is none. Raises Unreadable if the record is not valid."""
+@overload
+def read_entry(session: Session, name: Literal["maintenance"]) -> SavedMaintenance | None: ...
+@overload
+def read_entry(session: Session, name: Literal["other_services"]) -> Mapping[str, ServiceEntry | None] | None: ...
+@overload
+def read_entry(session: Session, name: Literal["missing"]) -> SavedRecovery | None: ...
+@overload
+def read_entry(session: Session, name: Literal["group"]) -> SavedDatabases | None: ...
+@overload
+def read_entry(session: Session, name: Literal["rotation"]) -> SavedRotation | None: ...
+def read_entry(session: Session, name: str) -> object:
+    """Return an entry, or None if there is none. Raises Unreadable if the record is not valid.
+
+    Servers up to Windows Server 2003 have only ``other_services`` and ``rotation``, which their readers check.
+    """
     return read_json(session, FIRST_FORMAT[name]) if session.is_legacy else read_record(session).get(name)
+
+
+def select_entries(session: Session, record: ServerRecord, names: Container[str]) -> ServerRecord:
+    """Return the record with only these entries."""
+    return _check_entries(session, {name: entry for name, entry in record.items() if name in names})
 
 
 def entry_path(session: Session, name: str) -> str:
@@ -93,14 +117,14 @@ def invalid_entry(session: Session, name: str, by_hand: str, why: str = "") -> U
     return Unreadable(f"{what} ({name}{why})", remedy=f"{by_hand}, and delete this entry")
 
 
-def write_entries(session: Session, entries: Mapping[str, Mapping[str, Any] | None]) -> None:
+def write_entries(session: Session, entries: RecordChanges) -> None:
     """Write these entries at once, and remove those that are None. The others stay."""
     if session.is_legacy:
         for name, entry in entries.items():
-            if entry is None:
-                remove_json(session, FIRST_FORMAT[name])
-            else:
+            if isinstance(entry, Mapping):
                 write_json(session, FIRST_FORMAT[name], entry)
+            else:
+                remove_json(session, FIRST_FORMAT[name])
         return
     before, replaced = _read(session)
     after = {name: entry for name, entry in {**before, **entries}.items() if entry is not None}
@@ -113,7 +137,16 @@ def write_entries(session: Session, entries: Mapping[str, Mapping[str, Any] | No
         remove_json(session, file)
 
 
-def _read(session: Session) -> tuple[Entries, list[str]]:
+def removal_of(names: Container[str]) -> RecordChanges:
+    """Return the changes that remove these entries."""
+    changes: RecordChanges = {}
+    for name in _ENTRIES:
+        if name in names:
+            changes[name] = None
+    return changes
+
+
+def _read(session: Session) -> tuple[ServerRecord, list[str]]:
     """Return the entries, and the files of format 1 that exist."""
     text, *texts = session.read_texts([path_of(session, file) for file in (STATE_FILE, *FIRST_FORMAT.values())])
     older = dict(zip(FIRST_FORMAT.values(), texts, strict=True))
@@ -129,17 +162,28 @@ def _read(session: Session) -> tuple[Entries, list[str]]:
     return _check_entries(session, record), files
 
 
-def _check_entries(session: Session, record: Entries) -> Entries:
+def _check_entries(session: Session, record: Mapping[str, object]) -> ServerRecord:
     """Return the entries. Raises Unreadable for one that has a wrong form, or lacks a required field."""
-    by_hand = "manually restore what this entry describes"
+    if _is_valid(record):
+        return record
+    name, why = next(_faults(record))
+    raise invalid_entry(session, name, "manually restore what this entry describes", why)
+
+
+def _is_valid(record: Mapping[str, object]) -> TypeGuard[ServerRecord]:
+    return not any(_faults(record))
+
+
+def _faults(record: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield each entry that is not valid, with the field that it lacks, if that is the reason."""
     for name, entry in record.items():
         if not _has_form(entry, _FORMS.get(name, {})):
-            raise invalid_entry(session, name, by_hand)
+            yield name, ""
+            continue
         parts = {name: entry, "member": entry.get("member") if name in (MAINTENANCE, MISSING) else None}
         for part, fields in parts.items():
             if lacking := [key for key in _REQUIRED.get(part, ()) if fields is not None and not fields.get(key)]:
-                raise invalid_entry(session, name, by_hand, f": the field {lacking[0]} is missing")
-    return record
+                yield name, f": the field {lacking[0]} is missing"
 
 
 def _has_form(value: Any, form: Any) -> bool:
@@ -154,24 +198,7 @@ def _has_form(value: Any, form: Any) -> bool:
     )
 
 
-def _read_first_format(session: Session, texts: Mapping[str, str | None]) -> Entries:
+def _read_first_format(session: Session, texts: Mapping[str, str | None]) -> Mapping[str, object]:
     """Return the entries from the files of an earlier release. ``texts``: file -> its text."""
     found = {name: parse_json(session, file, texts[file]) for name, file in FIRST_FORMAT.items()}
     return {name: entry for name, entry in found.items() if entry is not None}
-
-
-def maintenance_in(entries: Entries) -> SavedMaintenance | None:
-    """Return the entry ``maintenance``, or None if there is none."""
-    entry = entries.get(MAINTENANCE)
-    return entry if _is_maintenance(entry) else None
-
-
-def read_maintenance(session: Session) -> SavedMaintenance | None:
-    """Return the entry ``maintenance`` of a server, like ``read_entry``."""
-    entry = read_entry(session, MAINTENANCE)
-    return entry if _is_maintenance(entry) else None
-
-
-def _is_maintenance(entry: object) -> TypeGuard[SavedMaintenance]:
-    """Return whether there is the entry. ``_check_entries`` has checked its fields."""
-    return isinstance(entry, dict)

@@ -21,6 +21,7 @@ from typing import Any
 from ....exchange.installer.setup_job import IDLE, Limit, SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_marks
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....formats.state_files import SavedOptimizer
 from ....hosts import logs
 from ....hosts.console.commands import command, quote
 from ....hosts.errors import HostError, Refused, WaitTimeout
@@ -41,7 +42,7 @@ _RIGHTS = "a local administrator"
 _TYPES = {"public": 1, "private": 2, "connectors": 4, "several_servers": 8, "pop3": 16}
 _MOST = {"users": 5, "org_users": 4}
 _NOT_ENDED = "not ended in time"
-_UNKNOWN: dict[str, Any] = {"update": None, "optimizer": None, "tuning_saved": False, "stopped": {}}
+_UNKNOWN: SavedOptimizer = {"update": None, "optimizer": None, "tuning_saved": False, "stopped": {}}
 
 
 def answers(settings: Mapping[str, Any] | None) -> list[str]:
@@ -88,22 +89,22 @@ def mark_due(session: Session, update: str) -> bool:
     if state_file is not None and state_file["optimizer"] is not None:
         return False
     marks = read_marks(session)
-    due = {"update": update, "optimizer": "due", "level": [marks["service_pack"], marks["build"]]}
-    write_json(session, OPTIMIZER_FILE, {**_UNKNOWN, **(state_file or {}), **due})
+    level = [marks["service_pack"], marks["build"]]
+    _write(session, {**(state_file or _UNKNOWN), "update": update, "optimizer": "due", "level": level})
     return True
 
 
 def mark_saved(session: Session, values: tuning.Values) -> None:
     """Add the registry values to the state file before the optimizer changes them, so that the host has a copy."""
-    state_file = read_optimizer_state(session) or dict(_UNKNOWN)
-    write_json(session, OPTIMIZER_FILE, {**state_file, "tuning_saved": True, "tuning": values})
+    state_file = read_optimizer_state(session) or _UNKNOWN
+    _write(session, {**state_file, "tuning_saved": True, "tuning": values})
 
 
 def saved_values(session: Session) -> tuning.Values | None:
     """Return the saved registry values, or None if there are none."""
-    state_file = read_optimizer_state(session) or {}
+    state_file = read_optimizer_state(session) or _UNKNOWN
     values = state_file.get("tuning")
-    return dict(values) if state_file.get("tuning_saved") and values and tuning.is_values(values) else None
+    return dict(values) if state_file["tuning_saved"] and values and tuning.is_values(values) else None
 
 
 def run(
@@ -172,7 +173,7 @@ def restore(session: Session, timeout: float) -> dict[str, Any]:
 
 def _begin(
     once: SetupJob,
-    state_file: Mapping[str, Any],
+    state_file: SavedOptimizer,
     lines: Sequence[str],
     account: str | None,
     password: str | None,
@@ -203,7 +204,7 @@ def _begin(
             remedy="Locate the Performance Optimizer, run it manually, then delete"
             f" {path_of(session, OPTIMIZER_FILE)} on the host.",
         )
-    write_json(session, OPTIMIZER_FILE, {**state_file, "optimizer": "begun", "stopped": ran})
+    _write(session, {**state_file, "optimizer": "begun", "stopped": ran})
     stopped = sorted(set(ran) - set(running))
     if stopped:
         services55.start_again(session, {name: ran[name] for name in stopped}, service_timeout, OPTIMIZER_FILE)
@@ -225,7 +226,7 @@ def _begin(
 def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> dict[str, Any]:
     """Evaluate an ended run, and start the services that ran before."""
     session = once.session
-    state_file = read_optimizer_state(session) or dict(_UNKNOWN)
+    state_file = read_optimizer_state(session) or _UNKNOWN
     found = read_log(once.job.log_lines(["Set ", *facts()["optimizer"]["failure"]]), facts()["optimizer"]["failure"])
     again = "Check the host and its Perfopt.log, fix the cause, then rerun."
     # Its exit codes are not documented. That only 0 means success is [U].
@@ -317,6 +318,10 @@ def _server_type(value: Any) -> int:
 
 def _invalid_setting(what: str, remedy: str) -> Refused:
     return Refused(f"settings of the Performance Optimizer: {what}", remedy=f"{remedy} (mailops_exchange_optimizer).")
+
+
+def _write(session: Session, state_file: SavedOptimizer) -> None:
+    write_json(session, OPTIMIZER_FILE, state_file)
 
 
 def _path(session: Session, name: str) -> str:

@@ -13,6 +13,7 @@ from typing import Any
 
 from ....exchange.servers.exchange_info import WINDOWS_KEY
 from ....exchange.state_files.json_files import path_of, read_json, remove_json, write_json
+from ....formats.state_files import SavedOptimizerLog
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
 from .server import facts
@@ -25,7 +26,7 @@ def mark(session: Session, update: str) -> bool:
     state_file = _read(session)
     if state_file is not None and state_file["update"] == update:
         return False
-    write_json(session, STATE_FILE, {"update": update, "log": _size(session)})
+    write_json(session, STATE_FILE, SavedOptimizerLog(update=update, log=_size(session)))
     return True
 
 
@@ -43,17 +44,18 @@ def forget(session: Session) -> None:
     remove_json(session, STATE_FILE)
 
 
-def _read(session: Session) -> dict[str, Any] | None:
+def _read(session: Session) -> SavedOptimizerLog | None:
     state_file = read_json(session, STATE_FILE)
-    if state_file is not None and not (
-        isinstance(state_file.get("update"), str) and isinstance(state_file.get("log"), int)
-    ):
+    if state_file is None:
+        return None
+    update, log = state_file.get("update"), state_file.get("log")
+    if not (isinstance(update, str) and isinstance(log, int)):
         raise Unreadable(
             f"{path_of(session, STATE_FILE)} on {session.host} does not say which service pack requires the Performance"
             " Optimizer",
             remedy="Check the file on the host; run the Performance Optimizer manually, then delete the file",
         )
-    return state_file
+    return {"update": update, "log": log}
 
 
 def _size(session: Session) -> int:

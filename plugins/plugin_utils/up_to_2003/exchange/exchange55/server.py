@@ -4,20 +4,21 @@
 r"""Reads the state of a server with Exchange 5.5, except its level. Nothing is changed.
 
 The run stops and starts the services of Exchange around a service pack. Afterwards the Performance Optimizer has to run
-(KB 328839, C2), and two components need their own setup (C3). Notes on the host show what an interrupted run has left:
-``exchange.json`` (``services``) and ``optimizer.json`` (``optimizer``).
+(KB 328839, C2), and two components need their own setup (C3). State files on the host show what an interrupted run has
+left: ``exchange.json`` (``services``) and ``optimizer.json`` (``optimizer``).
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import cache
-from typing import Any
+from typing import Any, TypeGuard
 
 from ....exchange.catalogue.builds import load_data
 from ....exchange.maintenance.interfering_services import ACTIVE, START_TYPES
 from ....exchange.state_files.json_files import path_of, read_json
 from ....formats.host import Exchange
+from ....formats.state_files import SavedOptimizer, SavedService
 from ....formats.update import Update
 from ....hosts.errors import Unreadable
 from ....hosts.models import Service
@@ -30,11 +31,7 @@ PRODUCT = "5.5"
 SERVICES_FILE = "exchange.json"
 """State file with the services of Exchange that a run has stopped: service -> ``state``, ``start_type``."""
 OPTIMIZER_FILE = "optimizer.json"
-"""State file: ``update``, ``optimizer`` (null, due or begun), ``tuning_saved``, ``stopped`` (as SERVICES_FILE),
-``level``.
-
-``level``: service pack and build of Exchange when the optimizer was saved as due.
-"""
+"""State file with the progress of the Performance Optimizer."""
 _SERVICES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services"
 
 
@@ -147,32 +144,31 @@ def is_due(version: str | None, build: int) -> bool:
 # ---- what is saved on the host ------------------------------------------------------------------------------
 
 
-def read_saved_services(session: Session) -> dict[str, dict[str, Any]] | None:
-    """Return the services that were stopped for an update (service -> ``state``, ``start_type``), or None."""
-    found = read_json(session, SERVICES_FILE)
-    if found is not None:
-        _check_services(session, SERVICES_FILE, found)
-    return found
+def read_saved_services(session: Session) -> dict[str, SavedService] | None:
+    """Return the services that were stopped for an update, or None. Raises Unreadable."""
+    state_file = read_json(session, SERVICES_FILE)
+    return None if state_file is None else _read_services(session, SERVICES_FILE, state_file)
 
 
-def read_optimizer_state(session: Session) -> dict[str, Any] | None:
-    """Return the state file with ``update``, ``optimizer``, ``tuning_saved`` and ``stopped``, or None if there is
-    none."""
-    found = read_json(session, OPTIMIZER_FILE)
-    if found is None:
+def read_optimizer_state(session: Session) -> SavedOptimizer | None:
+    """Return the progress of the Performance Optimizer, or None if there is no state file. Raises Unreadable."""
+    state_file = read_json(session, OPTIMIZER_FILE)
+    if state_file is None:
         return None
-    good = found.get("optimizer", "") in (None, "due", "begun") and isinstance(found.get("tuning_saved"), bool)
-    good = good and isinstance(found.get("update"), str | None) and isinstance(found.get("stopped"), dict)
-    if not good:
+    if not _is_optimizer_state(state_file):
         raise Unreadable(
             f"{path_of(session, OPTIMIZER_FILE)} of {session.host} does not contain the Performance Optimizer's state",
             remedy="Check the file on the host; run the Performance Optimizer manually, then delete it",
         )
-    _check_services(session, OPTIMIZER_FILE, found["stopped"])
-    return found
+    return {**state_file, "stopped": _read_services(session, OPTIMIZER_FILE, state_file["stopped"])}
 
 
-def optimizer_due(state_file: Mapping[str, Any] | None, exchange: Exchange) -> str | None:
+def _is_optimizer_state(content: Mapping[str, object]) -> TypeGuard[SavedOptimizer]:
+    good = content.get("optimizer", "") in (None, "due", "begun") and isinstance(content.get("tuning_saved"), bool)
+    return good and isinstance(content.get("update"), str | None) and isinstance(content.get("stopped"), dict)
+
+
+def optimizer_due(state_file: SavedOptimizer | None, exchange: Exchange) -> str | None:
     """Return ``due`` or ``begun`` if the Performance Optimizer still has to run, or else None.
 
     It is saved as due before a service pack is installed. If the host still has the same level, that has not happened.
@@ -184,19 +180,23 @@ def optimizer_due(state_file: Mapping[str, Any] | None, exchange: Exchange) -> s
         exchange.get("service_pack"),
         exchange.get("build"),
     ]
-    found: str | None = None if waits else state_file["optimizer"]
-    return found
+    return None if waits else state_file["optimizer"]
 
 
-def _check_services(session: Session, name: str, entries: Mapping[str, Any]) -> None:
-    good = all(
+def _are_services(entries: Mapping[str, object]) -> TypeGuard[dict[str, SavedService]]:
+    return all(
         isinstance(entry, dict)
         and entry.get("start_type") in (*START_TYPES, None)
         and entry.get("state") in ACTIVE | {"stopped"}
         for entry in entries.values()
     )
-    if not good:
+
+
+def _read_services(session: Session, name: str, entries: Mapping[str, object]) -> dict[str, SavedService]:
+    """Return the services of the state file ``name``. Their start types may be missing: no run changes them."""
+    if not _are_services(entries):
         raise Unreadable(
             f"{path_of(session, name)} on {session.host} does not contain the service states saved before an update",
             remedy="Check the file on the host; restore the services manually, then delete it",
         )
+    return entries

@@ -20,6 +20,7 @@ from typing import Any
 from ....exchange.maintenance.interfering_services import ACTIVE
 from ....exchange.maintenance.restore_services import NOT_DONE, after_putting_back, put_back_each
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....formats.state_files import SavedService
 from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.models import Output, Service
@@ -31,10 +32,8 @@ _LINES = 3
 _NET_TIMEOUT = 900.0
 """Seconds for one `net stop`, which waits for one service after the other."""
 
-Table = dict[str, dict[str, Any]]
 
-
-def to_stop(session: Session) -> Table:
+def to_stop(session: Session) -> dict[str, SavedService]:
     """Return the services to stop (service -> ``state``, ``start_type``) in the order in which they stop.
 
     These are the services of Exchange that are not stopped, and services of other programs that depend on them. `net
@@ -62,7 +61,7 @@ def to_stop(session: Session) -> Table:
     return entries_to_save(session.services([*optional, *(name for name in order if _is_core(name))]))
 
 
-def entries_to_save(services: Mapping[str, Service]) -> Table:
+def entries_to_save(services: Mapping[str, Service]) -> dict[str, SavedService]:
     """Return services in the format of the state file."""
     return {
         name: {"state": "stopped" if service.state == "stopped" else "running", "start_type": service.start_type}
@@ -70,11 +69,11 @@ def entries_to_save(services: Mapping[str, Service]) -> Table:
     }
 
 
-def save(session: Session, services: Mapping[str, Mapping[str, Any]]) -> None:
+def save(session: Session, services: Mapping[str, SavedService]) -> None:
     """Save services in the state file before they are changed. Existing entries stay, as they have the original
     state."""
     there = read_saved_services(session) or {}
-    wanted = {**{name: dict(entry) for name, entry in services.items()}, **there}
+    wanted = {**services, **there}
     if wanted != there:
         write_json(session, SERVICES_FILE, wanted)
 
@@ -144,12 +143,12 @@ def restore(session: Session, timeout: float) -> dict[str, Any]:
 
 
 def start_again(
-    session: Session, wanted: Mapping[str, Mapping[str, Any]], timeout: float, state_file: str
+    session: Session, wanted: Mapping[str, SavedService], timeout: float, state_file: str
 ) -> tuple[dict[str, str], list[str]]:
     """Start the services that ran before, in their order. Return their previous states, and the missing services.
 
-    ``note``: file name of their state file for the message of CommandFailed, which lists all services that did not
-    start.
+    ``state_file``: file name of their state file for the message of CommandFailed, which lists all services that did
+    not start.
     """
     found = session.services(list(wanted))
     gone = [name for name in wanted if name not in found]

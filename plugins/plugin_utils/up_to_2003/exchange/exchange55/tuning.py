@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypeGuard
 
 from ....files.limits import parse_json
 from ....hosts.errors import Unreadable
@@ -56,7 +56,7 @@ def parse_export(text: str, place: str) -> Values:
     return dict(values)
 
 
-def is_values(found: Any) -> bool:
+def is_values(found: object) -> TypeGuard[Values]:
     """Return whether data from JSON has the format of ``Values``."""
     return isinstance(found, dict) and all(
         isinstance(values, dict)

@@ -21,6 +21,7 @@ from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
 from ....formats.host import Connector
+from ....formats.state_files import SavedConnector
 from ....formats.update import Update
 from ....hosts.console.commands import Raw, check_name, command, quote
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
@@ -91,7 +92,7 @@ def upgrade(
         _check(session, update, before, stated=stated)
         if read_json(session, STATE_FILE) is None:
             ran = before["state"] not in ("stopped", "stop_pending")
-            write_json(session, STATE_FILE, {"update": update["id"], "version": before["version"], "ran": ran})
+            write_json(session, STATE_FILE, SavedConnector(update=update["id"], version=before["version"], ran=ran))
         staged = stage_maps(session, maps or {}, share_user, share_password, files)
         if method == "operator":
             _by_operator(session, update, before, folder, staged, limit, hand)

@@ -20,7 +20,7 @@ def left_offline(session: Session, group: str) -> list[str]:
     state_file = None
     with suppress(Unreadable):
         state_file = read_state_file(session)
-    return list((state_file or {}).get("offline", {}).get(group, []))
+    return list(state_file.get("offline", {}).get(group, [])) if state_file else []
 
 
 def state_of(session: Session, state: ClusterState, group: str) -> str:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Notes the owners of cluster groups, and the possible owners of virtual servers, on the hosts before an update.
+"""Saves the owners of cluster groups, and the possible owners of virtual servers, on the hosts before an update.
 
 So a later run can restore them.
 """
@@ -30,7 +30,9 @@ def make_state_file(
         "owners": dict(owners),
         "possible_owners": {g: list(nodes) for g, nodes in (possible_owners or {}).items()},
     }
-    return state_file | ({"offline": {g: list(names) for g, names in offline.items()}} if offline else {})
+    if offline:
+        state_file["offline"] = {g: list(names) for g, names in offline.items()}
+    return state_file
 
 
 def write_state_file(session: Session, state_file: SavedOwners) -> bool:

@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from ....formats.state_files import SavedOwners, is_saved_owners
+from ....formats.incoming import read_as
+from ....formats.state_files import SavedOwners
 from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host
 from ....rolling.planners import planner_of
 from ....updates.problems import Problems
@@ -91,7 +92,7 @@ def read_cluster(
     if len(nodes) < len(view["nodes"]) or any(group.owner not in nodes for group in groups.values()):
         return None
     found = {group.name: group.owner for group in groups.values()}
-    owners_found = ((saved or {}).get("owners") or {}).items()
+    owners_found = saved["owners"].items() if saved else ()
     found.update({group: spelling.get(node.upper(), node) for group, node in owners_found if group in groups})
     owners = [found[group.name] for group in groups.values() if group.virtual_server]
     return Cluster(
@@ -192,7 +193,7 @@ def _read_state_file(
             "Delete the incorrect files (mailops\\roll\\owners.json in the Windows folder), then rerun.",
         )
     first = next(iter(state_files.values()), None)
-    return first if is_saved_owners(first) else None
+    return read_as(SavedOwners, first, f"The state file of {name}") if first else None
 
 
 def _read_group(
@@ -201,7 +202,7 @@ def _read_group(
     """Return a group. ``state_file``: the original owners of the groups, and their resources that were offline."""
     row = view["groups"][name]
     resources = {key: res for key, res in view.get("resources", {}).items() if res["group"] == name}
-    saved = ((state_file or {}).get("possible_owners") or {}).get(name)
+    saved = state_file["possible_owners"].get(name) if state_file else None
     left = _left_offline(resources) if state_file is None else tuple((state_file.get("offline") or {}).get(name, ()))
 
     def nodes(names: Any) -> tuple[str, ...]:
