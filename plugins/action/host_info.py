@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Any
@@ -24,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_read
     left_connector,
     notices,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, OtherRun
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, Leftovers, OtherRun
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import task_updates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import SETUP_AT_WORK, server_state
@@ -80,7 +79,7 @@ class ActionModule(UpdateAction, HostAction):
             # Tell this to runs that only read, too, though nothing stops them.
             self._say(f"{other['words']}.")
             result["notices"].append(f"{session.host}: {other['words']}.")
-        for notice in _leftover_notices(session.host, found["leftovers"] or {}):
+        for notice in _leftover_notices(session.host, found["leftovers"]) if found["leftovers"] else ():
             self._say(notice)
             result["notices"].append(notice)
         connector = found["connector"]
@@ -99,14 +98,14 @@ class ActionModule(UpdateAction, HostAction):
         return self.reach(session, read, seconds)
 
 
-def _leftover_notices(host: str, left: Mapping[str, Any]) -> list[str]:
+def _leftover_notices(host: str, left: Leftovers) -> list[str]:
     """Return what an operator should know of the leftovers of interrupted runs."""
     tasks = [
         f"{host}: an interrupted run has left the scheduled task {name}, which stores a password."
         " mailops.exchange.apply deletes it."
-        for name in left.get("tasks") or ()
+        for name in left["tasks"]
     ]
-    return [*left.get("told", ()), *tasks]
+    return [*left["told"], *tasks]
 
 
 def _at_setup(session: Session, error: SetupAtWork, other: OtherRun | None) -> dict[str, Any]:

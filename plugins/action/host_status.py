@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import health_pages
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.health_pages import PAGES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status import read_host_status
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status import HostStatus, read_host_status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.addresses import plain
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 
@@ -40,7 +40,11 @@ class ActionModule(HostAction):
         if options["web_port"] and found["today"] and found["today"].get("service") != "out":
             found["today"]["unreached"] = _unreachable_pages(plain(self._address), options["web_port"])
         # Nobody should return a server to service on which another run may be installing an update.
-        if (found["today"] or {}).get("by_hand") and other_run(lock_file.read(session), self.own_run(session)):
+        if (
+            found["today"]
+            and found["today"].get("by_hand")
+            and other_run(lock_file.read(session), self.own_run(session))
+        ):
             found["today"]["by_hand"] = []
         result = {"standing": found, "msg": _words(found)}
         with suppress(HostError):
@@ -62,7 +66,7 @@ def _unreachable_pages(address: str, port: int) -> list[str]:
     return [] if all(why.startswith(health_pages.SILENT) for why in pages.values()) else ill
 
 
-def _words(found: dict[str, Any]) -> str:
+def _words(found: HostStatus) -> str:
     """Return the state as a sentence."""
     if found["problem"]:
         return f"Some of the status could not be read: {found['problem']}"
@@ -71,7 +75,7 @@ def _words(found: dict[str, Any]) -> str:
     said += [f"Exchange: {found['exchange']}"] if found["exchange"] else []
     said += [
         f"{name} is {each['state']} on {each['owner']}"
-        for name, each in (cluster or {}).get("virtual_servers", {}).items()
+        for name, each in (cluster["virtual_servers"].items() if cluster else ())
     ]
     today = found["today"] or {}
     said += ["it is in maintenance mode"] if today.get("service") == "out" else []

@@ -27,7 +27,8 @@ class ActionModule(ControlAction):
             }
             if options["routes_by"]:
                 try:
-                    result["routes"] = read_organization(shell, [options["routes_by"]], ["routes"], self._say)["routes"]
+                    organization, _problems = read_organization(shell, [options["routes_by"]], ["routes"], self._say)
+                    result["routes"] = organization["routes"]
                 except EXPECTED as error:
                     return {**result, **self._failure(error, changed=False)}
         return {**result, "msg": "The organization was read."}

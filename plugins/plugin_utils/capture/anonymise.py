@@ -28,7 +28,7 @@ site."""
 
 def merge_entries(entries: Iterable[Entry]) -> list[Entry]:
     """Return each query to a server once, with its last response. Pages of one response are joined."""
-    found: dict[str, Entry] = {}
+    merged: dict[str, Entry] = {}
     last: dict[str, Entry] = {}
     for entry in entries:
         channel = next((name for name in ("wmi", "search") if name in entry), "wmi")
@@ -41,8 +41,8 @@ def merge_entries(entries: Iterable[Entry]) -> list[Entry]:
         if channel in entry:
             last[f"{entry['server']} {channel}"] = entry
         question = {name: entry[name] for name in _QUESTION if name in entry}
-        found[json.dumps(question, sort_keys=True, default=str)] = entry
-    return list(found.values())
+        merged[json.dumps(question, sort_keys=True, default=str)] = entry
+    return list(merged.values())
 
 
 _QUESTION = (
@@ -107,14 +107,14 @@ def anonymise_entry(disguise: Pseudonymiser, words: Words, entry: Entry) -> Entr
             }
         return [replace_names(each, name) for each in thing]
 
-    found: Entry = {}
+    anonymous: Entry = {}
     for key, thing in entry.items():
         if key in _QUESTIONS:
-            found[key] = disguise.line(thing)
+            anonymous[key] = disguise.line(thing)
         elif key == "of":
-            found[key] = disguise.line(f'"{thing}"')[1:-1] if entry["asked"] in _PATHS else disguise.line(thing)
+            anonymous[key] = disguise.line(f'"{thing}"')[1:-1] if entry["asked"] in _PATHS else disguise.line(thing)
         elif key in _AS_IT_IS:
-            found[key] = thing
+            anonymous[key] = thing
         else:
-            found[key] = replace_names(thing, key)
-    return found
+            anonymous[key] = replace_names(thing, key)
+    return anonymous

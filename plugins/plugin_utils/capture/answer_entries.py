@@ -65,15 +65,15 @@ def _program(host: str, page: str, token: str, line: str, output: Output) -> Ent
 
 def _split_line(line: str, token: str) -> list[str]:
     """Return the lines that ``join_lines`` has joined into this one, or an empty list if it is a single line."""
-    found: list[str] = []
+    cells: list[str] = []
     rest = line
     while rest:
-        end = f") 2>&1 & call echo {token}{len(found)}:%^ERRORLEVEL%:"
+        end = f") 2>&1 & call echo {token}{len(cells)}:%^ERRORLEVEL%:"
         inner, mark, rest = rest.removeprefix(" & ").partition(end)
         if not mark or not inner.startswith("ver >nul & ("):
             return []
-        found.append(inner.removeprefix("ver >nul & ("))
-    return found
+        cells.append(inner.removeprefix("ver >nul & ("))
+    return cells
 
 
 # ---- WMI -------------------------------------------------------------------------------------------------------------
@@ -108,15 +108,15 @@ def _local(element: Element) -> str:
 
 
 def _instance(element: Element) -> dict[str, Any]:
-    found: dict[str, Any] = {}
+    entry: dict[str, Any] = {}
     for child in element:
         name, value = _local(child), _property(child)
-        if name in found:
-            before = found[name]
-            found[name] = [*(before if isinstance(before, list) else [before]), value]
+        if name in entry:
+            before = entry[name]
+            entry[name] = [*(before if isinstance(before, list) else [before]), value]
         else:
-            found[name] = value
-    return found
+            entry[name] = value
+    return entry
 
 
 def _property(element: Element) -> Any:
@@ -193,20 +193,20 @@ def _object(thing: Any) -> Any:
     meta = getattr(thing, "PSObject", None)
     if meta is None:
         return {"is": "object", "type": type(thing).__name__, "text": str(thing)}
-    found: dict[str, Any] = {"is": "object", "type": (_types(thing) or [""])[0]}
+    entry: dict[str, Any] = {"is": "object", "type": (_types(thing) or [""])[0]}
     if meta.to_string is not None:
-        found["text"] = str(meta.to_string)
+        entry["text"] = str(meta.to_string)
     named = [*meta.adapted_properties, *meta.extended_properties]
     properties = {str(each.name): _of_object(str(each.name), each.get_value(thing)) for each in named}
-    return {**found, "properties": properties} if properties else found
+    return {**entry, "properties": properties} if properties else entry
 
 
 def _of_object(name: str, thing: Any) -> Any:
     """Return a property. A certificate, which arrives as bytes, is decoded."""
     if name == _CERTIFICATE:
-        found = _certificate(thing)
-        if found is not None:
-            return found
+        certificate = _certificate(thing)
+        if certificate is not None:
+            return certificate
     return value(thing)
 
 
@@ -219,7 +219,7 @@ def _certificate(thing: Any) -> dict[str, Any] | None:
         text = "" if isinstance(thing, bytes) else "".join(str(thing).split())
         data = thing if isinstance(thing, bytes) else bytes.fromhex(text) if text[:2] == "30" else b64decode(text)
         read = x509.load_der_x509_certificate(data)
-        found: dict[str, Any] = {
+        entry: dict[str, Any] = {
             "is": "certificate",
             "thumbprint": hashlib.sha1(data, usedforsecurity=False).hexdigest().upper(),
             "subject": read.subject.rfc4514_string(),
@@ -230,10 +230,10 @@ def _certificate(thing: Any) -> dict[str, Any] | None:
         return None
     try:
         names = read.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-        found["names"] = names.get_values_for_type(x509.DNSName)
+        entry["names"] = names.get_values_for_type(x509.DNSName)
     except Exception:
-        found["names"] = []
-    return found
+        entry["names"] = []
+    return entry
 
 
 def _types(thing: Any) -> list[str]:
@@ -241,16 +241,16 @@ def _types(thing: Any) -> list[str]:
     return [str(name).removeprefix(_DESERIALIZED) for name in names]
 
 
-def _moment(found: datetime) -> str:
+def _moment(moment: datetime) -> str:
     # Build a new datetime: the library's own ones print tenths of microseconds, which no parser accepts.
-    own = datetime(found.year, found.month, found.day, found.hour, found.minute, found.second, found.microsecond)
-    return own.replace(tzinfo=found.tzinfo).isoformat()
+    own = datetime(moment.year, moment.month, moment.day, moment.hour, moment.minute, moment.second, moment.microsecond)
+    return own.replace(tzinfo=moment.tzinfo).isoformat()
 
 
 # ---- directory -------------------------------------------------------------------------------------------------------
 
 
-def directory(uri: str, search: Any, found: Any) -> Entry:
+def directory(uri: str, search: Any, result: Any) -> Entry:
     """Return a search, or a further page of one, with the entries found."""
     return {
         "server": uri,
@@ -259,7 +259,7 @@ def directory(uri: str, search: Any, found: Any) -> Entry:
         "scope": _SCOPES[search.scope.name],
         "attributes": [*search.attributes],
         **({"more": True} if search.more else {}),
-        "result": int(found.result.result_code),
+        "result": int(result.result.result_code),
         "entries": [
             {
                 "dn": entry["dn"],
@@ -267,14 +267,14 @@ def directory(uri: str, search: Any, found: Any) -> Entry:
                     name: [_bytes(one) for one in values] for name, values in entry["raw_attributes"].items()
                 },
             }
-            for entry in found.entries
+            for entry in result.entries
         ],
     }
 
 
-def _bytes(found: bytes) -> Any:
+def _bytes(raw: bytes) -> Any:
     try:
-        text = found.decode()
+        text = raw.decode()
     except UnicodeDecodeError:
-        return {"is": "bytes", "count": len(found)}
-    return {"is": "bytes", "count": len(found)} if re.search(r"[\x00-\x08\x0e-\x1f]", text) else text
+        return {"is": "bytes", "count": len(raw)}
+    return {"is": "bytes", "count": len(raw)} if re.search(r"[\x00-\x08\x0e-\x1f]", text) else text

@@ -29,13 +29,13 @@ class Words:
 @cache
 def words() -> Words:
     """Return the lists of data/words.yml."""
-    found = yaml.load(_FILE.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    lists = {name: " ".join(found[name]).casefold().split() for name in ("words", "states", "naming")}
-    phrases = sorted((re.escape(each) for each in found["phrases"]), key=len, reverse=True)
+    table = yaml.load(_FILE.read_text(encoding="utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    lists = {name: " ".join(table[name]).casefold().split() for name in ("words", "states", "naming")}
+    phrases = sorted((re.escape(each) for each in table["phrases"]), key=len, reverse=True)
     return Words(
         known=frozenset(lists["words"]),
         phrases=re.compile(rf"(?<!\w)(?:{'|'.join(phrases)})(?!\w)", re.IGNORECASE),
-        entries=frozenset(each.casefold() for each in found["entries"]),
+        entries=frozenset(each.casefold() for each in table["entries"]),
         states=frozenset(lists["states"]),
         naming=frozenset(lists["naming"]),
     )

@@ -58,7 +58,7 @@ _OWN_ADDRESSES = ("127.0.0.1", "0.0.0.0", "255.255.255.255", "::1", "::")
 _WELL_KNOWN_SID = re.compile(r"S-1-(?!5-21-)(?:\d+-){0,2}\d+", re.IGNORECASE)
 _RDN = re.compile(r"(?<![\w])(?:CN|OU|DC|O)=((?:\\.|[^,=+<>#;\"\\\n])+)", re.IGNORECASE)
 _AWAY = re.compile(r"(?:://|(?<![\w:\\\")])\\\\|(?<=\")\\\\|@)([\w.-]+)")
-# A registry key, or a note of this collection.
+# A registry key, or a state file of this collection.
 _KEY = re.compile(r"(?:HKLM|HKEY_LOCAL_MACHINE)\\[^\"\n]*|[A-Z]:\\(?:\w+\\)?mailops\\roll\\[\w.-]+", re.IGNORECASE)
 _MANY = 6
 """A row with this many unknown words is free text. In it, unknown words become ``-``, and only names get
@@ -122,11 +122,11 @@ class Pseudonymiser:
 
     def learn(self, text: str) -> None:
         """Learn the names that stand where only names can be: in distinguished names, addresses and paths of shares."""
-        for found in _RDN.finditer(text):
-            if normalise(found[1].strip()) not in self._words.entries:
-                self.name(found[1].strip())
-        for found in _AWAY.finditer(text):
-            self.name(found[1].strip(".-"))
+        for match in _RDN.finditer(text):
+            if normalise(match[1].strip()) not in self._words.entries:
+                self.name(match[1].strip())
+        for match in _AWAY.finditer(text):
+            self.name(match[1].strip(".-"))
         if re.fullmatch(r"\w+(?:-+\w+)*", text) and not self._is_known(text):
             # A text of a single unknown word is a name, also where it occurs in free text.
             self._alone.add(normalise(text))
@@ -142,21 +142,21 @@ class Pseudonymiser:
         return "\n".join(map(self._row, self._without_secrets(text).split("\n")))
 
     def _row(self, row: str) -> str:
-        words = [found["word"] for found in _PIECES.finditer(row) if found["word"]]
+        words = [match["word"] for match in _PIECES.finditer(row) if match["word"]]
         free = {normalise(word) for word in words if not self._is_known(word)} - self._names - self._alone
         if len(free) < _MANY:
             return self._within(row, self._piece)
 
-        def mask_unknown(found: re.Match[str]) -> str:
-            return "-" if found["word"] and normalise(found[0]) in free else self._piece(found)
+        def mask_unknown(match: re.Match[str]) -> str:
+            return "-" if match["word"] and normalise(match[0]) in free else self._piece(match)
 
         return self._within(row, mask_unknown)
 
     def state(self, text: str) -> str:
         """Return a text unchanged if all its words are known, even if one is a name of the site; else as ``text``."""
         text = self._without_secrets(text)
-        pieces = [found for found in _PIECES.finditer(text) if found["word"]]
-        if all(self._is_known(found["word"]) for found in pieces):
+        pieces = [piece for piece in _PIECES.finditer(text) if piece["word"]]
+        if all(self._is_known(piece["word"]) for piece in pieces):
             return text
         return self.text(text)
 
@@ -175,20 +175,20 @@ class Pseudonymiser:
 
     def _within(self, text: str, piece: Callable[[re.Match[str]], str]) -> str:
         """Replace each piece of a text, except in parts that cannot contain a name of the site."""
-        found, at = [], 0
+        pieces, at = [], 0
         for one in self._kept.finditer(text):
-            found.append(_PIECES.sub(piece, text[at : one.start()]))
-            found.append(_PIECES.sub(self._piece_of_ours, one[0]) if _KEY.fullmatch(one[0]) else one[0])
+            pieces.append(_PIECES.sub(piece, text[at : one.start()]))
+            pieces.append(_PIECES.sub(self._piece_of_ours, one[0]) if _KEY.fullmatch(one[0]) else one[0])
             at = one.end()
-        return "".join([*found, _PIECES.sub(piece, text[at:])])
+        return "".join([*pieces, _PIECES.sub(piece, text[at:])])
 
-    def _piece_of_ours(self, found: re.Match[str]) -> str:
-        word = found["word"]
-        return word if word and self._is_known(word) else self._piece(found)
+    def _piece_of_ours(self, match: re.Match[str]) -> str:
+        word = match["word"]
+        return word if word and self._is_known(word) else self._piece(match)
 
-    def _piece(self, found: re.Match[str]) -> str:
-        text = found[0]
-        match found.lastgroup:
+    def _piece(self, match: re.Match[str]) -> str:
+        text = match[0]
+        match match.lastgroup:
             case "moment" | "type":
                 return text
             case "guid":

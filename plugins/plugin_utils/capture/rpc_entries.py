@@ -38,16 +38,16 @@ def calls(host: str, question: Question, answer: Any) -> Iterator[Entry]:
         yield {**entry, "answer": form(answer) if form and answer is not None else answer}
 
 
-def _service(found: Service | None) -> Any:
-    return None if found is None else {"state": found.state, "start_type": found.start_type}
+def _service(service: Service | None) -> Any:
+    return None if service is None else {"state": service.state, "start_type": service.start_type}
 
 
-def _services(found: Mapping[str, Service]) -> Any:
-    return [{"name": each.name, "state": each.state, "display_name": each.display_name} for each in found.values()]
+def _services(services: Mapping[str, Service]) -> Any:
+    return [{"name": each.name, "state": each.state, "display_name": each.display_name} for each in services.values()]
 
 
-def _key(found: tuple[RegistryValues, list[str]]) -> Any:
-    values, below = found
+def _key(contents: tuple[RegistryValues, list[str]]) -> Any:
+    values, below = contents
     return {"values": [{"name": name, **_value(*each)} for name, each in values.items()], "keys": list(below)}
 
 
@@ -58,23 +58,23 @@ def _value(kind: str, data: str | int | list[str]) -> dict[str, Any]:
     return {"type": kind, "data": data}
 
 
-def _processes(found: Sequence[tuple[str, int]]) -> Any:
-    return [{"name": name, "number": number} for name, number in found]
+def _processes(processes: Sequence[tuple[str, int]]) -> Any:
+    return [{"name": name, "number": number} for name, number in processes]
 
 
-def _events(found: Sequence[Event]) -> Any:
+def _events(events: Sequence[Event]) -> Any:
     return [
         {"time": each.time, "source": each.source, "id": each.id, "type": each.type, "strings": list(each.strings)}
-        for each in found
+        for each in events
     ]
 
 
-def _file(found: Any) -> Any:
-    return {"size": found.size, "modified": found.modified, "folder": found.is_dir}
+def _file(file: Any) -> Any:
+    return {"size": file.size, "modified": file.modified, "folder": file.is_dir}
 
 
-def _folder(found: Sequence[Any]) -> Any:
-    return [{"name": each.name, **_file(each)} for each in found]
+def _folder(entries: Sequence[Any]) -> Any:
+    return [{"name": each.name, **_file(each)} for each in entries]
 
 
 _FORMS: dict[str, Callable[[Any], Any]] = {

@@ -84,10 +84,10 @@ class FailoverCluster:
     def nodes(self) -> dict[str, str]:
         """Return the state of each node. Raises Unreadable if the cluster does not answer, and Unreachable."""
         rows = self._ask("SELECT Name, State FROM MSCluster_Node")
-        found = {each["Name"]: _STATES.get(each.value("State"), UNKNOWN) for each in rows}
-        if not found:
+        states = {each["Name"]: _STATES.get(each.value("State"), UNKNOWN) for each in rows}
+        if not states:
             raise Unreadable(f"the cluster of {self._session.host} lists no nodes")
-        return found
+        return states
 
     def without_vote(self) -> list[str]:
         """Return the nodes whose vote an administrator has removed, if Windows reports it. Raises Unreachable."""
@@ -105,8 +105,8 @@ class FailoverCluster:
         """
         since = self._session.clock.now() - _QUARANTINE
         events = self._session.events("System", source=_SOURCE, ids=_QUARANTINES, since=since)
-        found = (each.strings for each in events if len(each.strings) > 2)
-        end = next((end for name, _by, end, *_more in found if name.lower() == node.lower()), "")
+        reports = (each.strings for each in events if len(each.strings) > 2)
+        end = next((end for name, _by, end, *_more in reports if name.lower() == node.lower()), "")
         time = _TIME.match(end)
         return f"{time[1]} {time[2]}" if time else end and "the time that its event 1675 shows"
 
@@ -137,10 +137,10 @@ class FailoverCluster:
         """Return whether the cluster, by its own count, would keep its majority if this node went offline now."""
         method = ("MSCluster_Node", "WillOfflineLoseQuorum")
         try:
-            found = self._session.wmi.call(*method, {}, namespace=NAMESPACE, keys={"Name": node})
+            answer = self._session.wmi.call(*method, {}, namespace=NAMESPACE, keys={"Name": node})
         except Unreadable as error:
             raise self._silent(error) from None
-        return not found["ReturnValue"]
+        return not answer["ReturnValue"]
 
     def can_spare(self, node: str, *, complete: bool) -> bool:
         """Return whether the node may go offline. ``complete``: no other node is lost. Raises Unreadable if unknown."""
@@ -296,7 +296,7 @@ class FailoverCluster:
 
 def _canonical_node(nodes: Mapping[str, str], name: str) -> str:
     """Return a node's name in the cluster's spelling. Raises Refused if the cluster has no such node."""
-    found = next((each for each in nodes if each.lower() == name.lower()), None)
-    if found is None:
+    canonical = next((each for each in nodes if each.lower() == name.lower()), None)
+    if canonical is None:
         raise Refused(f"the cluster has no node {name}", remedy=f"its nodes are {', '.join(nodes)}")
-    return found
+    return canonical

@@ -109,8 +109,8 @@ def _reason(record: Any) -> str:
 def from_connection_error(error: Exception, endpoint: Endpoint, server: str, *, may_have_run: bool) -> HostError:
     """Return any exception of the libraries as one of ours: ConnectionLost if the request ``may_have_run``."""
     error = wsman_faults.expand_fault(error)
-    if isinstance(error, WinRMTransportError) and (found := _BY_FRONT_END.search(error.response_text or "")):
-        return _by_front_end(found, server, may_have_run)
+    if isinstance(error, WinRMTransportError) and (match := _BY_FRONT_END.search(error.response_text or "")):
+        return _by_front_end(match, server, may_have_run)
     if isinstance(error, WinRMTransportError) and error.code in (404, 503):
         return _without_exchange(error.code, endpoint, server, may_have_run)
     if isinstance(error, AuthenticationError) and "authentication methods" in str(error):
@@ -161,12 +161,12 @@ def _without_exchange(status: int, endpoint: Endpoint, server: str, may_have_run
     )
 
 
-def _by_front_end(found: re.Match[str], server: str, may_have_run: bool) -> HostError:
+def _by_front_end(match: re.Match[str], server: str, may_have_run: bool) -> HostError:
     """Return the error for a healthy server that has handed the shell to an unreachable one."""
     kind = ConnectionLost if may_have_run else Unreachable
-    behind, said = found["behind"] or "another server", " ".join(found["said"].split())[:200]
+    behind, said = match["behind"] or "another server", " ".join(match["said"].split())[:200]
     return kind(
-        f"{server} proxies remote PowerShell to {behind}, which does not accept it: {said or found['category']}",
+        f"{server} proxies remote PowerShell to {behind}, which does not accept it: {said or match['category']}",
         remedy=f"check that {behind} is up and IIS is running, or also specify another Exchange server",
     )
 

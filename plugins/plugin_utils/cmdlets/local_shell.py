@@ -58,7 +58,7 @@ _LOST = (ConnectionLost, Unreachable)
 _SESSION_LOST = "PSRemotingTransportException"
 """Reason of an error: Microsoft's shell has lost its own session on an Exchange server [V: seen in 7.6]."""
 _POLL = 0.5
-"""Seconds between two looks for a result. The script looks for requests every 0.1 seconds."""
+"""Seconds between two checks for a result. The script looks for requests every 0.1 seconds."""
 _QUIET = 10.0
 """Seconds without a result after which it is checked whether the script is still running, and then again."""
 _ENDING = 30.0
@@ -155,20 +155,20 @@ class LocalShell(Runner):
             account = to_down_level_name(session, self._account)
             with session.trying(account, self._password, session.host):
                 task.start_program(program, arguments, account, self._password)
-            found = self._read_result(task, "start", f"the Exchange Management Shell on {self.server}")
+            started = self._read_result(task, "start", f"the Exchange Management Shell on {self.server}")
         except CommandFailed as error:
             why = NOT_LET_IN if isinstance(error, PasswordRefused) else ""
             raise Unreachable(error.message, remedy=error.remedy, why=why) from None
         except WaitTimeout as error:
             raise Unreachable(error.message, remedy="check that the Exchange services are running there") from None
-        if found is None:
+        if started is None:
             raise Unreachable(
                 f"PowerShell exited on {self.server} before it read the script{task.last_error()}",
                 remedy=f"check that {self._account} is an administrator of the server, and that its execution policy "
                 "and application control allow the script (docs/security.md has its hash)",
             )
-        if found["Errors"]:
-            reasons = "; ".join(dict.fromkeys(_text(each) for each in reversed(found["Errors"])))
+        if started["Errors"]:
+            reasons = "; ".join(dict.fromkeys(_text(each) for each in reversed(started["Errors"])))
             raise Unreachable(
                 f"the Exchange Management Shell does not open on {self.server}: {reasons}",
                 remedy="open it there manually; it needs IIS on an Exchange server",
@@ -197,14 +197,14 @@ class LocalShell(Runner):
         if not text:
             return None
         try:
-            found: dict[str, Any] = deserialize_clixml(text, cast("Any", None))[0]
+            content: dict[str, Any] = deserialize_clixml(text, cast("Any", None))[0]
         except Exception as error:
             # For a text that is incomplete or no XML, the library raises exceptions of many types.
             raise ConnectionLost(
                 f"a result from {self.server} cannot be read: {type(error).__name__}",
                 remedy="check the current state, then rerun",
             ) from None
-        return found
+        return content
 
     def _outcome(self, cmdlet: str, result: Mapping[str, Any]) -> Outcome:
         errors, warnings = result["Errors"], [str(each) for each in result["Warnings"]]
@@ -259,8 +259,8 @@ def listing(session: Session) -> str:
 
 def _names(session: WindowsSession) -> list[str]:
     """Return the names of the folders that shells have on a host."""
-    found = session.run(listing(session), changes=False)
-    return re.findall(r"^[0-9a-f]{8}$", found.stdout, re.MULTILINE)
+    output = session.run(listing(session), changes=False)
+    return re.findall(r"^[0-9a-f]{8}$", output.stdout, re.MULTILINE)
 
 
 def _task(session: WindowsSession, name: str) -> WindowsTask:

@@ -79,8 +79,8 @@ class RemoteShell(Runner):
                     self._pool.leave()
                     continue
                 raise
-            found = answer.find(".//{*}CommandId")
-            number = found.text if found is not None and found.text else number
+            element = answer.find(".//{*}CommandId")
+            number = element.text if element is not None and element.text else number
             for piece in rest:
                 data = base64.b64decode(piece)
                 self._pool.exchange(partial(self._pool.shell.send, "stdin", data, command_id=number), may_have_run=True)

@@ -34,9 +34,9 @@ def fields() -> dict[str, dict[str, str]]:
 class Answer(common.Answer):
     """One object of a cmdlet. ``server``: the server that has run the cmdlet."""
 
-    def __init__(self, cmdlet: str, server: str, found: Mapping[str, Any]) -> None:
+    def __init__(self, cmdlet: str, server: str, properties: Mapping[str, Any]) -> None:
         """No field is checked before it is read."""
-        super().__init__(cmdlet, f"{cmdlet} on {server}", found, fields()[cmdlet])
+        super().__init__(cmdlet, f"{cmdlet} on {server}", properties, fields()[cmdlet])
 
     @property
     def about(self) -> str:
@@ -49,17 +49,17 @@ class Answer(common.Answer):
         return f"run {asked} in the Exchange Management Shell; if that shows it, {_REMEDY}"
 
 
-def parse_results(cmdlet: str, server: str, found: Sequence[Any]) -> tuple[list[Answer], int]:
+def parse_results(cmdlet: str, server: str, objects: Sequence[Any]) -> tuple[list[Answer], int]:
     """Return the objects of a cmdlet, and how many were left out because they do not name their thing.
 
     Raises NotKnown if no object names its thing: then the output is not empty, but has another form.
     """
-    told = [Answer(cmdlet, server, each) for each in found if isinstance(each, Mapping)]
+    told = [Answer(cmdlet, server, each) for each in objects if isinstance(each, Mapping)]
     known = [each for each in told if each.has_name]
-    if found and not known:
+    if objects and not known:
         key = next(iter(fields()[cmdlet]))
         raise NotKnown(
             f"{cmdlet} on {server} returned an unexpected format: its objects have no {key}",
             remedy=f"run {cmdlet} in the Exchange Management Shell; if it shows {key}, {_REMEDY}",
         )
-    return known, len(found) - len(known)
+    return known, len(objects) - len(known)

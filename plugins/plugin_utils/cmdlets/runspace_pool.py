@@ -101,11 +101,11 @@ class PoolConnection:
             self._set_aside()
         if self._conversation is None or self._link is None:
             self._begun = 0
-            found = self.when_free(self._open_twice)
+            opened = self.when_free(self._open_twice)
         else:
-            found = self._conversation, self._link
+            opened = self._conversation, self._link
         self._begun += 1
-        return found
+        return opened
 
     def when_free(self, action: Callable[[], T]) -> T:
         """Return what ``action`` returns. If the account has reached a limit, for example by parallel tasks, wait.
@@ -137,7 +137,7 @@ class PoolConnection:
         refusals: list[Unreachable] = []
         for _each in list(self._endpoints):
             try:
-                return self._open_anew()
+                return self._open_new()
             except Unreachable as error:
                 self._hang_up()
                 # Every server would refuse the same password, until the account is locked.
@@ -154,7 +154,7 @@ class PoolConnection:
             f"none of the Exchange servers can be queried: {reasons}", remedy=refusals[0].remedy, **next(transient, {})
         )
 
-    def _open_anew(self) -> tuple[Conversation, PoolTransport]:
+    def _open_new(self) -> tuple[Conversation, PoolTransport]:
         """Open a pool on the first server. If a connection that was kept fails, try once more as a new client.
 
         The cookies of the old connection lead to one server behind the front end, which may be down by now.

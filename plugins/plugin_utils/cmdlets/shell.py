@@ -69,18 +69,18 @@ class ExchangeShell:
 
         Raises as ``ask``, and NotKnown for output in another form.
         """
-        found, passed_over = parse_results(cmdlet, self.server, self.ask(cmdlet, **parameters))
+        answers, passed_over = parse_results(cmdlet, self.server, self.ask(cmdlet, **parameters))
         if passed_over:
             self._runner.say(f"{passed_over} objects from {cmdlet} have no identity and are ignored")
-        return found
+        return answers
 
     def one(self, cmdlet: str, /, **parameters: Any) -> Answer:
         """Return the only object of a cmdlet that names one thing. Raises as ``read``, and NotKnown for none."""
-        found = self.read(cmdlet, **parameters)
-        if not found:
+        answers = self.read(cmdlet, **parameters)
+        if not answers:
             asked = " ".join(str(value) for value in parameters.values())
             raise NotKnown(f"{cmdlet} on {self.server} returned neither {asked} nor an error")
-        return found[0]
+        return answers[0]
 
     def for_each(
         self, servers: Sequence[str], read: Callable[[ExchangeShell, str], T], *, side_by_side: bool = True
@@ -92,13 +92,13 @@ class ExchangeShell:
         count = min(_SHELLS, len(servers) // _SERVERS) if side_by_side else 1
         runners = [runner for _each in range(1, count) if (runner := self._runner.another())]
         shares = [servers[number :: len(runners) + 1] for number in range(len(runners) + 1)]
-        found: dict[str, T] = {}
+        results: dict[str, T] = {}
         ended = Event()
 
         def read_share(runner: Runner, share: Sequence[str]) -> list[str]:
             with ExchangeShell(runner, read_only=True) as shell:
                 try:
-                    found.update((name, read(shell, name)) for name in share if not ended.is_set())
+                    results.update((name, read(shell, name)) for name in share if not ended.is_set())
                 except NoAnswer as error:
                     runner.say(f"continuing with one shell fewer after: {error}")
             return shell.warnings
@@ -106,11 +106,11 @@ class ExchangeShell:
         with ThreadPoolExecutor(_SHELLS) as threads:
             try:
                 others = threads.map(read_share, runners, shares[1:])
-                found.update((name, read(self, name)) for name in shares[0])
+                results.update((name, read(self, name)) for name in shares[0])
                 self.warnings = list(dict.fromkeys([*self.warnings, *(text for each in others for text in each)]))
             finally:
                 ended.set()
-        return {name: found[name] if name in found else read(self, name) for name in servers}
+        return {name: results[name] if name in results else read(self, name) for name in servers}
 
     def ask(self, cmdlet: str, /, **parameters: Any) -> list[dict[str, Any]]:
         """Return the objects of a reading cmdlet as they come; ``read`` is for those who use them.

@@ -116,25 +116,25 @@ def words(text: Any) -> list[str]:
 
 def requesters(states: Any) -> dict[str, str] | None:
     """Return requester -> requested state of a component, or None if that cannot be read."""
-    found = {}
+    asked = {}
     for each in states or []:
         if isinstance(each, Mapping):
-            found[str(each.get("Requester"))] = str(each.get("State"))
+            asked[str(each.get("Requester"))] = str(each.get("State"))
         elif match := _REQUESTER.match(str(each)):
-            found[match[1]] = match[2]
+            asked[match[1]] = match[2]
         else:
             return None
-    return found
+    return asked
 
 
 def seconds(value: Any) -> float | None:
     """Return the seconds of a time span, also of a text such as ``7.00:00:00``, or None for any other text."""
     if isinstance(value, int | float) and not isinstance(value, bool):
         return float(value)
-    found = _SPAN.fullmatch(str(value or "").strip())
-    if found is None:
+    match = _SPAN.fullmatch(str(value or "").strip())
+    if match is None:
         return None
-    sign, days, hours, minutes, rest = found.groups()
+    sign, days, hours, minutes, rest = match.groups()
     total = int(days or 0) * 86400 + int(hours) * 3600 + int(minutes) * 60 + float(rest)
     return -total if sign else total
 
@@ -147,10 +147,10 @@ def span(seconds: float) -> str:
 
 def pairs(value: Any) -> dict[str, Any]:
     """Return a list such as ``{[EX1, 1], [EX2, 2]}`` by its first parts; its entries may be text or objects."""
-    found: dict[str, Any] = {}
+    by_key: dict[str, Any] = {}
     for each in value or []:
         if isinstance(each, Mapping):
-            found[str(each.get("Key"))] = each.get("Value")
+            by_key[str(each.get("Key"))] = each.get("Value")
         elif match := _PAIR.fullmatch(str(each).strip()):
-            found[match[1]] = match[2]
-    return found
+            by_key[match[1]] = match[2]
+    return by_key

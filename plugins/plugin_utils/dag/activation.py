@@ -31,8 +31,8 @@ def activation_block_reason(dag: Dag, database: str, member: str, *, named: bool
     Only a copy that is not active can be excluded, whatever its health. ``named``: the copy is named as the target of a
     move. Some exclusions apply only to Active Manager's own choice, not to a named target.
     """
-    found = _activation_block(dag, database, member, named=named)
-    return found and found[0]
+    block = _activation_block(dag, database, member, named=named)
+    return block and block[0]
 
 
 def activation_obstacle_reason(dag: Dag, database: str, member: str, *, named: bool = False) -> str | None:
@@ -41,29 +41,29 @@ def activation_obstacle_reason(dag: Dag, database: str, member: str, *, named: b
     ``named``: see ``activation_block_reason``. The limit of active databases on its server is not considered, see
     ``is_at_database_limit``.
     """
-    found = obstacle(dag, database, member, named=named)
-    return found and found[0]
+    hindrance = obstacle(dag, database, member, named=named)
+    return hindrance and hindrance[0]
 
 
 def obstacle(dag: Dag, database: str, member: str, *, named: bool = False) -> Obstacle | None:
     """Return why this copy could not serve now, and the remedy, or None; see ``activation_obstacle_reason``."""
-    server, found = dag.members[member], dag.databases[database]
+    server, state = dag.members[member], dag.databases[database]
     if server.away:
         return f"{member} is out of service: {server.away}", remedies.back_in_service(server)
-    copy = found.copies[member]
-    if found.active != member:
-        return _activation_block(dag, database, member, named=named) or _behind(found, member)
+    copy = state.copies[member]
+    if state.active != member:
+        return _activation_block(dag, database, member, named=named) or _behind(state, member)
     # Otherwise its state is unknown, or it is being moved to another server.
-    return None if found.mounted else _ill(copy, database, member)
+    return None if state.mounted else _ill(copy, database, member)
 
 
 def _activation_block(dag: Dag, database: str, member: str, *, named: bool) -> Obstacle | None:
-    found = dag.databases[database]
-    copy, server = found.copies[member], dag.members[member]
-    if found.active == member:
+    state = dag.databases[database]
+    copy, server = state.copies[member], dag.members[member]
+    if state.active == member:
         return None
     if copy.lag:
-        return "it is a lagged copy", remedies.add_copy(dag, found)
+        return "it is a lagged copy", remedies.add_copy(dag, state)
     if server.move_now:
         return f"{member} is set to move its active databases away", remedies.may_keep(server)
     if named:
@@ -72,7 +72,7 @@ def _activation_block(dag: Dag, database: str, member: str, *, named: bool) -> O
         return "its activation is suspended", remedies.resume_activation(database, member)
     if server.policy == "Blocked":
         return f"{member} is blocked for activation", remedies.allow_activation(server)
-    here = dag.members.get(found.active or "")
+    here = dag.members.get(state.active or "")
     if server.policy == "IntrasiteOnly" and here and here.site != server.site:
         return f"{member} activates databases from its own site only", remedies.allow_activation(server)
     return None
@@ -84,8 +84,8 @@ def _ill(copy: Copy, database: str, member: str) -> Obstacle:
 
 def _behind(database: Database, member: str) -> Obstacle | None:
     copy = database.copies[member]
-    if found := lacking(copy, database.name, member):
-        return found
+    if lack := lacking(copy, database.name, member):
+        return lack
     if copy.index in POOR_INDEX and not has_no_index(each.index for each in database.copies.values()):
         return f"its content index is {copy.index}", remedies.repair_content_index(database, member)
     return None
@@ -93,8 +93,8 @@ def _behind(database: Database, member: str) -> Obstacle | None:
 
 def has_no_index(states: Iterable[str | None]) -> bool:
     """Return whether no copy of a database has a healthy content index, so that no switchover makes search worse."""
-    found = set(states)
-    return found.isdisjoint({HEALTHY, "NotApplicable"}) and bool(found & POOR_INDEX)
+    distinct = set(states)
+    return distinct.isdisjoint({HEALTHY, "NotApplicable"}) and bool(distinct & POOR_INDEX)
 
 
 def lacking(copy: Copy, database: str, member: str) -> Obstacle | None:
@@ -118,17 +118,17 @@ def is_at_database_limit(dag: Dag, member: str) -> bool:
     return most is not None and len(dag.active_on(member)) >= most
 
 
-def targets(dag: Dag, database: str, found: str | None = None) -> list[str]:
+def targets(dag: Dag, database: str, original: str | None = None) -> list[str]:
     """Return the members to which a database may be moved now, in the order of activation preference.
 
-    ``found``: the member on which the database was active before the run. It may return there even if other databases
-    may not be moved there.
+    ``original``: the member on which the database was active before the run. It may return there even if other
+    databases may not be moved there.
     """
     now = dag.databases[database]
     return [
         member
         for member in now.by_preference
         if member != now.active
-        and activation_obstacle_reason(dag, database, member, named=member == found) is None
+        and activation_obstacle_reason(dag, database, member, named=member == original) is None
         and not is_at_database_limit(dag, member)
     ]

@@ -45,11 +45,11 @@ def few_copies(dag: Dag, member: str, copies_left: int | None = None, beside: Co
 
     Databases that serve no users are ignored.
     """
-    found: list[Objection] = []
+    objections: list[Objection] = []
     for database in dag.databases_in_use.values():
         if member in database.copies:
-            found += _database(dag, database, member, copies_left, beside)
-    return found
+            objections += _database(dag, database, member, copies_left, beside)
+    return objections
 
 
 def copies_needed(dag: Dag, database: Database, copies_left: int | None) -> int:
@@ -110,13 +110,13 @@ def members_away(dag: Dag, *but: str) -> list[Objection]:
 
 def missing_member_advice(dag: Dag, member: str) -> str:
     """Return what to do about a member that is out of service, also if it will never return."""
-    found = dag.members[member]
+    missing = dag.members[member]
     if dag.at_work:
         return f"Wait until that has finished: {dag.at_work}."
-    if found.is_lost:
+    if missing.is_lost:
         return member_removal_advice([member], dag.name)
-    remedy = remedies.back_in_service(found)
-    if found.node != "down":
+    remedy = remedies.back_in_service(missing)
+    if missing.node != "down":
         return remedy
     without = dag.change_member(member, dead=True)
     # Declaring the member dead only helps if the cluster can then do without each of the others.

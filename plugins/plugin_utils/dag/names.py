@@ -34,7 +34,7 @@ def wrap_keeping_names(text: str, width: int, *, break_long_words: bool = True, 
 
     Otherwise these could not be copied from the terminal.
     """
-    joined = _TOGETHER.sub(lambda found: found[0].replace(" ", _JOINT), text)
+    joined = _TOGETHER.sub(lambda match: match[0].replace(" ", _JOINT), text)
     if break_long_words:
         # A quoted text that is longer than a line may be broken between its words, but not within them.
         room = width - len(options.get("subsequent_indent", ""))

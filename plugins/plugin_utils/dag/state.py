@@ -13,7 +13,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, fields, replace
 from typing import Any
 
-from ..formats.dag import DagFacts
+from ..formats.dag import CopyFacts, DagFacts, MemberFacts
 from ..formats.host import HostFacts
 from .names import short
 
@@ -135,40 +135,37 @@ class Dag:
     def read(cls, name: str, plain: DagFacts) -> Dag:
         """Return the group from plain data, as ``dag_info`` returns it."""
         members = {
-            each: Member(name=each, **_known_fields(Member, found))
-            for each, found in sorted((plain.get("members") or {}).items())
+            each: Member(name=each, **_known_fields(Member, facts)) for each, facts in sorted(plain["members"].items())
         }
         databases = {
             each: Database(
                 name=each,
-                active=found.get("active"),
-                mounted=found.get("mounted"),
-                copies={
-                    member: Copy(**_known_fields(Copy, copy))
-                    for member, copy in sorted((found.get("copies") or {}).items())
-                },
-                recovery=bool(found.get("recovery")),
+                active=facts["active"],
+                mounted=facts["mounted"],
+                copies={member: Copy(**_known_fields(Copy, copy)) for member, copy in sorted(facts["copies"].items())},
+                recovery=bool(facts.get("recovery")),
             )
-            for each, found in sorted((plain.get("databases") or {}).items())
+            for each, facts in sorted(plain["databases"].items())
         }
-        others = ("manager", "witness", "witness_works", "moves_home_every")
-        told: dict[str, Any] = {key: plain.get(key) for key in others}
-        return cls(name=name, members=members, databases=databases, **told)
+        return cls(
+            name=name,
+            members=members,
+            databases=databases,
+            manager=plain["manager"],
+            witness=plain["witness"],
+            witness_works=plain["witness_works"],
+            moves_home_every=plain["moves_home_every"],
+        )
 
     def seen_by(self, hosts: Collection[HostFacts]) -> Dag:
         """Return the group with what ``host_info`` has read of its members: other work, removed votes, quarantines."""
         told = (
             other["words"]
             for each in hosts
-            if (other := each.get("at_work"))
-            and other["over"] is False
-            and short((each.get("exchange") or {}).get("computer_name") or "") in self.members
+            if (other := each.get("at_work")) and other["over"] is False and member_name(each) in self.members
         )
-        silent = {short(node) for each in hosts for node in each.get("without_vote") or ()}
-        ends = {
-            short((each.get("exchange") or {}).get("computer_name") or ""): each.get("quarantined_until") or ""
-            for each in hosts
-        }
+        silent = {short(node) for each in hosts for node in each["without_vote"] or ()}
+        ends = {member_name(each): each["quarantined_until"] or "" for each in hosts}
         members = {
             name: replace(each, votes=name not in silent and each.votes, quarantined_until=ends.get(name, ""))
             for name, each in self.members.items()
@@ -183,12 +180,12 @@ class Dag:
     @property
     def recovery_databases(self) -> str:
         """The recovery databases as text, each with this reason."""
-        return ", ".join(f"{name} ({found.idle})" for name, found in self.databases.items() if found.recovery)
+        return ", ".join(f"{name} ({database.idle})" for name, database in self.databases.items() if database.recovery)
 
     @property
     def dismounted_databases(self) -> list[str]:
         """The databases whose users have no mail, because they are mounted nowhere."""
-        return [name for name, found in self.databases.items() if found.idle and not found.recovery]
+        return [name for name, database in self.databases.items() if database.idle and not database.recovery]
 
     def active_on(self, member: str) -> list[str]:
         """Return the databases that are active on a member, apart from those that serve no users."""
@@ -209,6 +206,12 @@ class Dag:
         return replace(self, databases={**self.databases, name: moved})
 
 
-def _known_fields(kind: type[Member] | type[Copy], found: Mapping[str, Any]) -> dict[str, Any]:
+def member_name(facts: HostFacts) -> str:
+    """Return the name that a host has in a DAG, or "" if it was not read."""
+    return short(facts["exchange"]["computer_name"]) if "exchange" in facts else ""
+
+
+def _known_fields(kind: type[Member] | type[Copy], facts: MemberFacts | CopyFacts) -> dict[str, Any]:
     """Return the known fields of a member or a copy, without keys of later releases."""
-    return {each.name: found[each.name] for each in fields(kind) if each.name in found}
+    names = {each.name for each in fields(kind)}
+    return {name: value for name, value in facts.items() if name in names}

@@ -22,19 +22,21 @@ PASSING = frozenset(
 
 def moving_databases(states: Mapping[str, Collection[str]]) -> set[str]:
     """Return the databases that are being moved, judging by the states of their copies."""
-    return {name for name, found in states.items() if PASSING & {*found}}
+    return {name for name, statuses in states.items() if PASSING & {*statuses}}
 
 
 def states_of(dag: Dag) -> dict[str, set[str]]:
     """Return the states of all copies of each database."""
-    return {name: {copy.status for copy in found.copies.values()} for name, found in dag.databases.items()}
+    return {name: {copy.status for copy in database.copies.values()} for name, database in dag.databases.items()}
 
 
 def after_switchover(dag: Dag, names: Collection[str]) -> Dag:
     """Return the group as it will be when the switchover of these databases has ended."""
     return replace(
         dag,
-        databases={name: _after_arrival(found) if name in names else found for name, found in dag.databases.items()},
+        databases={
+            name: _after_arrival(database) if name in names else database for name, database in dag.databases.items()
+        },
     )
 
 

@@ -15,9 +15,9 @@ from dataclasses import replace
 from ..formats.dag import DagFacts
 from ..formats.host import HostFacts
 from .activation import lacking
-from .names import quote, short
+from .names import quote
 from .remedies import FAILED, FAILED_AND_SUSPENDED, SUSPENDED, start_services_command
-from .state import Dag
+from .state import Dag, member_name
 
 _THEN = "Only then run mailops.exchange.apply."
 
@@ -28,11 +28,11 @@ def find_unhealthy_copies(dag: Dag, members: Mapping[str, HostFacts]) -> tuple[s
     Copies that an administrator has suspended are left out. ``members``: what was read of each member's host.
     """
     said, starts, others = [], [], []
-    for member, found in members.items():
-        saved = (found.get("unwell") or {}).get("member")
+    for member, facts in members.items():
+        saved = facts["unwell"].get("member") if facts["unwell"] else None
         if not saved:
             continue
-        start = _start(found)
+        start = _start(facts)
         for name, database in dag.databases_in_use.items():
             copy = database.copies.get(member)
             if copy is None or copy.status == SUSPENDED or name in (saved.get("not_ready") or ()):
@@ -55,7 +55,7 @@ def next_repairs(hosts: Iterable[HostFacts], dags: Mapping[str, DagFacts]) -> st
 
     ``hosts``: what was read of each host. ``dags``: the groups as plain data.
     """
-    computers = {short((found.get("exchange") or {}).get("computer_name")): found for found in hosts}
+    computers = {member_name(facts): facts for facts in hosts}
     told = []
     for name, plain in sorted(dags.items()):
         dag = Dag.read(name, plain)
@@ -68,16 +68,15 @@ def next_repairs(hosts: Iterable[HostFacts], dags: Mapping[str, DagFacts]) -> st
 
 def _start(facts: HostFacts) -> str:
     """Return what to do about services that have not run on a member since its update, or "" if there are none."""
-    exchange = facts.get("exchange") or {}
-    services = exchange.get("services") or {}
+    services = facts["exchange"]["services"]
     down = [
         name
-        for name in (facts["unwell"] or {}).get("services") or ()
+        for name in (facts["unwell"]["services"] if facts["unwell"] else ())
         if name in services and services[name]["state"] != "running" and services[name]["start_type"] != "disabled"
     ]
     if not down:
         return ""
-    server = short(exchange.get("computer_name"))
+    server = member_name(facts)
     has, it = ("has", "it") if len(down) == 1 else ("have", "them")
     return (
         f"{' and '.join(down)} {has} not run on {server} since its update: start {it} "

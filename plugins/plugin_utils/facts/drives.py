@@ -11,10 +11,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from typing import Any
 
 from ..exchange.catalogue import modern_exchange
 from ..exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, exchange_folder
+from ..formats.host import Drive
 from ..hosts.console.machine import drive_of
 from ..hosts.errors import HostError, Refused, Unreachable
 from ..hosts.models import Mounted
@@ -33,19 +33,19 @@ service there is no output.
 _PATH = re.compile(r'value\s*=\s*"([^"]*)"', re.IGNORECASE)
 
 
-def read_drives(session: Session) -> dict[str, dict[str, Any]]:
+def read_drives(session: Session) -> dict[str, Drive]:
     """Return the free bytes of the relevant volumes, each with its purposes, and its size if that is known."""
     return read(session, session.registry_read([WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY]), {})
 
 
-def read(session: Session, registry: RegistryReading | None, problems: dict[str, str]) -> dict[str, dict[str, Any]]:
+def read(session: Session, registry: RegistryReading | None, problems: dict[str, str]) -> dict[str, Drive]:
     """Return the same from a registry that was already read, or None if it could not be read.
 
     Unknown values are None, with the reason in ``problems``. Volumes are named by their drive (``C:``) or the folder in
     which they are mounted.
     """
     mounted = _mounted_volumes(session)
-    found: dict[str, dict[str, Any]] = {}
+    drives: dict[str, Drive] = {}
     names: dict[str, str] = {}
     for purpose, path in _places(session, registry).items():
         try:
@@ -57,17 +57,17 @@ def read(session: Session, registry: RegistryReading | None, problems: dict[str,
         volume = _volume_of(path, mounted)
         # One volume may be mounted in several folders.
         name = names.setdefault(volume.volume, volume.place) if volume else drive
-        found.setdefault(name, {"free": volume.free if volume else None, "for": []})["for"].append(purpose)
+        drives.setdefault(name, {"free": volume.free if volume else None, "for": []})["for"].append(purpose)
         if volume and volume.size:
-            found[name]["size"] = volume.size
-    for name in found.keys() - names.values():
+            drives[name]["size"] = volume.size
+    for name in drives.keys() - names.values():
         try:
-            found[name]["free"] = session.free_space(name)
+            drives[name]["free"] = session.free_space(name)
         except Unreachable:
             raise
         except HostError as error:
             problems["drives"] = error.message
-    return found
+    return drives
 
 
 def _mounted_volumes(session: Session) -> dict[str, Mounted]:

@@ -10,13 +10,12 @@ reports that. Only a host that does not respond at all is an error.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from ..cmdlets import local_shell
 from ..exchange.catalogue import modern_exchange
 from ..exchange.directory.nearest_controller import NETWORK_KEY
-from ..exchange.installer.package_sources import NAME_KEY, SHARES_KEY, Files, shared_here
+from ..exchange.installer.package_sources import NAME_KEY, SHARES_KEY, shared_here
 from ..exchange.servers import certificates
 from ..exchange.servers.exchange_info import (
     MODERN_SYSTEMS,
@@ -29,7 +28,7 @@ from ..exchange.servers.exchange_info import (
     files_that_wait,
     system_name,
 )
-from ..formats.host import PreflightFacts
+from ..formats.host import BackupEvidence, PreflightFacts, SourceFile
 from ..formats.update import Update
 from ..gates import backup_evidence
 from ..gates.concurrent_work import LEFT_OVER
@@ -115,25 +114,26 @@ def read_facts(
     now = session.clock.now() if moment is None else moment
     if processes is None:
         processes = _read_or_report("processes", problems, session.processes)
-    found: PreflightFacts = {
+    facts: PreflightFacts = {
         "time": moment,
         "drift": drift,
         "system": None if registry is None else system_name(registry.key(WINDOWS_KEY)),
         "backup": _backup(session, role, now, lookback),
         "processes": None if processes is None else _images(session, processes),
         "packages": _packages(session, role, registry, updates, problems),
+        "problems": problems,
     }
     # NTBackup is missing since Server 2008, and Windows Server Backup writes to logs that are not read here.
-    found["server_backup"] = found["system"] in MODERN_SYSTEMS
+    facts["server_backup"] = facts["system"] in MODERN_SYSTEMS
     if role == "server":
-        found |= _server(session, registry, services, problems)
+        facts = _with_server(session, facts, registry, services)
     else:
         older = legacy_for_host(session)
         names = older.connector.questions()["services"] if older else []
         there = _read_or_report("connector", problems, lambda: session.services(names)) if names else {}
-        found["connector"] = None if there is None else bool(there)
-        found["domain"] = None if registry is None else registry.key(NETWORK_KEY).value("Domain", "").lower() or None
-    return {**found, "problems": problems}
+        facts["connector"] = None if there is None else bool(there)
+        facts["domain"] = None if registry is None else registry.key(NETWORK_KEY).value("Domain", "").lower() or None
+    return facts
 
 
 _KEYS = (
@@ -166,15 +166,17 @@ def questions() -> dict[str, list[str]]:
     return {"values": list(_KEYS), "trees": [WEB_KEY, WEB_NAMES_KEY, *_STORES.values()]}
 
 
-def _server(
+def _with_server(
     session: Session,
+    common: PreflightFacts,
     registry: RegistryReading | None,
     services: Mapping[str, Service] | None,
-    problems: dict[str, str],
 ) -> PreflightFacts:
+    problems = common["problems"]
     if services is None:
         services = _read_or_report("services", problems, session.all_services)
-    found: PreflightFacts = {
+    facts: PreflightFacts = {
+        **common,
         "services": None
         if services is None
         else {
@@ -198,21 +200,21 @@ def _server(
         "automatic_updates": None,
     }
     if registry is not None:
-        found |= _of_registry(registry)
-    if found["rights"] == "unknown":
+        facts = _with_registry(facts, registry)
+    if facts["rights"] == "unknown":
         # Windows 2000 and NT 4.0 have no registry key that shows it.
         able = _read_or_report("rights", problems, session.is_administrator)
-        found["rights"] = {True: "administrator", False: "none", None: "unknown"}[able]
-    found["drives"] = drives.read(session, registry, problems)
-    return found
+        facts["rights"] = {True: "administrator", False: "none", None: "unknown"}[able]
+    facts["drives"] = drives.read(session, registry, problems)
+    return facts
 
 
 def _images(session: Session, processes: Sequence[tuple[str, int]]) -> list[str]:
     """Return the names of the running programs, without a PowerShell of ours, which a run ends before any setup."""
     images = {image for image, unused_pid in processes}
-    if found := {each for each in images if each.casefold() == local_shell.PROGRAM}:
+    if shells := {each for each in images if each.casefold() == local_shell.PROGRAM}:
         lines = session.command_lines(local_shell.PROGRAM)
-        images -= found if lines and all(map(local_shell.is_command_line, lines)) else set()
+        images -= shells if lines and all(map(local_shell.is_command_line, lines)) else set()
     return sorted(images, key=str.casefold)
 
 
@@ -222,7 +224,7 @@ def _packages(
     registry: RegistryReading | None,
     updates: Sequence[Update],
     problems: dict[str, str],
-) -> Files:
+) -> dict[str, SourceFile]:
     """Return the packages on shares of this host. They are empty if it does not report its shares.
 
     A host that is both a server and a domain controller is read twice, but a package is hashed over the network only
@@ -234,11 +236,12 @@ def _packages(
     return _read_or_report("packages", problems, lambda: shared_here(session, updates, registry, hashes=hashes)) or {}
 
 
-def _of_registry(registry: RegistryReading) -> PreflightFacts:
+def _with_registry(facts: PreflightFacts, registry: RegistryReading) -> PreflightFacts:
     windows, quorum = registry.key(WINDOWS_KEY), registry.key(QUORUM_KEY)
     revision, automatic = windows.value("UBR"), registry.key(AUTOMATIC_KEY)
     waiting, folders = files_that_wait(registry)
     return {
+        **facts,
         "rights": _rights(registry, windows.value("CurrentVersion", "")),
         "pending_restart": _pending(registry, waiting, folders),
         "waiting_files": pending_renames.describe_renames(waiting, folders),
@@ -267,24 +270,24 @@ def _command_processor(registry: RegistryReading) -> dict[str, list[str]]:
     """
     keys = (command_processor.USER_KEY, command_processor.MACHINE_KEY)
     rows = {key: registry.key(key) for key in keys}
-    switches = [key for key, found in rows.items() if found.value("DelayedExpansion") is not None][:1]
-    found = {
-        "AutoRun": [key for key, found in rows.items() if found.value("AutoRun", "").strip()],
+    switches = [key for key, row in rows.items() if row.value("DelayedExpansion") is not None][:1]
+    settings = {
+        "AutoRun": [key for key, row in rows.items() if row.value("AutoRun", "").strip()],
         "DelayedExpansion": [key for key in switches if rows[key].value("DelayedExpansion") == 1],
     }
-    return {name: places for name, places in found.items() if places}
+    return {name: places for name, places in settings.items() if places}
 
 
 def _web_bindings(registry: RegistryReading) -> dict[str, Key]:
     """Return the bindings of the ports on which IIS serves Exchange, by address or host name, and port."""
-    found = {**(registry.tree(WEB_KEY) or {}), **(registry.tree(WEB_NAMES_KEY) or {})}
-    return {name: binding for name, binding in found.items() if name.endswith(_WEB_PORTS)}
+    bindings = {**(registry.tree(WEB_KEY) or {}), **(registry.tree(WEB_NAMES_KEY) or {})}
+    return {name: binding for name, binding in bindings.items() if name.endswith(_WEB_PORTS)}
 
 
 def _web_certificates(registry: RegistryReading) -> list[str]:
     """Return the thumbprints of the certificates with which IIS serves Exchange. Without TLS there are none."""
-    found = {each.value("SslCertHash", "") for each in _web_bindings(registry).values()}
-    return sorted(thumbprint.upper() for thumbprint in found if thumbprint)
+    thumbprints = {each.value("SslCertHash", "") for each in _web_bindings(registry).values()}
+    return sorted(thumbprint.upper() for thumbprint in thumbprints if thumbprint)
 
 
 def _lost_web_certificates(registry: RegistryReading) -> list[str]:
@@ -329,18 +332,18 @@ def read_restart_reasons(session: Session) -> list[str]:
 
 def _pending(registry: RegistryReading, waiting: Sequence[tuple[str, str]], folders: Sequence[str]) -> list[str]:
     """Return the reasons for a pending restart, in the words of the report."""
-    found = []
+    reasons = []
     if any(pending_renames.affects_folders(entry, folders) for entry in waiting):
-        found.append("files are to be renamed at the next start")
+        reasons.append("files are to be renamed at the next start")
     elif waiting:
-        found.append(LEFT_OVER)
+        reasons.append(LEFT_OVER)
     if registry.key(VOLATILE_KEY).value("Flags") or registry.key(UPDATES_KEY).value("UpdateExeVolatile"):
-        found.append("an update of Windows has asked for it")
+        reasons.append("an update of Windows has asked for it")
     if registry.key(UPDATE_REBOOT_KEY).there:
-        found.append(ASKS_FOR_RESTART)
+        reasons.append(ASKS_FOR_RESTART)
     if registry.key(REBOOT_KEY).there:
-        found.append("parts of Windows are to be replaced at the next start")
-    return found
+        reasons.append("parts of Windows are to be replaced at the next start")
+    return reasons
 
 
 def _clock(session: Session, problems: dict[str, str]) -> tuple[float | None, float | None]:
@@ -350,7 +353,7 @@ def _clock(session: Session, problems: dict[str, str]) -> tuple[float | None, fl
     return (None, None) if moment is None else (moment, session.clock.drift(moment, before))
 
 
-def _backup(session: Session, role: str, now: float, lookback: float) -> dict[str, Any]:
+def _backup(session: Session, role: str, now: float, lookback: float) -> BackupEvidence:
     """Return evidence of backups. Times are those of the host's clock, also in the request for events."""
     problem: dict[str, str] = {}
     sources: Sequence[str] = backup_evidence.BACKUP_SOURCES
@@ -363,7 +366,7 @@ def _backup(session: Session, role: str, now: float, lookback: float) -> dict[st
         problem,
         lambda: session.events("Application", source=sources, ids=ids, since=since, limit=_EVENT_LIMIT),
     )
-    rows = [asdict(event) for event in events or []]
+    rows = events or []
     return {
         "engine": backup_evidence.databases(rows, now) if role == "server" else None,
         "system_state": backup_evidence.system_state(rows, now),

@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any, TypeVar
 
 from ..actions.results import sentence
@@ -25,7 +26,7 @@ from ..exchange.servers.other_roles import other_work
 from ..exchange.state_files import backups_due, lock_file, pending_hooks, restart_marks
 from ..exchange.state_files.json_files import question
 from ..exchange.state_files.server_record import GROUP, MAINTENANCE, MISSING, OTHER_SERVICES, TRACKS_HOOKS, questions
-from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpdate
+from ..formats.host import HostFacts, Installation, Rotation, TaskUpdate, no_facts
 from ..formats.update import Update
 from ..gates.concurrent_work import LEFT_OVER
 from ..hosts.console import machine
@@ -45,7 +46,6 @@ from .shared_reads import read_backup_due, read_interfering, read_updates
 
 NOT_SAID = "It is a node of an Exchange 2000 or 2003 cluster, but the inventory does not say so."
 SAY_IT = "Specify an update for it in mailops_exchange_update, or put it into the group exchange_2003."
-_UNKNOWN_MEMBERSHIP: HostFacts = {"nodes": None, "without_vote": None, "majority": None, "quarantined_until": None}
 
 
 T = TypeVar("T")
@@ -90,16 +90,17 @@ def read_host(session: Session, wanted: Wanted, reach: Reach[Any]) -> tuple[Host
     Raises HostError if the host cannot be evaluated at all.
     """
     exchange = reach(lambda: read_exchange(session))
-    facts: HostFacts = {"exchange": exchange, **read_updates(session, exchange, wanted.updates, None)}
+    facts: HostFacts = {**no_facts(), "exchange": exchange, **read_updates(session, exchange, wanted.updates, None)}
     modern = security.parts(exchange["build"])
     saved = obsolete_state.judge(session) if modern else obsolete_state.Judged({})
     facts["maintenance"] = saved.maintenance
     facts["dag_note"] = saved.entries.get(GROUP) if exchange["member"] else None
     facts[task_updates.KEY] = _without_package(session, wanted, facts["installations"])
-    facts |= _membership(session, exchange["computer_name"]) if exchange["member"] else _UNKNOWN_MEMBERSHIP
-    facts |= _cluster(session, wanted, reach, exchange)
-    rest, lock, jobs = reach(lambda: _around(session, wanted, exchange))
-    facts |= rest
+    if exchange["member"]:
+        _add_membership(session, facts, exchange["computer_name"])
+    elif exchange["clustered"]:
+        _add_cluster(session, facts, wanted, reach)
+    facts, lock, jobs = reach(partial(_with_the_rest, session, facts, wanted))
     if not modern:
         return {**facts, "in_service": False, "leftovers": None}, lock
     _discount_survived_marks(session, facts)
@@ -141,16 +142,16 @@ def _without_package(
 def _discount_survived_marks(session: Session, facts: HostFacts) -> None:
     """Add the reasons for a pending restart that the last restart has not removed. They need no further one."""
     rows = [row for row in facts[task_updates.KEY].values() if "reasons" in row]
-    seen = [*(row["reasons"] for row in rows), (facts["gate_facts"] or {}).get("pending_restart") or ()]
+    checked = facts["gate_facts"]
+    seen = [*(row["reasons"] for row in rows), (checked.get("pending_restart") if checked else None) or ()]
     if reasons := {each for some in seen for each in some} - {LEFT_OVER}:
         facts[SURVIVED] = sorted(reasons.intersection(restart_marks.read(session)))
         for row in rows:
             row["answer"]["needed"] = bool(reasons.difference(facts[SURVIVED]))
 
 
-def _membership(session: Session, name: str) -> HostFacts:
-    """Return the state of the cluster of an availability group. Parts that cannot be read are None."""
-    facts = _UNKNOWN_MEMBERSHIP.copy()
+def _add_membership(session: Session, facts: HostFacts, name: str) -> None:
+    """Add the state of the cluster of a DAG. Parts that cannot be read stay None."""
     with contextlib.suppress(Refused, Unreadable):
         cluster = FailoverCluster(session)
         facts["nodes"] = cluster.nodes()
@@ -160,17 +161,14 @@ def _membership(session: Session, name: str) -> HostFacts:
         # A node that is in quarantine cannot ask its cluster.
         with contextlib.suppress(Refused, Unreadable):
             facts["quarantined_until"] = FailoverCluster(session).quarantined_until(name) or None
-    return facts
 
 
-def _cluster(session: Session, wanted: Wanted, reach: Reach[Any], exchange: Exchange) -> HostFacts:
-    """Return the cluster, or why it cannot be read. Gates and plan report that reason."""
-    cluster, problem, remedy = None, None, None
-    older = legacy_for_host(session)
-    if not exchange["clustered"] or exchange["member"]:
-        return {"cluster": None, "cluster_problem": None, "cluster_remedy": None}
+def _add_cluster(session: Session, facts: HostFacts, wanted: Wanted, reach: Reach[Any]) -> None:
+    """Add the cluster, or why it cannot be read. Gates and plan report that reason."""
+    older, exchange = legacy_for_host(session), facts["exchange"]
     if older is None:
-        return {"cluster": None, "cluster_problem": NOT_SAID, "cluster_remedy": SAY_IT}
+        facts["cluster_problem"], facts["cluster_remedy"] = NOT_SAID, SAY_IT
+        return
 
     def read() -> Any:
         if procedure_of(exchange["product"]).upgrade == "itself":
@@ -178,18 +176,19 @@ def _cluster(session: Session, wanted: Wanted, reach: Reach[Any], exchange: Exch
         return older.read_cluster(session, wanted.settle)
 
     try:
-        cluster = reach(read).to_dict()
+        facts["cluster"] = reach(read).to_dict()
     except Unreachable:
         raise
     except HostError as error:
-        problem, remedy = sentence(error.message), sentence(error.remedy, capital=True) or None
-    return {"cluster": cluster, "cluster_problem": problem, "cluster_remedy": remedy}
+        facts["cluster_problem"] = sentence(error.message)
+        facts["cluster_remedy"] = sentence(error.remedy, capital=True) or None
 
 
-def _around(
-    session: Session, wanted: Wanted, exchange: Exchange
+def _with_the_rest(
+    session: Session, so_far: HostFacts, wanted: Wanted
 ) -> tuple[HostFacts, lock_file.ObservedLock | None, ended_jobs.EndedJobs | None]:
-    """Return the other facts, the lock and the ended jobs. They are read after the cluster has come to rest."""
+    """Return all facts, the lock and the ended jobs. The rest is read after the cluster has come to rest."""
+    exchange = so_far["exchange"]
     judged = wanted.lookback is not None
     updates = list(wanted.updates.values())
     asks = judged and setup_prerequisites.are_due(updates, exchange)
@@ -220,25 +219,23 @@ def _around(
     # The setting may apply to all hosts, but no client connects to a computer with only the management tools.
     balanced = wanted.set_name if exchange["role"] != TOOLS else None
     lock = lock_file.read(session)
-    found: HostFacts = {
+    whole: HostFacts = {
+        **so_far,
         "at_work": None,
         "pending_hooks": pending_hooks.read(session),
         "other_work": other_work(services),
         "rotation": read_rotation(session, balanced, wanted.method, wanted.said) if balanced else None,
         "interfering": read_interfering(session, wanted.extra, wanted.keep, services),
-        "connector": None,
         "backup_due": read_backup_due(session, wanted.known),
-        "exchange55": None,
-        "optimizer_by_hand": None,
         "unwell": observe(session, member=exchange["member"]) if security.parts(exchange["build"]) else None,
         "gate_facts": None,
     }
     jobs = ended_jobs.read(session) if security.parts(exchange["build"]) else None
     if older:
-        found["connector"] = older.connector.read_connector(session, entries, wanted.shipped_maps, wanted.maps)
-        found["exchange55"] = older.observe55(session, exchange, updates, services=services, processes=processes)
+        whole["connector"] = older.connector.read_connector(session, entries, wanted.shipped_maps, wanted.maps)
+        whole["exchange55"] = older.observe55(session, exchange, updates, services=services, processes=processes)
         if procedure.optimizer and exchange["clustered"]:
-            found["optimizer_by_hand"] = older.optimizer_by_hand.observe(session)
+            whole["optimizer_by_hand"] = older.optimizer_by_hand.observe(session)
     if wanted.lookback is not None:
         facts = read_facts(
             session,
@@ -252,11 +249,11 @@ def _around(
             facts["setup"] = _read_or_none(lambda: setup_prerequisites.read(session, exchange, updates))
         if exchange["role"] == EDGE:
             facts["store"] = _read_or_none(lambda: certificates.in_store(session))
-        found["gate_facts"] = facts
-    return found, lock, jobs
+        whole["gate_facts"] = facts
+    return whole, lock, jobs
 
 
-def _read_or_none(read: Callable[[], dict[str, Any]]) -> dict[str, Any] | None:
+def _read_or_none(read: Callable[[], T]) -> T | None:
     """Return the result of ``read``, or None if the host does not report it. A gate reports the missing data."""
     try:
         return read()
@@ -275,7 +272,7 @@ def for_plan(facts: HostFacts, front_end: bool | None, *, internet_facing: bool 
     """
     whole = facts.copy()
     whole.pop("gate_facts", None)
-    out = (facts["cluster"] or {}).get("service", "running") != "running"
+    out = facts["cluster"] is not None and facts["cluster"]["service"] != "running"
     whole["under_way"] = server_state(facts).unfinished or out
     if internet_facing:
         whole["internet_facing"] = True

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypedDict
 
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.catalogue.modern_exchange import (
@@ -23,6 +23,7 @@ from ..exchange.maintenance import interfering_services, maintenance_status
 from ..exchange.servers.exchange_info import exchange_services
 from ..exchange.state_files.json_files import question
 from ..exchange.state_files.server_record import OTHER_SERVICES, questions
+from ..formats.state_files import SavedService
 from ..hosts.computer import CLUSTER_SERVICE as SERVICE
 from ..hosts.computer import computer_name
 from ..hosts.errors import HostError, Unreadable
@@ -37,39 +38,61 @@ WITHOUT_STORE = ("MSExchangeTransport", "MSExchangeFrontEndTransport")
 """Services that show whether a server without databases is in service: Edge Transport and Client Access since 2013."""
 
 
+class NodeStatus(TypedDict):
+    """The cluster of a node of Exchange 2003 or earlier."""
+
+    name: str | None
+    node: str
+    service: str
+    """The state of the Cluster service."""
+    virtual_servers: dict[str, dict[str, str]]
+    """Group -> ``owner`` and ``state``."""
+
+
+class HostStatus(TypedDict):
+    """The status of a host."""
+
+    exchange: str | None
+    """running, starting, partly (only some of its automatic services run), or stopped; tools for a computer with only
+    the management tools; None without Exchange and on a cluster node."""
+    stopped: list[str]
+    """Services that should run and do not, of Exchange itself or stopped by a run."""
+    rotation: str | None
+    """in or out of its load-balanced pool."""
+    cluster: NodeStatus | None
+    today: dict[str, Any] | None
+    """Since Exchange 2013: the result of ``maintenance_status``, and ``missing``: stopped services that mail needs."""
+    problem: str
+    """What could not be read, and why, or "" if all was read."""
+
+
 def read_host_status(
     session: Session, set_name: str | None = None, method: str = "auto", shell: ExchangeShell | None = None
-) -> dict[str, Any]:
-    """Return the status of a host, in three or four round trips.
-
-    ``exchange``: running, starting, partly (only some of its automatic services run), or stopped; tools for a computer
-    with only the management tools; None without Exchange and on a cluster node. ``stopped``: services that should run
-    and do not, of Exchange itself or stopped by a run. ``rotation``: in or out of the load-balanced set ``set_name``,
-    which ``method`` switches.
-
-    ``cluster``: None, or ``name``, ``node``, ``service`` (the state of the Cluster service) and ``virtual_servers``
-    (group -> ``owner``, ``state``). ``today``: None, or for Exchange 2013 and later the result of
-    ``maintenance_status`` through ``shell``, and ``missing``: stopped services without which no mail flows.
-
-    ``problem``: what could not be read, and why, or "" if all was read.
-    """
-    found: dict[str, Any] = {"exchange": None, "stopped": [], "rotation": None, "cluster": None, "today": None}
-    found["problem"] = ""
+) -> HostStatus:
+    """Return the status of a host, in three or four round trips. ``method`` switches the pool ``set_name``."""
+    status: HostStatus = {
+        "exchange": None,
+        "stopped": [],
+        "rotation": None,
+        "cluster": None,
+        "today": None,
+        "problem": "",
+    }
     try:
-        _read(session, found, set_name, method)
+        _read(session, status, set_name, method)
         if has_tools_alone(session):
             # A cluster on such a computer contains nothing of Exchange.
-            found |= {"exchange": TOOLS, "cluster": None}
-        elif found["exchange"] and has_modern_exchange(session):
-            found["today"] = maintenance_status.read(session, shell, computer_name(session))
-            found["problem"] = found["today"].pop("problem")
-            found["today"]["missing"] = [name for name in found["stopped"] if name in MAIL]
+            status |= {"exchange": TOOLS, "cluster": None}
+        elif status["exchange"] and has_modern_exchange(session):
+            today: dict[str, Any] = {**maintenance_status.read(session, shell, computer_name(session))}
+            status["problem"] = today.pop("problem")
+            status["today"] = {**today, "missing": [name for name in status["stopped"] if name in MAIL]}
     except HostError as error:
-        found["problem"] = error.message
-    return found
+        status["problem"] = error.message
+    return status
 
 
-def _read(session: Session, found: dict[str, Any], set_name: str | None, method: str) -> None:
+def _read(session: Session, status: HostStatus, set_name: str | None, method: str) -> None:
     older = legacy_for_host(session)
     asked_files = questions(session, OTHER_SERVICES) + ([question(session, older.saved_services)] if older else [])
     session.ask_ahead(asked_files, values=[SETUP_KEY, *ROLE_KEYS])
@@ -84,21 +107,21 @@ def _read(session: Session, found: dict[str, Any], set_name: str | None, method:
     # An availability group also has a cluster, but there Exchange runs on each node.
     clustered = clustered and REPLICATION not in services
     if not clustered:
-        found["exchange"] = _exchange(own)
+        status["exchange"] = _exchange(own)
     wanted = {*own, *own_services(services)} - BY_NEED if has_modern_exchange(session) else {*own}
     saved = interfering_services.read_state_file(session) or {}
     if older:
         saved = {**saved, **(older.read_saved_services(session) or {})}
-    found["stopped"] = sorted(
+    status["stopped"] = sorted(
         name
         for name, service in services.items()
         if service.state != "running"
         and (_was_running(saved.get(name)) or (name in wanted and not clustered and service.start_type == "auto"))
     )
     if clustered and cluster is not None:
-        found["cluster"] = _cluster(session, cluster.state)
+        status["cluster"] = _cluster(session, cluster.state)
     if set_name:
-        found["rotation"] = read_rotation(session, set_name, method)["state"]
+        status["rotation"] = read_rotation(session, set_name, method)["state"]
 
 
 def _services(session: Session) -> dict[str, Service]:
@@ -130,13 +153,13 @@ def _exchange(own: Mapping[str, Service]) -> str | None:
     return "partly" if "running" in states else "stopped"
 
 
-def _was_running(saved: Mapping[str, Any] | None) -> bool:
+def _was_running(saved: SavedService | None) -> bool:
     """Return whether a run has stopped a service that ran before."""
     return saved is not None and saved["state"] != "stopped"
 
 
-def _cluster(session: Session, service: str) -> dict[str, Any]:
-    found: dict[str, Any] = {
+def _cluster(session: Session, service: str) -> NodeStatus:
+    status: NodeStatus = {
         "name": None,
         "node": computer_name(session),
         "service": service,
@@ -144,11 +167,11 @@ def _cluster(session: Session, service: str) -> dict[str, Any]:
     }
     older = legacy_for_host(session)
     if service != "running" or older is None:
-        return found
+        return status
     state = older.read_cluster(session)
     servers = {
         name: {"owner": group.owner, "state": older.state_of(session, state, name)}
         for name, group in state.groups.items()
         if group.virtual_server
     }
-    return {**found, "name": state.name, "virtual_servers": servers}
+    return {**status, "name": state.name, "virtual_servers": servers}

@@ -49,6 +49,7 @@ def without_leftovers(
         "entries": list(obsolete),
         "jobs": [key for key in jobs.updates if key in again or key not in rows],
         "tasks": list(jobs.tasks),
+        "told": [],
     }
     return {**facts, "in_service": due is not None, "leftovers": left if any(left.values()) else None}
 

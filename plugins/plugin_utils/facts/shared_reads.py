@@ -6,9 +6,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict
 from functools import partial
-from typing import Any
+from typing import Any, TypedDict
 
 from ..exchange.catalogue.modern_exchange import describe_version
 from ..exchange.installer import install, package
@@ -16,7 +15,8 @@ from ..exchange.installer.outcome import shown_at_once
 from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_marks
 from ..exchange.state_files import backups_due
-from ..formats.host import BackupDue, Connector, Exchange, HostFacts, Interfering
+from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
+from ..formats.state_files import SavedOwners
 from ..formats.update import Update
 from ..gates import backup_evidence
 from ..gates.interfering import interfering as pick
@@ -32,6 +32,14 @@ _SLACK = 600
 """Seconds by which events are requested earlier than needed. Their own times decide which of them count."""
 
 
+class UpdateProgress(TypedDict):
+    """The parts of ``HostFacts`` that show how far updates have come."""
+
+    packages: dict[str, StagedPackage]
+    installations: dict[str, Installation]
+    note: SavedOwners | None
+
+
 def describe(exchange: Exchange) -> str:
     """Return Exchange and its level as a sentence."""
     if not exchange["installed"]:
@@ -44,7 +52,7 @@ def describe(exchange: Exchange) -> str:
 
 def notices(session: Session, exchange: Exchange) -> list[str]:
     """Return notices for the operator, although nothing is wrong."""
-    if not exchange["installed"] or exchange.get("store_version") or parts(exchange["build"]):
+    if not exchange["installed"] or exchange["store_version"] or parts(exchange["build"]):
         return []
     return [
         f"{session.host} does not report the file version of store.exe; only registry and directory show its level."
@@ -58,8 +66,8 @@ def read_updates(
     source: str | None,
     *,
     installed: bool = False,
-) -> HostFacts:
-    """Return ``packages``, ``installations`` and ``note``: the progress of these updates on the host.
+) -> UpdateProgress:
+    """Return the progress of these updates on the host.
 
     ``installed``: the updates should be installed by now, so their packages are not read, which would take time for
     hashes.
@@ -76,7 +84,7 @@ def read_updates(
     installations = {key: install.observe(session, update, exchange) for key, update in updates.items()}
     older = legacy_for_host(session)
     state_file = older.read_owners(session) if older else None
-    unproven = {updates[key]["result"].get("hotfix") for key, found in installations.items() if found["unproven"]}
+    unproven = {updates[key]["result"].get("hotfix") for key, row in installations.items() if row["unproven"]}
     exchange["unproven_hotfixes"] = sorted(set(exchange["hotfixes"]) & unproven)
     exchange["hotfixes"] = [fix for fix in exchange["hotfixes"] if fix not in unproven]
     return {"packages": packages, "installations": installations, "note": state_file}
@@ -125,7 +133,7 @@ def read_backup_due(
     """Return the state of the backup that is due since a service pack, or None if nothing is saved."""
 
     def is_installed(key: str) -> bool:
-        # An update that is missing in the catalogue cannot be looked for. An unnecessary backup does less harm.
+        # An update that is missing in the catalogue cannot be checked. An unnecessary backup does less harm.
         return key not in known or shown_at_once(known[key], read_marks(session))
 
     return backups_due.observe(session, is_installed, newest_backups, partial(engine_events, session), elsewhere)
@@ -133,10 +141,10 @@ def read_backup_due(
 
 def newest_backups(events: Sequence[Event], now: float) -> dict[str, dict[str, Any]]:
     """Return the newest valid full backup of each database: path in small letters -> ``file`` and ``time``."""
-    found = backup_evidence.databases([asdict(event) for event in events], now)["databases"]
+    backups = backup_evidence.databases(events, now)["databases"]
     return {
         key: {"file": entry["file"], "time": now - entry["age"] * 3600}
-        for key, entry in found.items()
+        for key, entry in backups.items()
         if not entry["spoiled"]
     }
 

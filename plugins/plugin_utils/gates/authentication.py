@@ -29,11 +29,9 @@ _RENEW = (
 
 def auth_certificate(view: View) -> Iterator[Finding]:
     """Check that the certificate for server-to-server authentication exists, and is valid until after the run."""
-    told = (view.organization or {}).get("authentication")
+    told = view.organization["authentication"] if view.organization else None
     servers = {
-        name: server
-        for name, server in ((view.organization or {}).get("servers") or {}).items()
-        if server.get("certificates") is not None
+        name: server for name, server in view.organization_servers.items() if server.get("certificates") is not None
     }
     if told is None or not servers or not any(view.is_modern(host) and not view.is_edge(host) for host in view.open):
         # If Exchange does not respond, the gate `remote_shell` reports it. Edge Transport servers do not need the
@@ -43,7 +41,10 @@ def auth_certificate(view: View) -> Iterator[Finding]:
         yield Finding("", FAILED, f"no certificate is set for {USE} (Get-AuthConfig)", _RENEW)
         return
     holders = {
-        name: each for name, server in servers.items() for each in server["certificates"] if each["thumbprint"] == told
+        name: each
+        for name, server in servers.items()
+        for each in server["certificates"] or ()
+        if each["thumbprint"] == told
     }
     lacking = [name for name in servers if name not in holders]
     if not holders and any(server.get("unread_certificates") for server in servers.values()):

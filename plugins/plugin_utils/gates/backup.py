@@ -5,17 +5,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from datetime import datetime
 from itertools import filterfalse
-from typing import Any
 
 from ..dag.names import short
 from ..formats.host import PreflightFacts
+from ..formats.organization import MailboxDatabase
 from ..updates.kinds import kind_of
 from ..updates.problems import not_read
 from . import backup_evidence
-from .model import FAILED, INFORMATION, NO_SYSTEM_STATE, PASSED, WARNING, Finding, View, hours, join_names
+from .model import (
+    FAILED,
+    INFORMATION,
+    NO_SYSTEM_STATE,
+    PASSED,
+    WARNING,
+    Finding,
+    View,
+    hours,
+    join_names,
+    preflight_facts,
+)
 
 _STATE = (
     "Back up Windows including the system state (ntbackup backup systemstate ...) and check the report. If another "
@@ -61,7 +72,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
             yield from _modern_databases(view, host)
     for cluster in view.open_clusters():
         servers = [
-            str(row.get("network_name") or "").upper()
+            str(row["network_name"] or "").upper()
             for row in cluster.state["groups"].values()
             if row.get("virtual_server")
         ]
@@ -69,7 +80,7 @@ def backup_databases(view: View) -> Iterator[Finding]:
     for host in view.standalone_hosts():
         if host in modern:
             continue
-        computer = str(view.readable_hosts[host]["exchange"].get("computer_name") or host).upper()
+        computer = str(view.readable_hosts[host]["exchange"]["computer_name"] or host).upper()
         yield _databases(view, host, (host,), [computer])
     for host in set(view.unread_cluster_nodes) - set(modern):
         yield Finding(host, WARNING, "not checked: its databases are unknown without the cluster state")
@@ -101,13 +112,14 @@ def backup_controllers(view: View) -> Iterator[Finding]:
             "", _failure(begun), "no domain controller is known to the run (group exchange_controllers)", _STATE
         )
         return
-    for name, found in sorted(view.controllers.items()):
-        if (found or {}).get("unreachable") or not (found or {}).get("facts"):
-            said, remedy = not_read(found)
+    for name, controller in sorted(view.controllers.items()):
+        facts = controller.get("facts")
+        if controller.get("unreachable") or not facts:
+            said, remedy = not_read(controller)
             text = f"the domain controller was not read: {said}"
             yield Finding(name, _failure(begun), text, f"{remedy} {_STATE}")
         else:
-            yield _system_state(view, name, found["facts"], begun=begun)
+            yield _system_state(view, name, facts, begun=begun)
     yield from _domains_left_out(view, begun=begun)
 
 
@@ -116,11 +128,11 @@ def _domains_left_out(view: View, *, begun: bool) -> Iterator[Finding]:
 
     Edge Transport servers have no domain, and what NT 4.0 reports is only a DNS name.
     """
-    known = {((found or {}).get("facts") or {}).get("domain") for found in view.controllers.values()}
+    known = {preflight_facts(controller).get("domain") for controller in view.controllers.values()}
     servers: dict[str, list[str]] = {}
     for host in view.open:
         exchange = view.readable_hosts[host]["exchange"]
-        domain, system = exchange.get("domain"), (exchange.get("os") or {}).get("name")
+        domain, system = exchange["domain"], exchange["os"].get("name")
         if domain and view.asked_for_cmdlets(host) and system not in NO_SYSTEM_STATE:
             servers.setdefault(domain, []).append(host)
     for domain, hosts in sorted(servers.items()):
@@ -140,19 +152,19 @@ def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str])
     reached = [host for host in hosts if host in view.readable_hosts]
     own = any(not view.procedure(host).active_directory for host in reached)
     remedy = _STORE_AND_DIRECTORY if own else _STORE
-    parts = [(view.facts(host).get("backup") or {}) for host in reached]
-    unread = [str(part["problem"]) for part in parts if part.get("problem")]
-    found = backup_evidence.together(part.get("engine") or {} for part in parts)
+    parts = [view.facts(host)["backup"] for host in reached]
+    unread = [str(part["problem"]) for part in parts if part["problem"]]
+    backups = backup_evidence.together(part["engine"] for part in parts if part["engine"])
     known = _own_databases(view, reached) if own else _known_databases(view, servers)
     if known is not None and not known:
         # Events of databases that no longer exist prove nothing.
         return Finding(row, PASSED, "the server has no database", members=members)
-    if not found and not known:
+    if not backups and not known:
         said = f" ({unread[0]})" if unread else ""
         return Finding(row, failure, f"the event log shows no full backup of any database{said}", remedy, members)
     lacking = []
-    for file in known if known is not None else [entry["file"] for entry in found.values()]:
-        entry = found.get(file.casefold())
+    for file in known if known is not None else [entry["file"] for entry in backups.values()]:
+        entry = backups.get(file.casefold())
         if entry is None:
             lacking.append(f"{file} (no full backup seen)")
         elif entry["age"] > view.limits.backup_age:
@@ -160,12 +172,14 @@ def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str])
         elif entry["spoiled"]:
             lacking.append(f"{file} (a backup failed after the full one)")
     if own and known is None:
-        names = {file.rpartition("\\")[2] for file in found}
+        names = {file.rpartition("\\")[2] for file in backups}
         lacking += [f"{' or '.join(some)} (no full backup seen)" for some in _OWN_FILES if not names & set(some)]
     if lacking:
         return Finding(row, failure, "not backed up: " + join_names(lacking, 4), remedy, members)
-    ages = [found[file.casefold()]["age"] for file in known] if known else [entry["age"] for entry in found.values()]
-    count = len(known) if known is not None else len(found)
+    ages = (
+        [backups[file.casefold()]["age"] for file in known] if known else [entry["age"] for entry in backups.values()]
+    )
+    count = len(known) if known is not None else len(backups)
     words = "the database" if count == 1 else f"all {count} databases"
     sure = "" if known is not None else ", as far as the events name them"
     return Finding(row, PASSED, f"{words} backed up, the oldest {hours(max(ages))} ago{sure}", members=members)
@@ -173,7 +187,7 @@ def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str])
 
 def _modern_databases(view: View, host: str) -> Iterator[Finding]:
     """Judge the last full backup that Exchange reports for each database, whichever program has made it through VSS."""
-    failure, databases = _failure(_is_late(view, host)), (view.organization or {}).get("databases")
+    failure, databases = _failure(_is_late(view, host)), view.organization["databases"] if view.organization else None
     if databases is None:
         if view.organization is None:
             # The cause has a gate of its own.
@@ -211,7 +225,7 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
         yield Finding(host, PASSED, f"{words} backed up, the oldest {hours(max(oldest, 0))} ago")
 
 
-def _idle(database: Mapping[str, Any]) -> str:
+def _idle(database: MailboxDatabase) -> str:
     """Return why a database cannot have a backup, or "" if it can.
 
     Recovery databases have none [V], and backup programs skip dismounted databases [V, a vendor of one]. ``mounted``
@@ -219,7 +233,7 @@ def _idle(database: Mapping[str, Any]) -> str:
     """
     if database.get("recovery"):
         return "a recovery database"
-    return "dismounted" if database.get("mounted") is False else ""
+    return "dismounted" if database["mounted"] is False else ""
 
 
 def _own_databases(view: View, hosts: list[str]) -> list[str] | None:
@@ -233,10 +247,10 @@ def _own_databases(view: View, hosts: list[str]) -> list[str] | None:
 
 def _known_databases(view: View, servers: list[str]) -> list[str] | None:
     """Return the database files of the servers as the directory lists them, or None if it does not."""
-    entries = (view.directory or {}).get("servers") or {}
+    entries = view.directory_servers
     files: list[str] = []
     for server in servers:
-        listed_files = (entries.get(server) or {}).get("databases")
+        listed_files = entries[server].get("databases") if server in entries else None
         if listed_files is None:
             return None
         files += [str(each["file"]) for each in listed_files if each.get("file")]
@@ -244,15 +258,15 @@ def _known_databases(view: View, servers: list[str]) -> list[str] | None:
 
 
 def _system_state(view: View, name: str, facts: PreflightFacts, *, begun: bool) -> Finding:
-    if facts.get("system") in NO_SYSTEM_STATE:
+    if (facts["system"] or "") in NO_SYSTEM_STATE:
         text = "Windows NT 4.0 has no system state, and no event shows that the registry was backed up"
         return Finding(name, _failure(begun), text, _REGISTRY)
     if facts.get("server_backup"):
         return Finding(name, _failure(begun), "nobody has confirmed that its system state was backed up", _STATE_MODERN)
-    backup = facts.get("backup") or {}
-    age = backup.get("system_state")
+    backup = facts["backup"]
+    age = backup["system_state"]
     if age is None:
-        said = f" ({backup['problem']})" if backup.get("problem") else ""
+        said = f" ({backup['problem']})" if backup["problem"] else ""
         return Finding(name, _failure(begun), f"the event log shows no backup of the system state{said}", _STATE)
     if age > view.limits.backup_age:
         text = (

@@ -19,10 +19,11 @@ Their events begin with the program's name (``MSExchangeDS (294) ...`` [V, KB 31
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from functools import cache
-from typing import Any
 
+from ..formats.host import DatabaseBackup, EngineBackups
+from ..hosts.models import Event
 from .model import read_data
 
 ENGINE_SOURCES = ("ESE", "ESE BACKUP", "ESE97", "ESE98", "ESENT")
@@ -45,32 +46,26 @@ def _system_state_words() -> frozenset[str]:
     return frozenset(word.casefold() for words in read_data("backup_words.yml").values() for word in words)
 
 
-def databases(events: Iterable[Mapping[str, Any]], now: float) -> dict[str, Any]:
-    """Return the backups that the engine's events prove. ``now``: the host's own time (epoch seconds).
-
-    ``databases``: path in small letters -> ``file``, ``group``, ``age`` (hours since the end of its newest full backup)
-    and ``spoiled`` (a backup of its storage group failed later or in the same second, because events have no finer time
-    and doubt counts against a backup). ``failed``: storage group -> hours since its last failure. ``running``: storage
-    groups with a backup that has begun and not ended.
-    """
+def databases(events: Iterable[Event], now: float) -> EngineBackups:
+    """Return the backups that the engine's events prove. ``now``: the host's own time (epoch seconds)."""
     groups: dict[str, _Group] = {}
-    for event in sorted(events, key=lambda each: float(each["time"])):
-        if str(event["source"]).casefold() in _casefold_names(ENGINE_SOURCES):
+    for event in sorted(events, key=lambda each: each.time):
+        if event.source.casefold() in _casefold_names(ENGINE_SOURCES):
             groups.setdefault(_group_name(event), _Group()).take(event)
-    found: dict[str, dict[str, Any]] = {}
+    newest: dict[str, DatabaseBackup] = {}
     for name, group in groups.items():
         for key, (path, moment) in group.complete.items():
             age = max(now - moment, 0.0) / 3600
-            if key not in found or age < found[key]["age"]:
-                found[key] = {"file": path, "group": name, "age": age, "spoiled": group.failed_at >= moment}
+            if key not in newest or age < newest[key]["age"]:
+                newest[key] = {"file": path, "group": name, "age": age, "spoiled": group.failed_at >= moment}
     running = [
         name for name, group in groups.items() if group.began is not None and now - group.began < RUNNING_HOURS * 3600
     ]
     failed = {name: max(now - group.failed_at, 0.0) / 3600 for name, group in groups.items() if group.failed_at}
-    return {"databases": found, "failed": failed, "running": sorted(running)}
+    return {"databases": newest, "failed": failed, "running": sorted(running)}
 
 
-def together(parts: Iterable[Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
+def together(parts: Iterable[EngineBackups]) -> dict[str, DatabaseBackup]:
     """Merge the databases from the evidence of several nodes.
 
     The result has the newest backup of each, and whether a later one failed. A virtual server is backed up on its
@@ -78,41 +73,41 @@ def together(parts: Iterable[Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
     told apart. Then both count as spoiled.
     """
     parts = list(parts)
-    found: dict[str, dict[str, Any]] = {}
+    newest: dict[str, DatabaseBackup] = {}
     for part in parts:
-        for key, entry in part.get("databases", {}).items():
-            if key not in found or entry["age"] < found[key]["age"]:
-                found[key] = dict(entry)
-    for entry in found.values():
-        later = [part["failed"][entry["group"]] for part in parts if entry["group"] in part.get("failed", {})]
+        for key, entry in part["databases"].items():
+            if key not in newest or entry["age"] < newest[key]["age"]:
+                newest[key] = entry.copy()
+    for entry in newest.values():
+        later = [part["failed"][entry["group"]] for part in parts if entry["group"] in part["failed"]]
         entry["spoiled"] = entry["spoiled"] or any(age <= entry["age"] for age in later)
-    return found
+    return newest
 
 
-def system_state(events: Iterable[Mapping[str, Any]], now: float) -> float | None:
+def system_state(events: Iterable[Event], now: float) -> float | None:
     """Return the age in hours of the newest successful system-state backup, or None if the log proves none."""
-    own = [event for event in events if str(event["source"]).casefold() in _casefold_names(BACKUP_SOURCES)]
+    own = [event for event in events if event.source.casefold() in _casefold_names(BACKUP_SOURCES)]
     # In the same second, the event with the smaller number came first.
-    own.sort(key=lambda event: (float(event["time"]), int(event["id"])))
+    own.sort(key=lambda event: (event.time, event.id))
     newest, last = None, False
     for event in own:
-        number, good = int(event["id"]), event.get("type") in ("information", "success")
+        number, good = event.id, event.type in ("information", "success")
         if number == BEGINNING_OF_SET:
             # Remember whether the set that begins here is the system state.
             last = _names_system_state(event)
             continue
         if good and (_names_system_state(event) if number == END_OF_SET else last and number == END_OF_JOB):
-            newest = float(event["time"])
+            newest = event.time
         last = False
     return None if newest is None else max(now - newest, 0.0) / 3600
 
 
-def _names_system_state(event: Mapping[str, Any]) -> bool:
-    strings = [str(text).strip(" '\"").casefold() for text in event.get("strings") or []]
+def _names_system_state(event: Event) -> bool:
+    strings = [text.strip(" '\"").casefold() for text in event.strings]
     if strings:
         return bool(set(strings) & _system_state_words())
     # An event without strings has only its sentence, in which quotation marks enclose what was saved [V, Q182506].
-    quoted = re.findall(r"['\"]([^'\"]+)['\"]", str(event.get("text") or ""))
+    quoted = re.findall(r"['\"]([^'\"]+)['\"]", event.text)
     return any(text.strip().casefold() in _system_state_words() for text in quoted)
 
 
@@ -125,8 +120,8 @@ class _Group:
         self.began: float | None = None
         self._files: dict[str, str] | None = None
 
-    def take(self, event: Mapping[str, Any]) -> None:
-        number, moment = int(event["id"]), float(event["time"])
+    def take(self, event: Event) -> None:
+        number, moment = event.id, event.time
         if number in (FULL, INCREMENTAL, SHADOW):
             self.began = moment
             # Only a full backup can be restored on its own.
@@ -147,20 +142,20 @@ class _Group:
             self.began = self._files = None
 
 
-def _group_name(event: Mapping[str, Any]) -> str:
+def _group_name(event: Event) -> str:
     """Return the storage group: the third string on 2000 and 2003 (``First Storage Group: ``) [V, message file].
 
     Exchange 5.5 has no such string. There the first one is used, which names the program that runs the engine.
     """
-    strings = [str(text).strip() for text in event.get("strings") or []]
+    strings = [text.strip() for text in event.strings]
     if len(strings) > 2 and strings[2].endswith(":"):
         return strings[2].rstrip(":").strip()
     return strings[0] if strings else ""
 
 
-def _path(event: Mapping[str, Any]) -> str | None:
-    for text in [*(event.get("strings") or []), event.get("text") or ""]:
-        found = _DATABASE.search(str(text))
+def _path(event: Event) -> str | None:
+    for text in [*event.strings, event.text]:
+        found = _DATABASE.search(text)
         if found:
             return found[0]
     return None

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from shlex import quote
-from typing import Any
 
 from ..dag.names import short
+from ..formats.host import HostFacts, OtherRun
 from ..hosts.process_names import running
 from ..updates.kinds import kind_of
 from ..updates.task_updates import PENDING_RESTART
@@ -40,7 +40,7 @@ LEFT_OVER = "old files, or files of other programs, are waiting for the next res
 
 def other_runs(view: View) -> Iterator[Finding]:
     """Check that no other run works on the servers. Two runs would misinterpret each other's maintenance."""
-    seen: dict[str, dict[str, Mapping[str, Any]]] = {}
+    seen: dict[str, dict[str, OtherRun]] = {}
     for host in view.readable_hosts:
         if other := view.other_run(host):
             seen.setdefault(other["run"], {})[host] = other
@@ -48,32 +48,32 @@ def other_runs(view: View) -> Iterator[Finding]:
     for told in seen.values():
         # The other run sends heartbeats only to the servers on which it is working, not to those that wait for their
         # turn.
-        found = min(told.values(), key=lambda each: (each["over"], each["quiet"]))
+        latest = min(told.values(), key=lambda each: (each["over"], each["quiet"]))
         hosts = [host for host in told if host in view.open]
-        if found["over"]:
-            what = f"{found['words']} ({join_names(hosts)}), and is no longer active: this run takes over"
+        if latest["over"]:
+            what = f"{latest['words']} ({join_names(hosts)}), and is no longer active: this run takes over"
             yield Finding("", INFORMATION, what)
             continue
-        heard = "" if found["out"] else f"; last activity {hours(found['quiet'] / 3600)} ago"
-        if found.get("silent"):
+        heard = "" if latest["out"] else f"; last activity {hours(latest['quiet'] / 3600)} ago"
+        if latest.get("silent"):
             heard += (
-                f", next expected within {hours(found['silent'] / 3600)}: it is copying files or running custom tasks"
+                f", next expected within {hours(latest['silent'] / 3600)}: it is copying files or running custom tasks"
             )
-        what = f"{found['words']} ({join_names(hosts)}){heard}"
-        yield Finding("", FAILED if view.begins else WARNING, what, _wait_for(found))
+        what = f"{latest['words']} ({join_names(hosts)}){heard}"
+        yield Finding("", FAILED if view.begins else WARNING, what, _wait_for(latest))
     if not seen:
         yield Finding("", PASSED, "no other run is in progress on the servers")
 
 
-def _wait_for(found: Mapping[str, Any]) -> str:
-    if found["out"]:
+def _wait_for(other: OtherRun) -> str:
+    if other["out"]:
         return (
             "Ask whether the work is done. Then take the server out of maintenance mode, and rerun: ansible-playbook "
-            f"mailops.exchange.maintenance --limit {quote(found['out'])} -e maintenance=left"
+            f"mailops.exchange.maintenance --limit {quote(other['out'])} -e maintenance=left"
         )
     return (
         "Wait until that run has finished, and rerun. If you know that it is dead, take over: -e "
-        f"mailops_exchange_take_over={quote(found['run'])}"
+        f"mailops_exchange_take_over={quote(other['run'])}"
     )
 
 
@@ -131,7 +131,7 @@ def _waiting(view: View, host: str) -> str:
 def setup_running(view: View) -> Iterator[Finding]:
     """Check that no other setup runs. For Exchange 2003 and earlier, that includes Update and Xcopy."""
     for host in view.open:
-        processes = view.facts(host).get("processes")
+        processes = view.facts(host)["processes"]
         if processes is None:
             yield unread(view, host, "processes", "the processes could not be read")
             continue
@@ -165,10 +165,10 @@ def setup_running(view: View) -> Iterator[Finding]:
 def backup_running(view: View) -> Iterator[Finding]:
     """Check that no backup runs."""
     for host in view.open:
-        processes = view.facts(host).get("processes")
-        backup = view.facts(host).get("backup") or {}
+        processes = view.facts(host)["processes"]
+        engine = view.facts(host)["backup"]["engine"]
         busy = running(processes or [], BACKUPS)
-        groups = list((backup.get("engine") or {}).get("running") or [])
+        groups = engine["running"] if engine else []
         databases = _backed_up_now(view, host)
         if databases:
             result = WARNING if view.under_way(host) else FAILED
@@ -187,8 +187,8 @@ def backup_running(view: View) -> Iterator[Finding]:
 
 def _backed_up_now(view: View, host: str) -> list[str]:
     """Return the databases of a host with Exchange 2013 or later that are being backed up by any program."""
-    databases = (view.organization or {}).get("databases") or {}
-    if not view.is_modern(host):
+    databases = view.organization["databases"] if view.organization else None
+    if not databases or not view.is_modern(host):
         return []
     own = short(view.computer(host))
     return [
@@ -207,11 +207,11 @@ def interfering_services(view: View) -> Iterator[Finding]:
         if facts.get("services") is None:
             yield unread(view, host, "services", "the services could not be read")
             continue
-        services, processes = facts["services"] or {}, facts.get("processes") or []
+        services, processes = facts["services"] or {}, facts["processes"] or []
         stray = programs(processes, services, view.keep_services, modern=view.is_modern(host))
         known = unstoppable(services, view.keep_services)
         held = {name: "kept by the operator" if row["kept"] else "it cannot be stopped" for name, row in known.items()}
-        held |= (view.readable_hosts[host].get("interfering") or {}).get("held") or {}
+        held |= view.readable_hosts[host]["interfering"]["held"]
         stopping = interfering(services, view.interfering_services, view.keep_services)
         stopped = [name for name in stopping if name not in held]
         if stray:
@@ -224,11 +224,11 @@ def interfering_services(view: View) -> Iterator[Finding]:
             )
         elif held or stopped:
             said = [f"stopped during the update, restarted afterwards: {join_names(stopped)}"] if stopped else []
-            products = {name: about(name, str((services.get(name) or {}).get("display_name"))) for name in held}
+            products = {name: about(name, str(services.get(name, {}).get("display_name"))) for name in held}
             named = {name: f"{each['product']}: " if "product" in each else "" for name, each in products.items()}
             kept = ", ".join(f"{name} ({named[name]}{why})" for name, why in held.items())
             said += [f"keeps running during the update: {kept}"] if kept else []
-            refusing = [each for name, each in products.items() if not (known.get(name) or {}).get("kept")]
+            refusing = [each for name, each in products.items() if not known.get(name, {}).get("kept")]
             yield Finding(host, INFORMATION, "; ".join(said), _advice(refusing))
         else:
             yield Finding(host, PASSED, "nothing known to interfere is running")
@@ -255,8 +255,8 @@ def _left_stopped(view: View) -> Iterator[Finding]:
             )
 
 
-def _ours(found: Mapping[str, Any]) -> bool:
+def _ours(facts: HostFacts) -> bool:
     return any(
         row.get("restart_pending") or row.get("phase") in ("running", "finished")
-        for row in (found.get("installations") or {}).values()
+        for row in facts["installations"].values()
     )

@@ -49,16 +49,12 @@ class _Group:
 
 def _open_groups(view: View) -> Iterator[_Group]:
     """Yield the groups with a member that still needs something."""
-    computers = {
-        short(found["exchange"].get("computer_name") or name): name for name, found in view.readable_hosts.items()
-    }
+    computers = {short(facts["exchange"]["computer_name"] or name): name for name, facts in view.readable_hosts.items()}
     for name, plain in sorted(view.dags.items()):
         dag = Dag.read(name, plain).seen_by(view.readable_hosts.values())
         hosts = {member: computers[member] for member in dag.members if member in computers}
         # Exchange's cmdlets do not report a paused node, but any node of the cluster does.
-        told: Mapping[str, str] = next(
-            (found for host in hosts.values() if (found := view.hosts[host].get("nodes"))), {}
-        )
+        told: Mapping[str, str] = next((states for host in hosts.values() if (states := view.hosts[host]["nodes"])), {})
         nodes = {short(node): state for node, state in told.items()}
         for member in dag.members:
             dag = dag.change_member(member, node=nodes.get(member, dag.members[member].node))
@@ -105,11 +101,11 @@ def dag_majority(view: View) -> Iterator[Finding]:
     """
 
     def check(group: _Group, member: str) -> list[Objection]:
-        found = no_majority(group.dag, member)
-        if not found and len(group.dag.members) > 1 and view.hosts[group.hosts[member]].get("majority") is False:
+        objections = no_majority(group.dag, member)
+        if not objections and len(group.dag.members) > 1 and view.hosts[group.hosts[member]]["majority"] is False:
             what = f"The cluster of {group.dag.name} reports that it would lose quorum without {member}."
-            found = [Objection(what, VOTES, "quorum")]
-        return found
+            objections = [Objection(what, VOTES, "quorum")]
+        return objections
 
     yield from _each(view, _open_groups(view), check, "the cluster keeps quorum without any one member")
 
@@ -174,7 +170,7 @@ def _unhealthy_since_update(view: View, group: _Group) -> Iterator[Finding]:
     told = {
         member: view.hosts[host]
         for member, host in group.hosts.items()
-        if host not in out and (view.hosts[host].get("unwell") or {}).get("member")
+        if host not in out and (unhealthy := view.hosts[host]["unwell"]) and unhealthy.get("member")
     }
     others = [group.hosts[member] for member in group.due if member not in told]
     words, remedy = find_unhealthy_copies(group.dag, told) if others else ("", "")
@@ -190,18 +186,18 @@ def _each(
 ) -> Iterator[Finding]:
     """Yield the objections to the turns of a group's members: one finding for each rule, without repeated reasons."""
     for group in groups:
-        found = list(dict.fromkeys(each for name in group.due for each in check(group, name)))
-        for rule in dict.fromkeys(each.rule for each in found):
-            of_rule = {each.what: each.remedy for each in found if each.rule == rule}
+        objections = list(dict.fromkeys(each for name in group.due for each in check(group, name)))
+        for rule in dict.fromkeys(each.rule for each in objections):
+            of_rule = {each.what: each.remedy for each in objections if each.rule == rule}
             yield _row(view, group, " ".join(of_rule), " ".join(dict.fromkeys(of_rule.values())), rule)
-        if not found:
+        if not objections:
             yield Finding(group.dag.name, PASSED, well, members=group.members)
 
 
 def _row(view: View, group: _Group, observed: str, remedy: str, rule: Name | None = None) -> Finding:
     begun = {member for member, host in group.hosts.items() if view.under_way(host)}
     if begun:
-        if begun.issuperset(member for member, found in group.dag.members.items() if found.away):
+        if begun.issuperset(member for member, state in group.dag.members.items() if state.away):
             # The run returns them to service. Removing one of them from the group would be wrong.
             remedy = ""
         observed = f"{observed.rstrip('.')}: {_GOES_ON}"

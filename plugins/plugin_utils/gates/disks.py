@@ -6,14 +6,14 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from typing import Any
 
+from ..formats.host import Drive
 from ..formats.update import Update
 from ..updates.kinds import kind_of
 from ..updates.task_updates import WINDOWS_UPDATES
 from . import edge
 from .model import FAILED, PASSED, WARNING, Finding, View, join_names, read_data
-from .unread_facts import LOOK, unread
+from .unread_facts import CHECK_MANUALLY, unread
 
 MEGABYTE = 1024 * 1024
 _HOLDS = {"system": "Windows", "exchange": "Exchange", "packages": "the packages", "queue": "the mail queue"}
@@ -29,13 +29,13 @@ _MAKE_ROOM = "Free up space on the drive (old packages, logs of backed-up transa
 def disk_space(view: View) -> Iterator[Finding]:
     """Check that the drives to which the update writes have enough free space."""
     for host in view.open:
-        drives: Mapping[str, Mapping[str, Any]] = view.facts(host).get("drives") or {}
+        drives = view.facts(host).get("drives")
         if not drives:
             yield unread(view, host, "drives", "the free disk space could not be read")
             continue
         short, seen, untold = [], [], []
         for drive, entry in sorted(drives.items()):
-            free = entry.get("free")
+            free = entry["free"]
             wanted = _required_bytes(view, host, entry["for"], view.limits.disk_space)
             if free is None:
                 untold.append(drive)
@@ -51,12 +51,12 @@ def disk_space(view: View) -> Iterator[Finding]:
         elif pressed := list(_back_pressure(view, host, drives)):
             yield from pressed
         elif untold:
-            yield Finding(host, WARNING, f"the free space of {join_names(untold)} could not be read", LOOK)
+            yield Finding(host, WARNING, f"the free space of {join_names(untold)} could not be read", CHECK_MANUALLY)
         else:
             yield Finding(host, PASSED, ", ".join(seen))
 
 
-def _back_pressure(view: View, host: str, drives: Mapping[str, Mapping[str, Any]]) -> Iterator[Finding]:
+def _back_pressure(view: View, host: str, drives: Mapping[str, Drive]) -> Iterator[Finding]:
     """Yield drives so full that transport refuses mail. Only a drive that the update may fill so far fails.
 
     If it is fuller already, the site has raised the limit, or the update makes nothing worse.
@@ -66,7 +66,7 @@ def _back_pressure(view: View, host: str, drives: Mapping[str, Mapping[str, Any]
     limits: Mapping[str, int] = read_data("setup.yml")["back_pressure"]
     limit = limits.get(view.product(host), limits["default"])
     for drive, entry in sorted(drives.items()):
-        size, free = entry.get("size"), entry.get("free")
+        size, free = entry.get("size"), entry["free"]
         if not size or free is None or {"queue", "exchange"}.isdisjoint(entry["for"]):
             continue
         used = 100 - 100 * free / size
@@ -102,16 +102,16 @@ def _package_bytes(view: View, host: str) -> int:
     For a cumulative update, the whole medium is copied to an Edge Transport server, and elsewhere if the operator wants
     it.
     """
-    rows = view.readable_hosts[host].get("packages") or {}
+    rows = view.readable_hosts[host]["packages"]
     wanted = [
         int(update["package"].get("size") or view.file_of(host, update).get("size") or 0)
         for update in view.chain(host)
-        if (rows.get(update["id"]) or {}).get("needed") and not rows[update["id"]].get("staged")
+        if rows.get(update["id"], {}).get("needed") and not rows[update["id"]].get("staged")
     ]
     media = [
         update["id"]
         for update in view.chain(host)
-        if not (rows.get(update["id"]) or {}).get("staged") and _medium_copied(view, host, update)
+        if not rows.get(update["id"], {}).get("staged") and _medium_copied(view, host, update)
     ]
     return 2 * sum(wanted) + edge.MEDIUM * len(media)
 
@@ -119,6 +119,6 @@ def _package_bytes(view: View, host: str) -> int:
 def _medium_copied(view: View, host: str, update: Update) -> bool:
     if not kind_of(update).whole:
         return False
-    row = (view.readable_hosts[host].get("packages") or {}).get(update["id"]) or {}
+    row = view.readable_hosts[host]["packages"].get(update["id"], {})
     # Data of an earlier release does not contain this key.
     return bool(row.get("copied", view.is_edge(host) and str(update["package"]["path"] or "").startswith("\\\\")))

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from typing import Any
+from collections.abc import Iterator
 
+from ..formats.organization import Certificates
 from ..updates.kinds import kind_of
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
 
@@ -27,7 +27,7 @@ def in_service(view: View) -> Iterator[Finding]:
     for host in view.open:
         if not view.is_edge(host):
             continue
-        service = (view.readable_hosts[host]["exchange"].get("services") or {}).get(TRANSPORT) or {}
+        service = view.readable_hosts[host]["exchange"]["services"].get(TRANSPORT, {})
         state = service.get("state")
         if view.state(host).maintained:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
@@ -42,7 +42,7 @@ def in_service(view: View) -> Iterator[Finding]:
             )
 
 
-def certificates(view: View) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def certificates(view: View) -> Iterator[tuple[str, Certificates]]:
     """Yield the certificates in each server's own store, in the form in which a cmdlet reports them."""
     for host in view.open:
         if view.is_edge(host):

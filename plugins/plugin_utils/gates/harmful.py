@@ -21,11 +21,11 @@ def harmful_updates(view: View) -> Iterator[Finding]:
         exchange, facts = view.readable_hosts[host]["exchange"], view.facts(host)
         builds = [facts.get("windows_build"), exchange["build"]]
         rows = [row_of(view.readable_hosts[host], str(update["id"])) for update in view.chain(host)]
-        found = [
-            *of_server(view.harmful, builds, exchange.get("hotfixes") or [], facts.get("against_harm") or {}),
+        harm = [
+            *of_server(view.harmful, builds, exchange["hotfixes"], facts.get("against_harm", {})),
             *of_run(view.harmful, [*view.chain(host), *(each for row in rows for each in articles_of(row))]),
         ]
-        for what, remedy in found:
+        for what, remedy in harm:
             yield Finding(host, WARNING, what, remedy)
-        if not found:
+        if not harm:
             yield Finding(host, PASSED, "none known")

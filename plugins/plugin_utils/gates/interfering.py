@@ -14,56 +14,86 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Literal, TypedDict
 
 import yaml
 
-from ..formats.host import ServiceFacts
+from ..formats.host import InterferingService, ServiceFacts
 from ..hosts.errors import Refused
 
 ACTIVE = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
 """States of a service whose program is loaded."""
 
 
+class _Entry(TypedDict, total=False):
+    """A service or a program in data/interfering.yml, which explains the keys."""
+
+    name: str
+    display: str
+    image: str
+    kind: str
+    control: bool
+    product: str
+    advice: str
+    services: list[str]
+    older: bool
+    why: str
+
+
+class _Table(TypedDict):
+    """The content of data/interfering.yml."""
+
+    kinds: dict[str, str]
+    never: list[str]
+    defender: dict[str, list[str]]
+    services: list[_Entry]
+    programs: list[_Entry]
+    monitors: list[_Entry]
+
+
+_Part = Literal["services", "programs", "monitors"]
+_Pattern = Literal["name", "display", "image"]
+
+
 @cache
-def interference_table() -> dict[str, Any]:
+def interference_table() -> _Table:
     """Return the table of interfering services and programs (data/interfering.yml)."""
     with Path(__file__).with_name("data").joinpath("interfering.yml").open(encoding="utf-8") as file:
-        table: dict[str, Any] = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+        table: _Table = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     return table
 
 
 def interfering(
     services: Mapping[str, ServiceFacts], extra: Iterable[str] = (), keep: Iterable[str] = ()
-) -> dict[str, dict[str, Any]]:
+) -> dict[str, InterferingService]:
     """Return the running services to be stopped for an update, in alphabetical order.
 
     ``services``: short name -> ``display_name``, ``state``, ``start_type`` (state in the words of ``hosts.models``).
     ``extra``: names or patterns that the operator adds. ``keep``: names or patterns that are never stopped; these take
-    precedence. The result: short name -> ``display_name``, ``start_type``, ``why``. Services that cannot be stopped are
-    in ``unstoppable``. Raises Refused if ``extra`` names a service that the update itself needs.
+    precedence. Services that cannot be stopped are in ``unstoppable``. Raises Refused if ``extra`` names a service that
+    the update itself needs.
     """
     named, kept = list(extra), list(keep)
     check_extra(named)
-    found = {}
+    to_stop: dict[str, InterferingService] = {}
     for name, service, entry in _active(services, named):
         if entry.get("control", True) and not _one_of(name, kept):
-            found[name] = _describe_service(name, service, entry)
-    return found
+            to_stop[name] = _describe_service(name, service, entry)
+    return to_stop
 
 
-def unstoppable(services: Mapping[str, ServiceFacts], keep: Iterable[str] = ()) -> dict[str, dict[str, Any]]:
+def unstoppable(services: Mapping[str, ServiceFacts], keep: Iterable[str] = ()) -> dict[str, InterferingService]:
     """Return the known interfering services that run and will not be stopped, in the form of ``interfering``.
 
     ``kept`` is true if the operator keeps the service, and false if it cannot be stopped.
     """
     kept = list(keep)
-    found = {}
+    staying: dict[str, InterferingService] = {}
     for name, service, entry in _active(services, []):
         held = _one_of(name, kept)
         if held or not entry.get("control", True):
-            found[name] = {**_describe_service(name, service, entry), "kept": held}
-    return found
+            staying[name] = {**_describe_service(name, service, entry), "kept": held}
+    return staying
 
 
 def interferes(name: str, display: str) -> bool:
@@ -89,7 +119,7 @@ def obeys(name: str, display: str) -> bool:
 def about(name: str, display: str) -> dict[str, str]:
     """Return ``product`` and ``advice`` for a service: what it is, and what its vendor recommends, each if known."""
     entry = _entry(name, display) or {}
-    return {key: str(entry[key]) for key in ("product", "advice") if key in entry}
+    return {key: str(value) for key, value in entry.items() if key in ("product", "advice")}
 
 
 def programs(
@@ -106,15 +136,15 @@ def programs(
     """
     kept = list(keep)
     running = [name for name, service in services.items() if service.get("state") in ACTIVE]
-    found = {}
+    stray = {}
     for image in sorted(set(processes), key=str.casefold):
         entry = _first("programs", {"image": image})
         if entry is None or _one_of(image, kept) or any(_one_of(name, entry["services"]) for name in running):
             continue
         if modern and entry.get("older"):
             continue
-        found[image] = str(interference_table()["kinds"][entry["kind"]])
-    return found
+        stray[image] = str(interference_table()["kinds"][entry["kind"]])
+    return stray
 
 
 def monitors(processes: Iterable[str], keep: Iterable[str] = ()) -> dict[str, str]:
@@ -123,17 +153,15 @@ def monitors(processes: Iterable[str], keep: Iterable[str] = ()) -> dict[str, st
     ``processes``: image names of any computer. ``keep``: as for ``programs``.
     """
     kept = list(keep)
-    found = {}
+    watching = {}
     for image in sorted(set(processes), key=str.casefold):
         entry = _first("monitors", {"image": image})
         if entry is not None and not _one_of(image, kept):
-            found[image] = str(entry["why"])
-    return found
+            watching[image] = str(entry["why"])
+    return watching
 
 
-def _active(
-    services: Mapping[str, ServiceFacts], extra: list[str]
-) -> Iterator[tuple[str, Mapping[str, Any], dict[str, Any]]]:
+def _active(services: Mapping[str, ServiceFacts], extra: list[str]) -> Iterator[tuple[str, ServiceFacts, _Entry]]:
     for name in sorted(services, key=str.casefold):
         service = services[name]
         display = str(service.get("display_name") or "")
@@ -146,28 +174,28 @@ def _active(
             yield name, service, entry
 
 
-def _entry(name: str, display: str) -> dict[str, Any] | None:
+def _entry(name: str, display: str) -> _Entry | None:
     return _first("services", {"name": name, "display": display})
 
 
-def _first(table: str, values: Mapping[str, str]) -> dict[str, Any] | None:
+def _first(table: _Part, values: Mapping[_Pattern, str]) -> _Entry | None:
     """Return the first entry of ``table`` with a pattern that matches the value of the same name."""
     # Most names are in no entry, which this single expression shows quickly.
     if not any(_one_of(value, _patterns(table, key)) for key, value in values.items()):
         return None
     return next(
-        dict(entry)
+        entry
         for entry in interference_table()[table]
         if any(key in entry and _one_of(value, (entry[key],)) for key, value in values.items())
     )
 
 
 @cache
-def _patterns(table: str, key: str) -> tuple[str, ...]:
+def _patterns(table: _Part, key: _Pattern) -> tuple[str, ...]:
     return tuple(entry[key] for entry in interference_table()[table] if key in entry)
 
 
-def _describe_service(name: str, service: Mapping[str, Any], entry: Mapping[str, Any]) -> dict[str, Any]:
+def _describe_service(name: str, service: ServiceFacts, entry: _Entry) -> InterferingService:
     return {
         "display_name": str(service.get("display_name") or name),
         "start_type": service.get("start_type"),

@@ -9,27 +9,30 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..dag.names import quote
+from ..formats.organization import SettingOverride
 from ..updates.security import parts
 from .model import View, read_data
 
 
 def manual_cleanup(view: View) -> Iterator[str]:
     """Yield the tasks that remain after the run ("SERVER: what, why, and how")."""
-    data, organization = read_data("leftovers.yml"), view.organization or {}
-    servers = organization.get("servers") or {}
+    if view.organization is None:
+        return
+    data, servers = read_data("leftovers.yml"), view.organization["servers"]
     builds = {
         host: _build_after(view, host)
         for host in view.readable_hosts
         if view.is_modern(host) and not view.has_only_tools(host)
     }
     for host, build in builds.items():
-        for name in (servers.get(view.computer(host)) or {}).get("mitigations") or []:
+        server = servers.get(view.computer(host))
+        for name in server["mitigations"] if server else ():
             row = data["mitigations"].get(str(name))
             if row and _includes_repair(row["since"], build):
                 how = row["do"].format(server=quote(view.computer(host)))
                 yield f"{host}: the mitigation {name} is no longer needed, and stays active: {row['why']}. {how}."
     # Overrides apply to all servers, and a server without the update still needs them.
-    for override in organization.get("overrides") or []:
+    for override in view.organization["overrides"] or []:
         row = data["overrides"].get(override["name"])
         if row and _is_set(row, override) and all(_includes_repair(row["since"], build) for build in builds.values()):
             yield f"The override {override['name']} is no longer needed: {row['why']}. {row['do']}."
@@ -40,7 +43,7 @@ def _build_after(view: View, host: str) -> str:
     return str((chain[-1] if chain else {"result": view.readable_hosts[host]["exchange"]})["result"]["build"])
 
 
-def _is_set(row: Mapping[str, str], override: Mapping[str, Iterable[str]]) -> bool:
+def _is_set(row: Mapping[str, str], override: SettingOverride) -> bool:
     wanted = row.get("parameter")
     return wanted is None or wanted in {str(each).replace(" ", "").lower() for each in override["parameters"]}
 

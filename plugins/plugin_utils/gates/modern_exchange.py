@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime
-from typing import Any
 
 from ..dag.manual_commands import end_maintenance_commands
 from ..dag.names import quote
+from ..formats.organization import CertificateFacts, Certificates, ComponentFacts, OrganizationServer
 from ..updates import security
 from ..updates.kinds import kind_of
 from . import edge, windows_updates
@@ -57,7 +57,7 @@ def remote_shell(view: View) -> Iterator[Finding]:
                 "servers by FQDN."
             ),
         )
-    elif lacking := view.organization.get("lacking"):
+    elif lacking := view.organization["lacking"]:
         yield Finding(
             "",
             FAILED,
@@ -78,10 +78,10 @@ def services_enabled(view: View) -> Iterator[Finding]:
         if not view.is_modern(host) or view.has_only_tools(host):
             continue
         exchange = view.readable_hosts[host]["exchange"]
-        left: Mapping[str, str] = exchange.get("left_disabled") or {}
+        left = exchange.get("left_disabled", {})
         down = [
             name
-            for name, each in (exchange.get("services") or {}).items()
+            for name, each in exchange["services"].items()
             if each.get("start_type") == "auto" and each.get("state") == "stopped"
         ]
         if left and (view.state(host).installing or view.state(host).maintained or exchange.get("unfinished_setup")):
@@ -120,13 +120,15 @@ def in_service(view: View) -> Iterator[Finding]:
             remedy = "Check Get-ExchangeServer; a server in another organization needs a separate run."
             yield Finding(host, FAILED, what, remedy)
     for host, server in _servers(view):
-        name, found = server["name"], server.get("components")
-        if found is None:
+        name, components = server["name"], server.get("components")
+        if components is None:
             # Settings of others could then be neither left alone nor restored.
             result = INFORMATION if view.under_way(host) else FAILED
-            yield Finding(host, result, "could not read which requester made its components inactive", _look(name))
+            yield Finding(
+                host, result, "could not read which requester made its components inactive", _how_to_check(name)
+            )
             continue
-        asked = {component: _inactive_requesters(each) for component, each in found.items()}
+        asked = {component: _inactive_requesters(each) for component, each in components.items()}
         held = {component: who[MAINTENANCE] for component, who in asked.items() if MAINTENANCE in who}
         rest = {component: who for component, who in asked.items() if who and component not in held}
         if held and view.state(host).maintained:
@@ -145,7 +147,7 @@ def in_service(view: View) -> Iterator[Finding]:
             yield Finding(host, INFORMATION, text)
         elif rest:
             said = ", ".join(f"{component} by {' and '.join(who)}" for component, who in rest.items())
-            yield Finding(host, WARNING, f"components are inactive, and stay that way: {said}", _look(name))
+            yield Finding(host, WARNING, f"components are inactive, and stay that way: {said}", _how_to_check(name))
         else:
             yield Finding(host, PASSED, "the server is in service")
 
@@ -155,18 +157,21 @@ def certificates(view: View) -> Iterator[Finding]:
     lost = {host: list(_lost_certificates(view, host)) for host in view.open}
     for rows in lost.values():
         yield from rows
-    for host, server in (*_servers(view), *edge.certificates(view)):
-        found, unread = server.get("certificates"), server.get("unread_certificates")
+    stores: list[tuple[str, Certificates, str]] = [
+        *((host, server, f"-Server {quote(server['name'])} in the") for host, server in _servers(view)),
         # Edge Transport servers belong to no organisation, so only their own shell shows their certificates.
-        there = f"-Server {quote(server['name'])} in the" if "name" in server else f"on {host}, in its own"
+        *((host, store, f"on {host}, in its own") for host, store in edge.certificates(view)),
+    ]
+    for host, server, there in stores:
+        listed, unread = server.get("certificates"), server.get("unread_certificates")
         advice = f"Run Get-ExchangeCertificate {there} Exchange Management Shell"
-        if found is None:
+        if listed is None:
             yield Finding(host, WARNING, "the certificates of its services could not be read", f"{advice}.")
             continue
         ending: list[str] = []
         soon: list[str] = []
         unknown: list[str] = []
-        for each in found:
+        for each in listed:
             if USE in each["services"]:
                 # All servers share this certificate, which has a gate of its own.
                 continue
@@ -176,7 +181,7 @@ def certificates(view: View) -> Iterator[Finding]:
                 (ending if left < NIGHT else soon).append(
                     f"{_certificate_name(each)} (for {', '.join(uses)}) {_when(left)}"
                 )
-            elif not uses and abs(left) < SOON and not _has_successor(each, found, view.now):
+            elif not uses and abs(left) < SOON and not _has_successor(each, listed, view.now):
                 # Servers keep certificates that expired long ago. If a service still used one, its failure would have
                 # been noticed.
                 unknown.append(f"{_certificate_name(each)} {_when(left)}, and it is unknown what uses it")
@@ -211,7 +216,7 @@ def supported(view: View) -> Iterator[Finding]:
             if update["product"] == exchange["product"]
         }
         later = {build: name for build, name in living.items() if build > mine}
-        name = exchange.get("cumulative_update") or f"build {exchange['build']}"
+        name = exchange["cumulative_update"] or f"build {exchange['build']}"
         if len(builds) > 1:
             name = "the cumulative update of this run"
         if later and mine not in living:
@@ -226,9 +231,9 @@ def supported(view: View) -> Iterator[Finding]:
             yield Finding(host, PASSED, f"{name} gets security updates")
 
 
-def _servers(view: View) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def _servers(view: View) -> Iterator[tuple[str, OrganizationServer]]:
     """Yield the open hosts with Exchange 2013 or later, and what the cmdlets report of them, if they were called."""
-    servers = (view.organization or {}).get("servers") or {}
+    servers = view.organization_servers
     for host in view.open:
         server = servers.get(view.computer(host)) if view.is_modern(host) and view.asked_for_cmdlets(host) else None
         if server is not None:
@@ -236,27 +241,27 @@ def _servers(view: View) -> Iterator[tuple[str, Mapping[str, Any]]]:
 
 
 def _asked_of(view: View) -> str:
-    return f"{(view.organization or {}).get('asked') or 'the server'} was asked"
+    return f"{(view.organization and view.organization.get('asked')) or 'the server'} was asked"
 
 
-def _inactive_requesters(component: Mapping[str, Any]) -> dict[str, str]:
+def _inactive_requesters(component: ComponentFacts) -> dict[str, str]:
     """Return who has requested a state other than active: requester -> state, from the registry and the directory."""
-    return {**(component.get("directory") or {}), **(component.get("registry") or {})}
+    return {**(component["directory"] or {}), **(component["registry"] or {})}
 
 
-def _uses(view: View, host: str, certificate: Mapping[str, Any]) -> list[str]:
+def _uses(view: View, host: str, certificate: CertificateFacts) -> list[str]:
     """Return the services that use a certificate, as reported by Exchange and by IIS on the host."""
     bound = certificate.get("thumbprint") in (view.facts(host).get("web_certificates") or [])
     return sorted({*certificate["services"], *(["IIS"] if bound else [])})
 
 
-def _has_successor(certificate: Mapping[str, Any], found: Sequence[Mapping[str, Any]], now: float) -> bool:
+def _has_successor(certificate: CertificateFacts, others: Sequence[CertificateFacts], now: float) -> bool:
     """Return whether a later certificate for the same names exists. Then the old one is not in use."""
-    names = {*(certificate.get("names") or [certificate["subject"]])}
+    names = {*(certificate["names"] or [certificate["subject"]])}
     return any(
-        names <= {*(each.get("names") or [each["subject"]])}
+        names <= {*(each["names"] or [each["subject"]])}
         and datetime.fromisoformat(each["ends"]).timestamp() - now >= SOON * 3600
-        for each in found
+        for each in others
         if each is not certificate
     )
 
@@ -269,9 +274,9 @@ def _lost_certificates(view: View, host: str) -> Iterator[Finding]:
     """
     if not view.is_modern(host) or not view.asked_for_cmdlets(host):
         return
-    found = [name.rpartition(":") for name in view.facts(host).get("lost_web_certificates") or []]
+    bindings = [name.rpartition(":") for name in view.facts(host).get("lost_web_certificates") or []]
     for port, (end, site) in _WEB_SITES.items():
-        lost = {f"port {port}" if each[0] in _ANY_ADDRESS else "".join(each) for each in found if each[2] == port}
+        lost = {f"port {port}" if each[0] in _ANY_ADDRESS else "".join(each) for each in bindings if each[2] == port}
         if lost:
             yield Finding(
                 host,
@@ -289,8 +294,8 @@ def _web_management(view: View, host: str) -> Finding | None:
     certificates of Exchange, WMSVC].
     """
     services = {name.casefold(): each for name, each in (view.facts(host).get("services") or {}).items()}
-    found = services.get("wmsvc") or {}
-    if (found.get("start_type"), found.get("state")) != ("auto", "stopped"):
+    service = services.get("wmsvc") or {}
+    if (service.get("start_type"), service.get("state")) != ("auto", "stopped"):
         return None
     return Finding(
         host,
@@ -301,14 +306,14 @@ def _web_management(view: View, host: str) -> Finding | None:
     )
 
 
-def _certificate_name(certificate: Mapping[str, Any]) -> str:
+def _certificate_name(certificate: CertificateFacts) -> str:
     """Return the subject of a certificate, or its names if the subject is empty."""
-    return str(certificate["subject"] or join_names(certificate.get("names") or []) or certificate.get("thumbprint"))
+    return str(certificate["subject"] or join_names(certificate["names"]) or certificate.get("thumbprint"))
 
 
 def _when(rest: float) -> str:
     return f"expired {hours(-rest)} ago" if rest < 0 else f"expires in {hours(rest)}"
 
 
-def _look(name: str) -> str:
+def _how_to_check(name: str) -> str:
     return f"Check Get-ServerComponentState {quote(name)}."

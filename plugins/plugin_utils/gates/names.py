@@ -38,7 +38,7 @@ def _contradiction(view: View, name: str) -> str:
     if server_names.KEY not in exchange or view.is_edge(name) or view.has_only_tools(name):
         return ""
     members = (member for dag in view.dags.values() for member in dag["members"])
-    servers = {*((view.directory or {}).get("servers") or ()), *members}
+    servers = {*view.directory_servers, *members}
     return server_names.contradiction(str(exchange["computer_name"]), exchange[server_names.KEY], servers)
 
 
@@ -50,7 +50,7 @@ def named_once(view: View) -> View:
 
 def _moves(view: View, name: str) -> bool:
     """Return whether a name belongs to a virtual server or the cluster itself, and moves with it."""
-    found, short = view.readable_hosts[name], name.partition(".")[0].upper()
-    groups = ((found.get("cluster") or {}).get("groups") or {}).values()
-    named = {str(group.get("network_name") or "").upper() for group in groups}
-    return short in named and short != str(found["exchange"].get("computer_name") or short).upper()
+    facts, short = view.readable_hosts[name], name.partition(".")[0].upper()
+    groups = facts["cluster"]["groups"].values() if facts["cluster"] else ()
+    named = {str(group["network_name"] or "").upper() for group in groups}
+    return short in named and short != str(facts["exchange"]["computer_name"] or short).upper()

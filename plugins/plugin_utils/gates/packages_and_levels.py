@@ -18,7 +18,7 @@ from ..updates import levels
 from ..updates.downloads import to_download
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES, procedure_for
-from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, package_path, read_data
+from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, package_path, preflight_facts, read_data
 from .update_requirements import fix_of, join_sentences
 
 # Names of packages: Exchange2003-KB912442-x86-ENU.exe [V, KB 817903]; E3SP2ENG.EXE, E2KSP3_ENGLISH.EXE [R];
@@ -69,7 +69,7 @@ def version_path(view: View) -> Iterator[Finding]:
             exchange = view.readable_hosts[host]["exchange"]
             have = levels.Level.of(exchange).description
             rest = ", ".join(keys) or "Active Directory Connector of the service pack"
-            names = [str(exchange["product"]).upper(), exchange.get("cumulative_update")]
+            names = [str(exchange["product"]).upper(), exchange["cumulative_update"]]
             yield Finding(host, PASSED, f"Exchange {' '.join(filter(None, names))} with {have}, then {rest}")
         elif unserved := view.unserved_hosts.get(host):
             yield Finding(host, FAILED, *unserved)
@@ -83,12 +83,12 @@ def connector(view: View) -> Iterator[Finding]:
     """Check that the upgrade of Active Directory Connector loses no customised maps."""
     yield from _connector_elsewhere(view)
     for host, seen in view.readable_hosts.items():
-        found = seen.get("connector") or {}
+        adc = seen["connector"] or {}
         brought = any(kind_of(each).brings_parts for each in view.chain(host))
-        if not found.get("installed") or not (host in view.open or view.connector_left(host)):
+        if not adc.get("installed") or not (host in view.open or view.connector_left(host)):
             continue
         if not view.procedure(host).connector:
-            if found.get("due") and found.get("update"):
+            if adc.get("due") and adc.get("update"):
                 text = f"it runs here alongside Exchange {view.product(host)}, and this run does not change it"
                 yield Finding(host, WARNING, text, "Run its setup manually, from the service pack's folder ADC\\I386.")
         elif not brought and not view.connector_left(host):
@@ -97,16 +97,16 @@ def connector(view: View) -> Iterator[Finding]:
             yield Finding(
                 host, INFORMATION, "it runs here and is skipped in this run: its upgrade remains a follow-up task"
             )
-        elif not found.get("due", True):
+        elif not adc.get("due", True):
             yield Finding(host, PASSED, "it runs here and has the version of the service pack")
-        elif found.get("custom_maps") is False:
+        elif adc.get("custom_maps") is False:
             yield Finding(host, PASSED, "it is upgraded; its maps are as the product shipped them")
-        elif found.get("maps_given"):
+        elif adc.get("maps_given"):
             yield Finding(host, PASSED, "it is upgraded with the maps that you specified")
         else:
             known = (
                 "local.map or remote.map is customized"
-                if found.get("custom_maps")
+                if adc.get("custom_maps")
                 else ("it is unknown whether local.map and remote.map are customized")
             )
             yield Finding(
@@ -130,9 +130,9 @@ def _connector_elsewhere(view: View) -> Iterator[Finding]:
     if not packs:
         return
     own = {short(view.computer(host)) for host in view.hosts}
-    controllers = {name: (found or {}).get("facts") or {} for name, found in view.controllers.items()}
+    controllers = {name: preflight_facts(machine) for name, machine in view.controllers.items()}
     seen = {short(name): name for name, facts in controllers.items() if facts.get("connector")}
-    told = {short(name): name for name in (view.directory or {}).get("connectors") or []}
+    told = {short(name): name for name in (view.directory.get("connectors", []) if view.directory else [])}
     for key, name in sorted((told | seen).items()):
         if key not in own:
             yield Finding(
@@ -147,9 +147,9 @@ def _connector_elsewhere(view: View) -> Iterator[Finding]:
 def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] | None:
     """Return what is wrong with a package: sentence, remedy, and True if it closes the gate (False: a warning)."""
     key = str(update["id"])
-    found = (view.readable_hosts[host].get("packages") or {}).get(key) or {}
+    staged = view.readable_hosts[host]["packages"].get(key, {})
     given = update["package"]
-    path = str(found.get("path") or given.get("path") or "")
+    path = str(staged.get("path") or given.get("path") or "")
     if not path and view.by_job(update):
         return (
             f"no package is specified for {key}",
@@ -163,7 +163,7 @@ def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] |
             "Specify it in a catalogue file (package.path and package.sha256), so that it can be checked.",
             False,
         )
-    if problem := found.get("problem"):
+    if problem := staged.get("problem"):
         return str(problem["what"]), str(problem["remedy"]), True
     if given.get("verify") == "sha256" and not given.get("sha256"):
         return (
@@ -171,7 +171,7 @@ def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] |
             "Specify package.sha256 in a catalogue file, or set package.verify to size there.",
             True,
         )
-    wrong = _wrong_source(view, host, found, update) or _wrong_file(found, given, key)
+    wrong = _wrong_source(view, host, staged, update) or _wrong_file(staged, given, key)
     if wrong:
         return (*wrong, True)
     name = re.split(r"[\\/]", str(given.get("path") or path))[-1] or str(given.get("file") or "")
@@ -208,11 +208,12 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
             f"the package of {key} was not found: {path}",
             "Put the file there, or correct package.path in the catalogue file.",
         )
-    for what, words in (("size", "bytes"), ("sha256", "as its SHA-256")):
-        wanted = str(given.get(what) or "").lower()
-        if wanted and seen[what] is not None and str(seen[what]).lower() != wanted:
+    proofs = ((seen["size"], given.get("size"), "bytes"), (seen.get("sha256"), given.get("sha256"), "as its SHA-256"))
+    for actual, listed, words in proofs:
+        wanted = str(listed or "").lower()
+        if wanted and actual is not None and str(actual).lower() != wanted:
             return (
-                f"{path} has {seen[what]} {words}, the catalogue says {wanted}",
+                f"{path} has {actual} {words}, the catalogue says {wanted}",
                 "Do not use this file: download it again, or correct the catalogue.",
             )
     return None
@@ -230,10 +231,10 @@ def _wrong_file(staged: StagedPackage, given: Mapping[str, Any], key: str) -> tu
 
 
 def _wrong_name(view: View, host: str, name: str, product: str) -> tuple[str, str, bool] | None:
-    found = next(filter(None, (each.match(name) for each in (_HOTFIX, _PACK, _SUITE, _WINDOWS, _OLD_PACK))), None)
-    if found is None:
+    match = next(filter(None, (each.match(name) for each in (_HOTFIX, _PACK, _SUITE, _WINDOWS, _OLD_PACK))), None)
+    if match is None:
         return None
-    parts = found.groupdict()
+    parts = match.groupdict()
     of = _PRODUCTS.get(str(parts.get("product")).lower(), parts.get("product"))
     if of and of != product:
         return (
@@ -270,7 +271,7 @@ def _language_of(text: str) -> str:
 
 def _words(view: View, host: str, update: Update) -> tuple[bool, str]:
     """Return whether the package was checked from the host that needs it, and what was found."""
-    row = (view.readable_hosts[host].get("packages") or {}).get(update["id"]) or {}
+    row = view.readable_hosts[host]["packages"].get(update["id"], {})
     if row.get("staged"):
         how = "with the SHA-256 of the catalogue" if row.get("sha256") else "with the size of the catalogue"
         return True, f"{update['id']} is on the host {how}"
@@ -283,6 +284,6 @@ def _words(view: View, host: str, update: Update) -> tuple[bool, str]:
         (word for word, key in (("SHA-256", "sha256"), ("size", "size")) if seen.get(key) and given.get(key)), ""
     )
     there = f"{update['id']} is at {path}{f' with the {proof} of the catalogue' if proof else ''}"
-    if tried.get("copying") if path.startswith("/") else path.casefold() in (tried.get("packages") or {}):
+    if tried.get("copying") if path.startswith("/") else path.casefold() in tried.get("packages", {}):
         return True, f"{there}, and can be {'copied' if path.startswith('/') else 'read'} from here"
     return False, f"{there}; whether the host can read it is unknown: {tried.get('left_out') or 'it was not tried'}"

@@ -25,22 +25,22 @@ _SETTING = "mailops_exchange_directory_preparation"
 
 def directory_prepared(view: View) -> Iterator[Finding]:
     """Check that Active Directory is prepared for the newest cumulative update, or that the run can prepare it."""
-    within = {host: found for host, found in view.open.items() if not view.is_edge(host)}
+    within = {host: facts for host, facts in view.open.items() if not view.is_edge(host)}
     yield from _for_may_2022(view, list(within))
     hosts = {
-        host: found
-        for host, found in within.items()
+        host: facts
+        for host, facts in within.items()
         if any(kind_of(each).prepares_directory for each in view.chain(host))
     }
     update = newest(each for host in hosts for each in view.chain(host))
     if update is None:
         return
-    title, found = update["title"], (view.directory or {}).get("preparation")
-    if open_question := unknown_preparation_reason(view.directory or {}):
+    title, preparation = update["title"], view.directory["preparation"] if view.directory else None
+    if view.directory and (open_question := unknown_preparation_reason(view.directory)):
         why, remedy = open_question
         yield Finding("", FAILED, f"it is unknown whether Active Directory is prepared for {title}: {why}", remedy)
         return
-    if found is None:
+    if preparation is None:
         yield Finding(
             "",
             FAILED,
@@ -53,13 +53,13 @@ def directory_prepared(view: View) -> Iterator[Finding]:
             ),
         )
         return
-    due, silent = find_due(update, found), late(update, found)
+    due, silent = find_due(update, preparation), late(update, preparation)
     if due is None:
         text = f"prepared for {title}"
         unknown = f"; whether {join_names(list(silent))} shows it is unknown: {'; '.join(silent.values())}"
         yield Finding("", WARNING, text + unknown, _REACH) if silent else Finding("", PASSED, text)
         return
-    places = fitting(due, {host: each["exchange"] for host, each in hosts.items()}, found.get("sites") or {})
+    places = fitting(due, {host: each["exchange"] for host, each in hosts.items()}, preparation.get("sites", {}))
     yield _judge_preparation(view, due, places)
     if due.master:
         yield Finding(
@@ -78,7 +78,8 @@ def new_update(view: View) -> Iterator[Finding]:
     }
     if not new:
         return
-    controllers = ((view.directory or {}).get("preparation") or {}).get("controllers") or []
+    preparation = view.directory["preparation"] if view.directory else None
+    controllers = preparation.get("controllers", []) if preparation else []
     domains = tuple(sorted({str(each["domain"]) for each in controllers}))
     # All parts are listed, because setup skips those that are already prepared.
     due = [Due(update, PARTS, domains, {}, home=(*domains, "")[0]) for update in new.values()]
@@ -100,28 +101,28 @@ def new_update(view: View) -> Iterator[Finding]:
 
 def _for_may_2022(view: View, hosts: list[str]) -> Iterator[Finding]:
     """Yield the manual preparation that updates since May 2022 leave. It closes no gate, as it is due after them."""
-    found = domain_hardening.remaining_preparation(view.directory, {host: view.chain(host) for host in hosts})
-    if found is None:
+    remaining = domain_hardening.remaining_preparation(view.directory, {host: view.chain(host) for host in hosts})
+    if remaining is None:
         return
-    if found.domains:
+    if remaining.domains:
         text = (
-            f"{join_names(found.domains)}: not prepared against {domain_hardening.NAME}, which an update alone does "
-            "not fix"
+            f"{join_names(remaining.domains)}: not prepared against {domain_hardening.NAME}, which an update alone "
+            "does not fix"
         )
-        yield Finding("", WARNING, text, f"After the run, run {found.how}.")
-    if found.unknown:
-        why = "; ".join(f"{name}: {problem}" for name, problem in found.unknown.items())
+        yield Finding("", WARNING, text, f"After the run, run {remaining.how}.")
+    if remaining.unknown:
+        why = "; ".join(f"{name}: {problem}" for name, problem in remaining.unknown.items())
         yield Finding(
             "",
             INFORMATION,
             f"whether all domains are prepared against {domain_hardening.NAME} is unknown: {why}",
-            f"Microsoft's HealthChecker.ps1 reports it. If a domain is vulnerable, run {found.how}.",
+            f"Microsoft's HealthChecker.ps1 reports it. If a domain is vulnerable, run {remaining.how}.",
         )
 
 
 def _judge_preparation(view: View, due: Due, places: list[str]) -> Finding:
     """Judge whether the run can do the remaining preparation."""
-    title, account = due.update["title"], (view.directory or {}).get("account") or {}
+    title, account = due.update["title"], view.logon
     if due.silent:
         why = "; ".join(f"{name}: {problem}" for name, problem in due.silent.items())
         text = (
@@ -145,10 +146,10 @@ def _judge_preparation(view: View, due: Due, places: list[str]) -> Finding:
     if not who:
         remedy = f"Specify one (mailops_exchange_setup_user), or set {_SETTING} to person. {by_hand} otherwise."
         return Finding("", FAILED, f"{missing}, and no setup account is specified to do it", remedy)
-    if account.get("groups") is None:
+    if (groups := account.get("groups")) is None:
         text = f"{missing}; the run does it first, on {places[0]}. Whether {who} is a member of {due.rights} is unknown"
         return Finding("", WARNING, text, f"Make sure that it is. {by_hand} otherwise.")
-    if lacks := due.lacks(account["groups"]):
+    if lacks := due.lacks(groups):
         remedy = f"Add it for the maintenance window. Or: {by_hand[0].lower()}{by_hand[1:]}."
         return Finding("", FAILED, f"{missing}, and {who} is not a member of {' and '.join(lacks)}", remedy)
     return Finding("", INFORMATION, f"{missing}; the run does it first, on {places[0]} as {who}")

@@ -18,7 +18,7 @@ def release_notes(view: View) -> Iterator[Finding]:
     """Ask the operator to state for each update that its release notes were read. Nothing else opens the gate."""
     given = [update for update in view.updates if not update.get("prerequisite")]
     due = {str(update["id"]) for host in view.open for update in view.chain(host)}
-    # The notes of packages for other servers need not be read. If no update is due, all of them are named.
+    # The release notes of packages for other servers need not be read. If no update is due, all of them are named.
     given = [update for update in given if update["id"] in due] or given
     given = [update for update in given if kind_of(update).has_package]
     if not given:
@@ -47,21 +47,21 @@ def _receivers(view: View) -> dict[str, set[str]]:
     """Return the key of each update with the hosts that get it, as ``record/rollback.py`` does for a plan.
 
     An update that an earlier run has installed is included if it still needs something: an upgrade of virtual servers,
-    or a note that a backup is due.
+    or the state file that says that a backup is due.
     """
-    found: dict[str, set[str]] = {}
+    receivers: dict[str, set[str]] = {}
     for host, seen in view.readable_hosts.items():
-        due = seen.get("backup_due") or {}
+        due = seen["backup_due"] or {}
         left = [due["update"]] if due and not due.get("noted") else []
         for key in [*(update["id"] for update in view.chain(host)), *left]:
-            found.setdefault(str(key), set()).add(host)
-    servers = (view.directory or {}).get("servers") or {}
+            receivers.setdefault(str(key), set()).add(host)
+    servers = view.directory_servers
     for cluster in view.clusters:
         target = view.target(cluster)
-        names = (str(row.get("network_name")).upper() for row in cluster.state["groups"].values())
+        names = (str(row["network_name"]).upper() for row in cluster.state["groups"].values())
         if target and not all(target.is_reached_by(servers[name]) for name in names if name in servers):
-            found.setdefault(target.update, set()).update(cluster.members)
-    return found
+            receivers.setdefault(target.update, set()).update(cluster.members)
+    return receivers
 
 
 def directory(view: View) -> Iterator[Finding]:
@@ -83,7 +83,7 @@ def directory(view: View) -> Iterator[Finding]:
     )
     said = view.directory_error or "no directory is specified (mailops_exchange_directory)"
     if view.directory is not None:
-        count, open_question = len(view.directory.get("servers") or {}), unknown_preparation_reason(view.directory)
+        count, open_question = len(view.directory["servers"]), unknown_preparation_reason(view.directory)
         if count or open_question is None:
             yield Finding("", PASSED, f"read; Exchange servers in it: {count}")
             return

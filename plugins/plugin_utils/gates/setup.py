@@ -12,13 +12,15 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ..dag.names import quote
+from ..formats.host import DirectoryServer, SetupPrerequisites
+from ..formats.incoming import read_as
 from ..formats.update import Update
 from ..hosts.process_names import running
 from ..updates.kinds import kind_of
 from ..updates.security import parts
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names, read_data
 
-_LOOK = "Check it manually before the run."
+_CHECK_MANUALLY = "Check it manually before the run."
 _PACKAGES_BACK = (
     "Restore it with Microsoft's script FixInstallerCache.ps1 and the installation media of the installed cumulative "
     "update, not a newer one."
@@ -43,9 +45,9 @@ def prerequisites(view: View) -> Iterator[Finding]:
     for host, updates in _due(view):
         seen = view.facts(host).get("setup")
         if seen is None:
-            yield Finding(host, WARNING, "the Windows prerequisites could not be read", _LOOK)
+            yield Finding(host, WARNING, "the Windows prerequisites could not be read", _CHECK_MANUALLY)
             continue
-        lost = seen.get("lost_folders") or []
+        lost = seen["lost_folders"]
         wrong = [
             *_framework(seen["framework"], updates),
             *_programs(seen["found"], updates[-1], bare=not view.asked_for_cmdlets(host)),
@@ -59,7 +61,7 @@ def prerequisites(view: View) -> Iterator[Finding]:
             yield Finding(host, FAILED, "; ".join(said), " ".join(dict.fromkeys(remedies)))
         else:
             yield Finding(host, PASSED, f"Windows meets the prerequisites of {updates[-1]['title']}")
-        if agents := seen.get("foreign_agents"):
+        if agents := seen["foreign_agents"]:
             yield Finding(
                 host,
                 WARNING,
@@ -79,7 +81,7 @@ def _script_policy(view: View) -> Iterator[Finding]:
     upgraded = dict(_due(view))
     for host in view.open:
         patched = host not in upgraded and any(kind_of(each).one_of_many for each in view.chain(host))
-        if patched and (view.facts(host).get("setup") or {}).get("script_policy"):
+        if patched and (seen := view.facts(host).get("setup")) and seen.get("script_policy"):
             what = "Group Policy sets the PowerShell execution policy, which can make a security update fail halfway"
             yield Finding(host, WARNING, f"{what} (KB 2810617)", _WITHOUT_POLICY)
 
@@ -91,12 +93,13 @@ def installer_packages(view: View) -> Iterator[Finding]:
         if not needed:
             continue
         seen = view.facts(host).get("setup")
-        packages = [each for each in (seen or {}).get("lost_packages", []) if "all" in needed or "Exchange" in each]
         if seen is None:
-            yield Finding(host, WARNING, "the Windows Installer cache could not be read", _LOOK)
-        elif lost := [*packages, *seen.get("lost_patches", [])]:
+            yield Finding(host, WARNING, "the Windows Installer cache could not be read", _CHECK_MANUALLY)
+            continue
+        packages = [each for each in seen["lost_packages"] if "all" in needed or "Exchange" in each]
+        if lost := [*packages, *seen["lost_patches"]]:
             remedies = [_PACKAGES_BACK] if packages else []
-            remedies += [_PATCHES_BACK] if seen.get("lost_patches") else []
+            remedies += [_PATCHES_BACK] if seen["lost_patches"] else []
             said = f"the Windows Installer cache lacks the package of {join_names(lost)}"
             yield Finding(host, FAILED, said, f"{' '.join(remedies)} Then rerun.")
         else:
@@ -107,9 +110,9 @@ def open_files(view: View) -> Iterator[Finding]:
     """Check that no program keeps files of Exchange open, apart from an installation of this collection."""
     table = read_data("setup.yml")["open_files"]
     for host, unused in _due(view):
-        processes = view.facts(host).get("processes")
+        processes = view.facts(host)["processes"]
         if processes is None:
-            yield Finding(host, WARNING, "the processes could not be read", _LOOK)
+            yield Finding(host, WARNING, "the processes could not be read", _CHECK_MANUALLY)
             continue
         busy = running(processes, table)
         if not busy:
@@ -126,16 +129,15 @@ def coexistence(view: View) -> Iterator[Finding]:
     updates = {str(each["id"]): each for host, some in _due(view) if not view.is_edge(host) for each in some}
     if not updates:
         return
-    told = (view.directory or {}).get("servers")
-    servers = {**(told or {}), **_own_servers(view)}
+    servers = {**view.directory_servers, **_own_servers(view)}
     last = max(updates.values(), key=lambda each: parts(each["result"]["build"]))
     refused = [row for row in read_data("setup.yml")["refuses"] if _since(row["from"], last)]
-    found = {name: row for name, entry in sorted(servers.items()) for row in refused if _is_of(entry, row)}
-    if found:
-        said = join_names([f"{name} ({row['title']})" for name, row in found.items()])
-        announced = all(row.get("announced") for row in found.values())
+    blocking = {name: row for name, entry in sorted(servers.items()) for row in refused if _is_of(entry, row)}
+    if blocking:
+        said = join_names([f"{name} ({row['title']})" for name, row in blocking.items()])
+        announced = all(row.get("announced") for row in blocking.values())
         sure = ", as Microsoft has announced" if announced else ""
-        in_place = any(row.get("in_place") for row in found.values())
+        in_place = any(row.get("in_place") for row in blocking.values())
         yield Finding(
             "",
             FAILED,
@@ -154,19 +156,19 @@ def coexistence(view: View) -> Iterator[Finding]:
                 else ""
             ),
         )
-    elif told is not None:
+    elif view.directory is not None:
         yield Finding("", PASSED, f"no server blocks coexistence with {last['title']}")
 
 
 def system_mailboxes(view: View) -> Iterator[Finding]:
     """Check that none of Exchange's own mailboxes has lost its database."""
-    found = (view.directory or {}).get("lost_mailboxes")
-    if found is None or not any(view.asked_for_cmdlets(host) for host, _updates in _due(view)):
+    lost = view.directory.get("lost_mailboxes") if view.directory else None
+    if lost is None or not any(view.asked_for_cmdlets(host) for host, _updates in _due(view)):
         return
-    if found["names"] is None:
-        yield Finding("", WARNING, f"it is unknown whether one has lost its database: {found['problem']}", _DATABASES)
-    elif found["names"]:
-        yield Finding("", FAILED, f"without a database: {join_names(found['names'])}", _DATABASE_BACK)
+    if lost["names"] is None:
+        yield Finding("", WARNING, f"it is unknown whether one has lost its database: {lost['problem']}", _DATABASES)
+    elif lost["names"]:
+        yield Finding("", FAILED, f"without a database: {join_names(lost['names'])}", _DATABASE_BACK)
     else:
         yield Finding("", PASSED, "none has lost its database")
 
@@ -176,7 +178,7 @@ def unfit_windows(view: View) -> Iterator[Finding]:
     systems = read_data("setup.yml")["windows"]
     known = {each for some in systems.values() for each in some}
     for host, updates in _due(view):
-        name, last = (view.readable_hosts[host]["exchange"].get("os") or {}).get("name"), updates[-1]
+        name, last = view.readable_hosts[host]["exchange"]["os"].get("name"), updates[-1]
         if name in known and name not in systems.get(str(last["product"]), known):
             way = (
                 "Install the management tools on a computer with one of these, or with Windows 10 or later."
@@ -197,7 +199,7 @@ def unfit_windows(view: View) -> Iterator[Finding]:
 
 def without_role(view: View, host: str) -> Finding | None:
     """Return a finding if the setup account is certainly not in the role group that setup requires, or None."""
-    account = (view.directory or {}).get("account") or {}
+    account = view.logon
     if account.get("organization_management") is not False or host not in dict(_due(view)):
         return None
     if not view.asked_for_cmdlets(host):
@@ -215,8 +217,8 @@ def without_role(view: View, host: str) -> Finding | None:
 def _due(view: View) -> Iterator[tuple[str, list[Update]]]:
     """Yield the open hosts that get cumulative updates, with these in their order."""
     for host in view.open:
-        if found := [each for each in view.chain(host) if kind_of(each).whole]:
-            yield host, found
+        if cumulative := [each for each in view.chain(host) if kind_of(each).whole]:
+            yield host, cumulative
 
 
 def _has_unfinished_setup(view: View, host: str) -> bool:
@@ -224,18 +226,18 @@ def _has_unfinished_setup(view: View, host: str) -> bool:
     return view.state(host).installing or bool(view.readable_hosts[host]["exchange"].get("unfinished_setup"))
 
 
-def _framework(found: int | None, updates: list[Update]) -> Iterator[tuple[str, str]]:
+def _framework(release: int | None, updates: list[Update]) -> Iterator[tuple[str, str]]:
     """Yield problems with .NET Framework: too old for one of the updates, or too new for an old update."""
     table = read_data("setup.yml")
     order: dict[str, int] = table["releases"]
-    version = next((name for name, number in reversed(order.items()) if (found or 0) >= number), None)
+    version = next((name for name, number in reversed(order.items()) if (release or 0) >= number), None)
     have = f".NET Framework {version}" if version else "no .NET Framework that is new enough"
     for update in updates:
         rows = [row for row in table["framework"].get(str(update["product"]), []) if row["build"] <= _third(update)]
         if not rows:
             continue
         least, newest = rows[-1]["least"], rows[-1]["newest"]
-        if (found or 0) < order[least]:
+        if (release or 0) < order[least]:
             yield (
                 f"the server has {have}, and {update['title']} requires {least}",
                 f"Install .NET Framework {least} and restart the server. If its current cumulative update does not "
@@ -248,15 +250,15 @@ def _framework(found: int | None, updates: list[Update]) -> Iterator[tuple[str, 
             )
 
 
-def _programs(found: list[str], update: Update, *, bare: bool) -> Iterator[tuple[str, str]]:
+def _programs(installed: list[str], update: Update, *, bare: bool) -> Iterator[tuple[str, str]]:
     """Yield the missing programs. ``bare``: an Edge Transport server, or a computer with only the management tools."""
     for word, row in read_data("setup.yml")["programs"].items():
         wanted = _since(row["from"], update) and not _since(row.get("until") or {}, update)
-        if wanted and word not in found and (row["edge"] or not bare):
+        if wanted and word not in installed and (row["edge"] or not bare):
             yield f"{row['title']} is missing", f"Install {row['title']}: {row['get']}."
 
 
-def _rights(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+def _rights(seen: SetupPrerequisites) -> Iterator[tuple[str, str]]:
     """Yield rights that setup needs, and that a policy or an administrator has removed."""
     if seen.get("event_log_closed"):
         yield (
@@ -276,9 +278,9 @@ def _shared_ports(view: View, host: str) -> Iterator[tuple[str, str]]:
 
     [V, practical365.com on receive connector conflicts]
     """
-    server = ((view.organization or {}).get("servers") or {}).get(view.computer(host)) or {}
+    server = view.organization_servers.get(view.computer(host))
     bound: dict[str, dict[str, str]] = {}
-    for each in server.get("connectors") or []:
+    for each in (server.get("connectors") if server else None) or []:
         for binding in each["bindings"]:
             bound.setdefault(binding, {}).setdefault(each["role"], each["name"])
     for names in dict.fromkeys(tuple(each.values()) for each in bound.values() if len(each) > 1):
@@ -293,7 +295,7 @@ def _services(view: View, host: str) -> Iterator[tuple[str, str]]:
     """Yield services that do not run or start as setup requires."""
     table = read_data("setup.yml")["services"]
     # Services that an update has left disabled have a gate of their own, services_enabled, with one remedy for all.
-    left_out = {name.casefold() for name in view.readable_hosts[host]["exchange"].get("left_disabled") or {}}
+    left_out = {name.casefold() for name in view.readable_hosts[host]["exchange"].get("left_disabled", {})}
     left_out |= {name.casefold() for name in table["not_on_edge"] if view.is_edge(host)}
     left_out |= {name.casefold() for name in table["not_with_tools"] if view.has_only_tools(host)}
     services = {name.casefold(): each for name, each in (view.facts(host).get("services") or {}).items()}
@@ -302,30 +304,35 @@ def _services(view: View, host: str) -> Iterator[tuple[str, str]]:
         if known.get(name.casefold(), {}).get("state", "running") not in ("running", "start_pending"):
             yield f"the service {name} is not running", f"Start {name}, and set it to start automatically."
     for name, usual in table["start_types"].items():
-        found = known.get(name.casefold(), {}).get("start_type")
-        if found == "disabled" or (name in table["automatic"] and found not in ("auto", None)):
-            said = "is disabled" if found == "disabled" else "does not start automatically"
+        start_type = known.get(name.casefold(), {}).get("start_type")
+        if start_type == "disabled" or (name in table["automatic"] and start_type not in ("auto", None)):
+            said = "is disabled" if start_type == "disabled" else "does not start automatically"
             yield f"the service {name} {said}", f"Restore the start type of {name}: sc config {name} start= {usual}."
-    for name in (view.facts(host).get("setup") or {}).get("deleted_services", []):
+    seen = view.facts(host).get("setup")
+    for name in seen["deleted_services"] if seen else ():
         yield (
             f"the service {name} is marked for deletion",
             "Close programs that hold services open (services.msc, Task Manager, monitoring), and restart the server.",
         )
 
 
-def _own_servers(view: View) -> dict[str, dict[str, str]]:
+def _own_servers(view: View) -> dict[str, DirectoryServer]:
     """Return the organisation's servers in this run, in the form of the directory."""
     return {
-        view.computer(host): {"product": view.product(host), "serial_number": f"Version {found['exchange']['build']}"}
-        for host, found in view.readable_hosts.items()
+        view.computer(host): read_as(
+            DirectoryServer,
+            {"product": view.product(host), "serial_number": f"Version {facts['exchange']['build']}"},
+            host,
+        )
+        for host, facts in view.readable_hosts.items()
         if view.is_modern(host) and view.asked_for_cmdlets(host)
     }
 
 
-def _is_of(server: Mapping[str, Any], row: Mapping[str, Any]) -> bool:
+def _is_of(server: DirectoryServer, row: Mapping[str, Any]) -> bool:
     """Return whether a server from the directory matches a row, by its product or its version."""
     if "product" in row:
-        return bool(server.get("product") == row["product"])
+        return bool(server["product"] == row["product"])
     return f"Version {row['version']}" in str(server.get("serial_number"))
 
 

@@ -93,7 +93,7 @@ def read_statement(entry: Any, place: str) -> Statement:
         able = ", ".join(name for name, each in gates().items() if each.statement)
         raise Refused(f"{place}: the check {gate.id} does not accept a confirmation", remedy=f"These do: {able}.")
     updates = _names(place, "update", row.get("update"))
-    found = Statement(
+    statement = Statement(
         gate=gate.id,
         who=who,
         when=_one_line(row["when"]),
@@ -104,8 +104,8 @@ def read_statement(entry: Any, place: str) -> Statement:
         open_ended=not updates or any(map(is_newest, updates)),
     )
     if gate.id in DATED:
-        moment(found.when, place)
-    return found
+        moment(statement.when, place)
+    return statement
 
 
 def read_overrides(given: Any) -> list[Override]:
@@ -192,14 +192,14 @@ def moment(text: str, place: str = "") -> tuple[float, bool]:
 def _span(text: str, place: str = "") -> tuple[float, float, bool]:
     """Return the first and the last second that a date can mean, taken as UTC, and whether it has a zone."""
     try:
-        found = dates.read(text)
+        date = dates.read(text)
     except dates.InvalidDate as error:
         raise Refused(
             f"{place or STATEMENTS}: {text!r} is not a date" + (f", {error}" if str(error) else ""),
             remedy="Write when as 2026-11-22 or 2026-11-22 21:30.",
         ) from None
-    first = (found.at if found.has_zone else found.at.replace(tzinfo=UTC)).timestamp()
-    return first, first + (86399 if found.whole_day else 0), found.has_zone
+    first = (date.at if date.has_zone else date.at.replace(tzinfo=UTC)).timestamp()
+    return first, first + (86399 if date.whole_day else 0), date.has_zone
 
 
 def signed_since(
@@ -220,8 +220,8 @@ def signed_since(
 
 def _earliest(text: str) -> float:
     """Return the earliest moment that a date can mean in any time zone."""
-    found = _span(text)
-    return found[0] - (0 if found[2] else _ZONES * 3600)
+    span = _span(text)
+    return span[0] - (0 if span[2] else _ZONES * 3600)
 
 
 def _to_come(text: str, now: float) -> bool:

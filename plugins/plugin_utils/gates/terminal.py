@@ -38,9 +38,9 @@ def brief(
     ``listed``: False for the verdict alone.
     """
     width = max(width, 80)
-    found = _findings(rows, (WARNING, FAILED) if listed else (), width)
+    shown = _findings(rows, (WARNING, FAILED) if listed else (), width)
     last = textwrap.wrap(f"{_verdict(rows, verdict, advice=listed)} Add -v to list all checks.", width)
-    return [*found, ("", ["", *last] if found else last)]
+    return [*shown, ("", ["", *last] if shown else last)]
 
 
 def parts(
@@ -67,10 +67,10 @@ def _findings(rows: Sequence[CheckResult], results: Sequence[str], width: int) -
 
 def _alike(rows: Sequence[CheckResult]) -> list[tuple[CheckResult, list[str]]]:
     """Combine rows that differ only in their host, and return each with all of its hosts."""
-    found: dict[str, tuple[CheckResult, list[str]]] = {}
+    groups: dict[str, tuple[CheckResult, list[str]]] = {}
     for row in rows:
-        found.setdefault(repr({**row, "host": bool(row["host"])}), (row, []))[1].append(row["host"] or "")
-    return list(found.values())
+        groups.setdefault(repr({**row, "host": bool(row["host"])}), (row, []))[1].append(row["host"] or "")
+    return list(groups.values())
 
 
 def _lines(row: CheckResult, hosts: Sequence[str], width: int) -> Iterator[str]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from .model import WARNING, Finding, View
 
-LOOK = "Check it manually before the run; the observation shows the cause."
+CHECK_MANUALLY = "Check it manually before the run; the observation shows the cause."
 
 
 def unread(view: View, host: str, what: str, sentence: str) -> Finding:
@@ -15,5 +15,5 @@ def unread(view: View, host: str, what: str, sentence: str) -> Finding:
 
     ``what``: the name of the fact in ``preflight_facts``. ``sentence``: what is unknown.
     """
-    reason = (view.facts(host).get("problems") or {}).get(what)
-    return Finding(host, WARNING, f"{sentence}{f': {reason}' if reason else ''}", LOOK)
+    reason = view.facts(host)["problems"].get(what)
+    return Finding(host, WARNING, f"{sentence}{f': {reason}' if reason else ''}", CHECK_MANUALLY)

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ..formats.update import Update
@@ -32,7 +32,7 @@ def iis_fix(view: View) -> Iterator[Finding]:
     """Check that hosts with Windows Server 2003 have KB831464 or get it first, if an update requires it."""
     for host in view.open:
         key, needs = fix_of(view, host), view.needs(host)
-        system = view.readable_hosts[host]["exchange"].get("os") or {}
+        system = view.readable_hosts[host]["exchange"]["os"]
         if key is None or needs is None or system.get("name") != "server2003":
             continue
         if int(system.get("service_pack") or 0):
@@ -57,7 +57,7 @@ def windows_level(view: View) -> Iterator[Finding]:
     yield from unfit_windows(view)
     yield from maybe_superseded(view)
     for host in view.open:
-        system = view.readable_hosts[host]["exchange"].get("os") or {}
+        system = view.readable_hosts[host]["exchange"]["os"]
         pack = int(system.get("service_pack") or 0)
         asked = {
             str(update["id"]): int(row["least"])
@@ -83,7 +83,7 @@ def windows_level(view: View) -> Iterator[Finding]:
 def edition(view: View) -> Iterator[Finding]:
     """Check that the service pack is meant for the server's edition of Exchange."""
     for host in view.open:
-        own = view.readable_hosts[host]["exchange"].get("edition")
+        own = view.readable_hosts[host]["exchange"]["edition"]
         keys = [
             str(update["id"])
             for update in view.chain(host)
@@ -105,15 +105,15 @@ def organisation_right(view: View) -> Iterator[Finding]:
     updates = {str(each["id"]): each for some in due.values() for each in some}
     if not updates:
         return
-    organisations = (view.directory or {}).get("organizations")
+    organisations = view.directory["organizations"] if view.directory else None
     first = f"the first {join_names(list(updates))} in an organization creates the object {OBJECT} in Active Directory"
     if not organisations:
         yield Finding("", WARNING, f"{first}; without the directory it is unknown whether it exists", RIGHT)
         return
     wanted = _organisations(view, [host for host, some in due.items() if some], organisations)
     lacking = [name for name in wanted if not organisations[name].get("content_filter")]
-    account = (view.directory or {}).get("account") or {}
-    able = account.get("may_add_content_filter") or {}
+    account = view.logon
+    able = account.get("may_add_content_filter", {})
     refused = [name for name in lacking if able.get(name) is False]
     if not lacking:
         yield Finding(
@@ -146,13 +146,13 @@ def asked_by(update: Update, what: str) -> list[Mapping[str, Any]]:
     ]
 
 
-def _organisations(view: View, hosts: Sequence[str], known: Mapping[str, Any]) -> list[str]:
+def _organisations(view: View, hosts: Sequence[str], known: Collection[str]) -> list[str]:
     """Return the organisations of these hosts' servers, or all of them if the directory does not know."""
-    names = {str(view.readable_hosts[host]["exchange"].get("computer_name") or host).upper() for host in hosts}
+    names = {str(view.readable_hosts[host]["exchange"]["computer_name"] or host).upper() for host in hosts}
     for cluster in view.clusters:
         if set(cluster.members) & set(hosts):
             groups = cluster.state["groups"].values()
-            names |= {str(row["network_name"]).upper() for row in groups if row.get("network_name")}
-    servers = (view.directory or {}).get("servers") or {}
-    found = {servers[name].get("organization") for name in names if name in servers}
-    return sorted(found & set(known)) or sorted(known)
+            names |= {str(row["network_name"]).upper() for row in groups if row["network_name"]}
+    servers = view.directory_servers
+    own = {servers[name]["organization"] for name in names if name in servers}
+    return sorted(name for name in known if name in own) or sorted(known)

@@ -51,7 +51,7 @@ def maybe_superseded(view: View) -> Iterator[Finding]:
     """Yield a warning for each update of Windows that is older than one that its server has."""
     for host in view.open:
         for update in _due(view, host):
-            if later := later_hotfixes(update, view.readable_hosts[host]["exchange"].get("hotfixes") or []):
+            if later := later_hotfixes(update, view.readable_hosts[host]["exchange"]["hotfixes"]):
                 yield Finding(
                     host,
                     WARNING,

@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_suppor
 WINDOWS = r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion"
 CONTROL = r"HKLM\SYSTEM\CurrentControlSet\Control"
 STORE = r"C:\Program Files\Exchsrvr\bin\store.exe"
-NOTE = r"C:\Site\roll\services.json"
+STATE_FILE = r"C:\Site\roll\services.json"
 JOB = r"C:\Site\exchange2000-sp3"
 
 QUESTIONS: dict[str, Callable[[RpcSession], Any]] = {
@@ -43,7 +43,7 @@ QUESTIONS: dict[str, Callable[[RpcSession], Any]] = {
     "processes": lambda session: {name for name, _number in session.processes()} >= {"store.exe", "mad.exe"},
     "events": lambda session: session.events("System", source="EventLog"),
     "version": lambda session: session.file_version(STORE),
-    "text": lambda session: session.read_text(NOTE),
+    "text": lambda session: session.read_text(STATE_FILE),
     "no text": lambda session: session.read_text(r"C:\Site\roll\exchange.json"),
     "size": lambda session: session.file_size(f"{JOB}\\setup.exe"),
     "names": lambda session: session.file_names(r"C:\Site\roll"),
@@ -98,7 +98,7 @@ def test_a_server_answers_out_of_the_file_as_it_did(tmp_path: Path, notebook: Ca
         host = lab.world.hosts["n1"]
         host.clock_skew = 90
         host.files.make_dirs(r"C:\Site\roll")
-        host.files.write(NOTE, "W3SVC läuft auf N1\r\n".encode("cp437"))
+        host.files.write(STATE_FILE, "W3SVC läuft auf N1\r\n".encode("cp437"))
         host.files.write_virtual(f"{JOB}\\setup.exe", 70000)
         with opened(lab) as session:
             session.registry_values(WINDOWS)

@@ -148,14 +148,14 @@ def test_a_server_called_server_leaves_microsofts_names() -> None:
     assert found.text(f"{backup} of SERVER") == f"{backup} of SERVER1"
 
 
-def test_a_server_named_like_a_note_of_ours_leaves_the_note_its_name() -> None:
+def test_a_server_named_like_a_state_file_leaves_the_file_its_name() -> None:
     found = disguise("exchange")
     asked = r'if exist "C:\mailops\roll\exchange.json" (type "C:\mailops\roll\exchange.json") else (echo exchange)'
     assert found.line(asked) == asked
     assert found.text(r"C:\mailops\roll\exchange.json of exchange") == r"C:\mailops\roll\exchange.json of server1"
 
 
-def test_every_note_and_file_of_a_run_keeps_its_name() -> None:
+def test_every_state_file_and_file_of_a_run_keeps_its_name() -> None:
     sources = Path(next(iter(exchange.__path__))).rglob("*.py")
     texts = [source.read_text(encoding="utf-8") for source in sources]
     names = {name for text in texts for name in re.findall(r'"([a-z][a-z_-]*\.(?:json|txt|cmd))"', text)}

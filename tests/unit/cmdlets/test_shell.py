@@ -110,7 +110,7 @@ def test_a_change_needs_no_hand_and_check_mode_sends_none(site: Site) -> None:
         assert not opened.mutated
         assert opened.change("Redirect-Message", Server="ex1", Target="ex2.contoso.example") == []
         assert opened.mutated
-        left = [sum(queue["MessageCount"] for queue in opened.ask("Get-Queue", Server="ex1")) for _look in range(2)]
+        left = [sum(queue["MessageCount"] for queue in opened.ask("Get-Queue", Server="ex1")) for _reading in range(2)]
     assert (waiting, left) == (12, [12, 5]), "the shadow queue stays"
 
 
@@ -184,9 +184,7 @@ def test_a_shell_that_was_handed_to_an_older_server_is_left(
 
 
 @pytest.mark.parametrize("older", [1, 9])
-def test_a_missing_cmdlet_is_looked_for_in_one_more_shell(
-    site: Site, monkeypatch: pytest.MonkeyPatch, older: int
-) -> None:
+def test_a_missing_cmdlet_is_tried_in_one_more_shell(site: Site, monkeypatch: pytest.MonkeyPatch, older: int) -> None:
     """An older server may lack the cmdlet. If the account lacks the role, every server has the same response."""
     asked = []
 

@@ -12,6 +12,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.activation import is_at_database_limit
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.maintenance_checks import objections
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import DagFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import database, member, plain
 
 
@@ -20,7 +22,7 @@ def with_another(copies: str, **changes: Any) -> Dag:
     found = plain(2, {"DB01": "12"})
     found["members"]["EX1"] = member(max_active=2)
     found["databases"]["Other"] = {**database(copies), **changes}
-    return Dag.read("DAG1", found)
+    return Dag.read("DAG1", read_as(DagFacts, found, "DAG1"))
 
 
 @pytest.mark.parametrize(

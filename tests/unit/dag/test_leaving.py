@@ -12,11 +12,14 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.activation import activation_obstacle_reason, targets
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.maintenance_checks import keeps_majority, objections
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import DagFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import database, member, plain
 
 
 def group(found: dict[str, Any]) -> Dag:
-    return Dag.read("DAG1", found)
+    return Dag.read("DAG1", read_as(DagFacts, found, "DAG1"))
 
 
 def with_member(name: str, **changes: Any) -> Dag:
@@ -100,7 +103,7 @@ def test_the_majority_is_kept(members: int, witness: str | None, works: bool | N
 @pytest.mark.parametrize(("out", "kept"), [(("EX1",), True), (("EX1", "EX5", "EX6"), True), (("EX1", "EX2"), False)])
 def test_a_vote_that_was_removed_is_not_counted(out: tuple[str, ...], kept: bool) -> None:
     """Four of the eight members have a vote, and so has the witness."""
-    found = group(plain(8, {})).seen_by([{"without_vote": ["ex5", "ex6", "ex7", "ex8"]}])
+    found = group(plain(8, {})).seen_by([{**no_facts(), "without_vote": ["ex5", "ex6", "ex7", "ex8"]}])
     assert keeps_majority(found, *out) is kept
 
 

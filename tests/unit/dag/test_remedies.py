@@ -11,6 +11,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.maintenance_checks import objections
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.state import Dag
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import DagFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import database, member, plain
 
 DOWN = {"up": False, "node": "down"}
@@ -18,7 +20,11 @@ DOWN = {"up": False, "node": "down"}
 
 def remedy(found: dict[str, Any], about: str = "") -> str:
     """Return the remedies for the maintenance of EX1, for objections that begin with ``about``."""
-    told = [each.remedy for each in objections(Dag.read("DAG1", found), "EX1") if each.what.startswith(about)]
+    told = [
+        each.remedy
+        for each in objections(Dag.read("DAG1", read_as(DagFacts, found, "DAG1")), "EX1")
+        if each.what.startswith(about)
+    ]
     assert told, "nothing is in the way"
     return " ".join(dict.fromkeys(told))
 
@@ -102,7 +108,7 @@ def test_a_dead_member_is_named_where_that_is_enough_and_removed_where_it_is_not
     told = remedy(found, "EX3 is out of service")
     assert "(mailops_exchange_dead_members: [EX3])" in told and not removed(told)
     found["members"]["EX3"]["dead"] = True
-    assert objections(Dag.read("DAG1", found), "EX1") == []
+    assert objections(Dag.read("DAG1", read_as(DagFacts, found, "DAG1")), "EX1") == []
 
     found = plain(3, {"DB01": "12"})
     found["members"]["EX3"] = member(**DOWN)

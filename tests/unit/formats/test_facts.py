@@ -5,11 +5,19 @@
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.action import (
+    estate_file,
+    patch_report,
+    preflight,
+    rolling_plan,
+    setup_trial,
+)
 from ansible_collections.mailops.exchange.plugins.filter.run import FilterModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_facts, read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import WrongForm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
+from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
 WRONG = {"exchange": {"hotfixes": "KB1"}}
 
@@ -64,3 +72,26 @@ def test_a_filter_names_the_part_with_a_wrong_form(name, arguments):
 def test_a_wrong_dag_is_named():
     with pytest.raises(WrongForm, match=r"^estate\.dags\.DAG1\.members is a list\. Expected is a mapping\.$"):
         with_complete_facts({"dags": {"DAG1": {"members": ["EX1"]}}})
+
+
+UPDATES = {"updates": ["exchange2003-sp2"]}
+
+
+@pytest.mark.parametrize(
+    ("action", "arguments", "part"),
+    [
+        (preflight, {**UPDATES, "hosts": {"n1": WRONG}}, "hosts.n1.exchange.hotfixes"),
+        (preflight, {**UPDATES, "hosts": {}, "controllers": {"dc1": {"facts": "x"}}}, "controllers.dc1.facts"),
+        (preflight, {**UPDATES, "hosts": {}, "directory": {"servers": "x"}}, "directory.servers"),
+        (preflight, {**UPDATES, "hosts": {}, "organization": {"lacking": "x"}}, "organization.lacking"),
+        (preflight, {**UPDATES, "hosts": {}, "dags": {"DAG1": "x"}}, "dags.DAG1"),
+        (rolling_plan, {**UPDATES, "estate": {"hosts": {"n1": WRONG}}}, "estate.hosts.n1.exchange.hotfixes"),
+        (patch_report, {"hosts": {"n1": WRONG}}, "hosts.n1.exchange.hotfixes"),
+        (estate_file, {**UPDATES, "path": "unused.yml", "hosts": {"n1": WRONG}}, "hosts.n1.exchange.hotfixes"),
+        (setup_trial, {**UPDATES, "found": WRONG}, "found.exchange.hotfixes"),
+    ],
+)
+def test_a_module_refuses_a_wrong_form(action, arguments, part):
+    result = run(action.ActionModule, arguments)
+    assert (result["failed"], result["changed"]) == (True, False)
+    assert result["msg"].lower().startswith(f"{part.lower()} is a single value. expected is a "), result

@@ -25,7 +25,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import signed_statements
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
@@ -35,6 +34,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.lab.driven.rpc_sessions import DirectRpcSession, servers
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import LabClock
+from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
 
 ESTATES = Path(__file__).resolve().parents[3] / "lab" / "estates"
 
@@ -80,7 +80,7 @@ def session_to(lab: Lab, name: str, *, read_only: bool = True) -> Session:
     return winrm.WinrmSession(winrm.Endpoint(machine.address, **settings), **options)
 
 
-def look(session: Session, updates: list[dict[str, Any]]) -> dict[str, Any]:
+def read_server(session: Session, updates: list[dict[str, Any]]) -> dict[str, Any]:
     """Return the observations of a server that the gates need, as the roles collect them."""
     found: dict[str, Any] = {"note": None, "connector": None, "exchange": read_exchange(session), "cluster": None}
     if found["exchange"]["clustered"]:
@@ -107,7 +107,7 @@ def judged(lab: Lab, folder: Path) -> dict[str, Any]:
     hosts: dict[str, Any] = {}
     for name in lab.world.hosts:
         with session_to(lab, name) as session:
-            hosts[name] = look(session, updates)
+            hosts[name] = read_server(session, updates)
     controllers: dict[str, Any] = {}
     for name in lab.world.controller_hosts:
         with session_to(lab, name) as session:
@@ -128,7 +128,7 @@ def judged(lab: Lab, folder: Path) -> dict[str, Any]:
     except HostError as error:
         problem = error.message
     times = sorted(found["facts"]["time"] for found in hosts.values())
-    view = View(
+    view = view_of(
         hosts=hosts,
         controllers=controllers,
         directory=directory,

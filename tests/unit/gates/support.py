@@ -6,8 +6,14 @@
 from __future__ import annotations
 
 import copy
+from dataclasses import replace
 from typing import Any
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import read_dag_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
 
@@ -225,11 +231,24 @@ def both(given: dict[str, Any]) -> list[dict[str, Any]]:
 RELEASE_NOTES = {"gate": "release_notes", "who": "A. Rossi", "when": "2026-11-20", "what": "Read, nothing to do here."}
 
 
+def view_of(*arguments: Any, **given: Any) -> View:
+    """Return a view with completed facts, as the action ``preflight`` makes it."""
+    view = View(*arguments, **given)
+    return replace(
+        view,
+        hosts=read_hosts(view.hosts, "hosts"),
+        controllers=read_hosts(view.controllers, "controllers"),
+        dags=read_dag_facts(view.dags, "dags"),
+        directory=None if view.directory is None else read_as(DirectoryFacts, view.directory, "directory"),
+        organization=None if view.organization is None else read_as(OrganizationFacts, view.organization, "it"),
+    )
+
+
 def judged(given: dict[str, Any], statements: Any = None, overrides: Any = ()) -> dict[str, Any]:
     from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import signed_statements
 
     said = signed_statements.read_statements([RELEASE_NOTES] if statements is None else statements)
-    return judge(View(**given), said, signed_statements.read_overrides(overrides))
+    return judge(view_of(**given), said, signed_statements.read_overrides(overrides))
 
 
 def failing(result: dict[str, Any]) -> set[tuple[str, str]]:

@@ -11,16 +11,26 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup_evidence import (
-    databases,
-    system_state,
-    together,
-)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import backup_evidence
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup_evidence import together
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
 
 HOUR = 3600.0
 NOW = 1_795_381_200.0
 PRIV, PUB = "D:\\Exchsrvr\\mdbdata\\priv1.edb", "D:\\Exchsrvr\\mdbdata\\pub1.edb"
 KEY, PUB_KEY = PRIV.casefold(), PUB.casefold()
+
+
+def as_events(rows: list[dict[str, Any]]) -> list[Event]:
+    return [Event(**{"type": "unknown", **row, "strings": tuple(row["strings"])}) for row in rows]
+
+
+def databases(rows: list[dict[str, Any]], now: float) -> Any:
+    return backup_evidence.databases(as_events(rows), now)
+
+
+def system_state(rows: list[dict[str, Any]], now: float) -> float | None:
+    return backup_evidence.system_state(as_events(rows), now)
 
 
 def event(number: int, age: float, *strings: str, group: str = "First Storage Group", **more: Any) -> dict[str, Any]:
@@ -120,7 +130,7 @@ def test_nodes_put_their_evidence_together() -> None:
     failed = databases(full(3, end=214), NOW)
     assert together([second, failed])[KEY]["spoiled"] is True
     assert together([failed, databases(full(2, PRIV), NOW)])[KEY]["spoiled"] is False
-    assert together([{}, {}]) == {}
+    assert together([databases([], NOW), databases([], NOW)]) == {}
 
 
 def saved(what: str, age: float = 6.0, **more: Any) -> dict[str, Any]:

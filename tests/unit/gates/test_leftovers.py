@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.manual_cleanup import manual_cleanup
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
+from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
 from ansible_collections.mailops.exchange.tests.unit.updates.test_behind import server
 
 WRAPPERS = {"name": "DisableBlockSharedAndUserMailboxHeaders", "parameters": []}
@@ -22,7 +22,9 @@ def left(build: str, overrides: list[dict[str, Any]], *updates: str) -> list[str
     known = load()
     organization = {"servers": {"EX1": {"mitigations": ["M1", "M2.1.0"]}}, "overrides": overrides}
     hosts = {"ex1": server("se", build)}
-    return list(manual_cleanup(View(hosts, {}, None, [known[key] for key in updates], 0.0, organization=organization)))
+    return list(
+        manual_cleanup(view_of(hosts, {}, None, [known[key] for key in updates], 0.0, organization=organization))
+    )
 
 
 @pytest.mark.parametrize(

@@ -11,17 +11,16 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import REMEDY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
-from ansible_collections.mailops.exchange.tests.unit.gates.support import estate
+from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, view_of
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
 
 
 def rows(given: dict[str, Any]) -> list[tuple[str, str, str]]:
     """Return host, result and observation of the gate, which is the first one."""
-    found = judge(View(**given))["gates"]
+    found = judge(view_of(**given))["gates"]
     assert found[0]["id"] == "computer_names"
     return [(row["host"], row["result"], row["observed"]) for row in found if row["id"] == "computer_names"]
 
@@ -46,7 +45,7 @@ def test_a_second_name(second: str) -> None:
 
 
 def test_the_other_gates_see_each_computer_once() -> None:
-    found = judge(View(**twice(estate(), "n1", "n1.contoso.example")))
+    found = judge(view_of(**twice(estate(), "n1", "n1.contoso.example")))
     assert {row["id"] for row in found["gates"] if row["result"] == "failed"} - {"release_notes"} == {"computer_names"}
     assert "n1.contoso.example" not in {row["host"] for row in found["gates"]}
 

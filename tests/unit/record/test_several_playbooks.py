@@ -122,3 +122,12 @@ def test_only_a_running_step_is_said_to_continue(at_work: set[str] | None, conti
     record.step_done("n2", {"step": PLAN["turns"]["n2"]["steps"][0]}, record.started)
     lines = last_words(record.to_dict(), PLAN, ["ansible-playbook"], at_work)
     assert any("continues on the server" in line for line in lines) is continues
+
+
+def test_a_result_that_only_resembles_facts_does_not_disturb_the_record(tmp_path: Path) -> None:
+    command = Command(tmp_path)
+    command.play(tmp_path / "site.yml", 1)
+    command.task("n1", maintenance="tonight", exchange={"product": "2003", "hotfixes": "KB1"})
+    command.task("n2", maintenance={"offline": True}, exchange={"product": "2003"})
+    record = command.callback._record.to_dict()
+    assert (list(record["hosts"]), list(record["out_of_service"])) == (["n2"], ["n2"])

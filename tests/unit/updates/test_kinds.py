@@ -10,13 +10,13 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.run import rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import receivers, rollback_words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import KINDS, heaviest, kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.rollback import rollback_plans
+from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, IIS_FIX, SP2, WITH_FIX, World
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld
 
@@ -47,7 +47,7 @@ def test_a_run_is_of_the_kind_that_weighs_most() -> None:
 
 def _gate(estate: dict[str, Any], updates: list[dict[str, Any]]) -> str:
     hosts = {name: {**found, "facts": {}} for name, found in estate["hosts"].items()}
-    view = View(hosts=hosts, controllers={}, directory=estate["directory"], updates=updates, now=0)
+    view = view_of(hosts=hosts, controllers={}, directory=estate["directory"], updates=updates, now=0)
     (found,) = rollback(view)
     return found.observed
 

@@ -14,10 +14,10 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import packages_and_levels
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.estate import read_estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import Updates, with_required
+from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
 
 BUILDS = {
     "5.5": [1960, 2232, 2448, 2650, 2653],
@@ -94,7 +94,7 @@ def planned(found: dict[str, Any], keys: list[str], known: dict[str, dict[str, A
 
 def gated(found: dict[str, Any], keys: list[str], known: dict[str, dict[str, Any]]) -> tuple[list[str], bool]:
     """Return the updates that the gates check, and whether they refuse the server."""
-    view = View(hosts={"mbx1": found}, controllers={}, directory=None, updates=with_required(known, keys), now=0)
+    view = view_of(hosts={"mbx1": found}, controllers={}, directory=None, updates=with_required(known, keys), now=0)
     return [each["id"] for each in view.chain("mbx1")], bool(view.install_obstacles() or view.install_obstacles("mbx1"))
 
 
@@ -126,7 +126,7 @@ SP2, ON_SP1, ON_SP2 = "exchange2003-sp2", "exchange2003-sp1-kb912442", "exchange
     ],
 )
 def test_what_they_did_not_agree_on(found: dict[str, Any], keys: list[str], chain: list[str], refusal: str) -> None:
-    view = View(hosts={"mbx1": found}, controllers={}, directory=None, updates=with_required(KNOWN, keys), now=0)
+    view = view_of(hosts={"mbx1": found}, controllers={}, directory=None, updates=with_required(KNOWN, keys), now=0)
     assert [each["id"] for each in view.chain("mbx1")] == chain
     assert [refusal in text for text, unused in view.install_obstacles("mbx1")] == ([True] if refusal else [])
     assert planned(found, keys, KNOWN) == (chain, bool(refusal))
@@ -136,7 +136,7 @@ def test_every_package_that_is_installed_is_looked_at() -> None:
     """This includes a hotfix that the server has for its previous service pack."""
     packages = {ON_SP2: {"problem": {"what": "the package is damaged", "remedy": "Get it anew."}}}
     found = {**server(service_pack=1, hotfixes=["KB912442"]), "packages": packages}
-    view = View(
+    view = view_of(
         hosts={"mbx1": found}, controllers={}, directory=None, updates=with_required(KNOWN, [SP2, ON_SP2]), now=0
     )
     known = {SP2: {**KNOWN[SP2]["package"], "path": "C:\\E3SP2ENG.EXE"}, ON_SP2: {"path": "C:\\fix.exe"}}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The attributes of directory entries, each read by its kind, or not at all.
 
-    server = Entry("msExchExchangeServer", attributes_of(found), uri)
+    server = Entry("msExchExchangeServer", attributes_of(entry), uri)
     server["serialNumber"]          # some text. Raises AttributeUnavailable if it cannot be read
 
 exchange/data/attributes.yml lists the attributes and their kinds, which ``hosts/typed_fields`` explains.
@@ -31,18 +31,18 @@ def raw_attributes(entry: Mapping[str, Any]) -> dict[str, list[bytes]]:
     A name may have an option. If an attribute has very many values, a server sends ranges of them, such as
     ``member;range=0-1499``.
     """
-    found: dict[str, list[bytes]] = {}
+    attributes: dict[str, list[bytes]] = {}
     for name, values in (entry.get("raw_attributes") or {}).items():
-        found.setdefault(str(name).partition(";")[0].lower(), []).extend(values or ())
-    return found
+        attributes.setdefault(str(name).partition(";")[0].lower(), []).extend(values or ())
+    return attributes
 
 
 def attributes_of(entry: Mapping[str, Any]) -> dict[str, list[str]]:
     """Return the attributes with values as text, and the distinguished name of the entry as ``dn``."""
-    found = {
+    texts = {
         name: [value.decode("utf-8", "replace") for value in values] for name, values in raw_attributes(entry).items()
     }
-    return {**found, "dn": [str(entry.get("dn") or "")]}
+    return {**texts, "dn": [str(entry.get("dn") or "")]}
 
 
 class Entry(Answer):
@@ -50,9 +50,9 @@ class Entry(Answer):
 
     error = AttributeUnavailable
 
-    def __init__(self, class_: str, found: Mapping[str, list[str]], uri: str = "a domain controller") -> None:
+    def __init__(self, class_: str, attributes: Mapping[str, list[str]], uri: str = "a domain controller") -> None:
         """Create the entry from ``attributes_of``, read from ``uri``. Values are checked when they are read."""
-        super().__init__(class_, f"{class_}, {uri}", found, fields()[class_])
+        super().__init__(class_, f"{class_}, {uri}", attributes, fields()[class_])
 
     @property
     def dn(self) -> str:

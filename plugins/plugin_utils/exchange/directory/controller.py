@@ -210,8 +210,8 @@ class Directory:
 
     def _sees_organization(self, connection: LdapConnection, configuration: str) -> bool:
         base = f"{_EXCHANGE},{configuration}"
-        found = self._entries(connection, base, _ANY, ["cn"], scope=SearchScope.ONE_LEVEL)
-        return any(names_in(entry["dn"][0])[0].lower() != _CONNECTIONS for entry in found)
+        entries = self._entries(connection, base, _ANY, ["cn"], scope=SearchScope.ONE_LEVEL)
+        return any(names_in(entry["dn"][0])[0].lower() != _CONNECTIONS for entry in entries)
 
     def preparation(self) -> dict[str, int | None]:
         """Return the preparation of schema, organisation and domain for Exchange, as this domain controller shows it.
@@ -231,14 +231,14 @@ class Directory:
                 "organization": (f"CN=Services,{configuration}", _ORGANIZATION, _VERSION),
                 "domain": (domain, _SYSTEM_OBJECTS, _VERSION),
             }
-            found = {part: self._number(connection, *place) for part, place in places.items()}
-            exists = {part: exists for part, (_number, exists) in found.items()}
+            readings = {part: self._number(connection, *place) for part, place in places.items()}
+            exists = {part: exists for part, (_number, exists) in readings.items()}
             # An account that cannot read the class of an entry does not find it by the class, but by its name.
             if not exists["organization"]:
                 exists["organization"] = self._sees_organization(connection, configuration)
             if not exists["domain"]:
                 exists["domain"] = bool(self._entries(connection, f"{_OBJECTS},{domain}", _ANY, ["cn"]))
-            numbers = {part: number for part, (number, _exists) in found.items()}
+            numbers = {part: number for part, (number, _exists) in readings.items()}
             return numbers, [part for part, number in numbers.items() if exists[part] and number is None]
 
         return self._with_connection(read)
@@ -258,18 +258,18 @@ class Directory:
 
         ``content_filter``: whether the object exists that the first Exchange 2003 SP2 creates.
         """
-        found = self._with_connection(
+        entries = self._with_connection(
             lambda connection: describe_organizations(self._search(connection, DELIVERY_FILTER, ("objectClass", "cn")))
         )
-        return {name: {"content_filter": entry["content_filter"]} for name, entry in found.items()}
+        return {name: {"content_filter": entry["content_filter"]} for name, entry in entries.items()}
 
     def connectors(self) -> list[str]:
         """Return the servers with Active Directory Connector, whatever else they are. Raises DirectoryError."""
 
         def read(connection: LdapConnection) -> list[str]:
             sites = f"CN=Sites,{self._configuration(connection)}"
-            found = self._entries(connection, sites, CONNECTOR_FILTER, ["cn"])
-            return sorted(names_in(entry["dn"][0])[2] for entry in found)
+            entries = self._entries(connection, sites, CONNECTOR_FILTER, ["cn"])
+            return sorted(names_in(entry["dn"][0])[2] for entry in entries)
 
         return self._with_connection(read)
 
@@ -284,7 +284,7 @@ class Directory:
 
         def rights(connection: LdapConnection) -> dict[str, bool]:
             try:
-                found = describe_organizations(
+                organizations = describe_organizations(
                     other._search(connection, DELIVERY_FILTER, ("objectClass", "cn", MAY_ADD))
                 )
             except BROKEN:
@@ -292,7 +292,7 @@ class Directory:
             except DirectoryError:
                 # The account was accepted, which is what the caller needs to know. Its rights stay unknown.
                 return {}
-            return {name: entry["may_add"] for name, entry in found.items()}
+            return {name: entry["may_add"] for name, entry in organizations.items()}
 
         try:
             return None, other._with_connection(rights, tries=1)
@@ -402,8 +402,8 @@ class Directory:
 
     def _naming(self, connection: LdapConnection, which: str) -> str:
         """Return the value of an attribute of the root entry, such as the name of a naming context."""
-        found = self._entries(connection, "", _ANY, [which], scope=SearchScope.BASE)
-        context = Entry("rootDSE", found[0], self.uri).value(which) if found else None
+        entries = self._entries(connection, "", _ANY, [which], scope=SearchScope.BASE)
+        context = Entry("rootDSE", entries[0], self.uri).value(which) if entries else None
         if context is None:
             raise DirectoryError(
                 f"{self.uri} does not report its {which}",
@@ -431,19 +431,19 @@ class Directory:
         Raises DirectoryError if the server refuses the search, or does not send all entries: half of the servers would
         be worse than none, because the other half may have a front-end. ``options``: see ``LdapConnection.search``.
         """
-        found: Found = connection.search(base, condition, attributes, **options)
-        raise_if_busy(found.result, self.uri)
-        if found.result.result_code == LDAPResultCode.NO_SUCH_OBJECT:
+        result: Found = connection.search(base, condition, attributes, **options)
+        raise_if_busy(result.result, self.uri)
+        if result.result.result_code == LDAPResultCode.NO_SUCH_OBJECT:
             return []
-        if found.result.result_code != LDAPResultCode.SUCCESS:
+        if result.result.result_code != LDAPResultCode.SUCCESS:
             raise DirectoryError(
                 f"the directory at {self.uri} does not show {f'all of {base}' if base else 'its root entry'}:"
-                f" {result_text(found.result)}",
+                f" {result_text(result.result)}",
                 remedy=f"Check that {self.user} can read {base} there, and whether the server limits its responses."
                 if base
                 else _ROOT.format(self.user),
             )
-        return [*found.entries]
+        return [*result.entries]
 
 
 _ROOT = (

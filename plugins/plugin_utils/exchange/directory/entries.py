@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from ...formats.host import DirectoryServer
 from ...formats.update import Update
@@ -39,6 +38,7 @@ def describe_servers(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, Di
         serial, build = parse_serial(text), build_of_serial(text)
         # Since Exchange 2013 the text has the build of the cumulative update, with 30000 added to its third part.
         product, update = level(build)
+        organization, group = _place(entry.dn)
         servers[name.upper()] = {
             "name": name,
             "serial_number": text,
@@ -48,7 +48,8 @@ def describe_servers(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, Di
             "cumulative_update": update,
             "full_build": build or None,
             "front_end": entry.value("serverRole") == 1,
-            **_place(entry.dn),
+            "organization": organization,
+            "administrative_group": group,
             "fqdn": _full_name(entry.value("networkAddress", [])),
             "role": _role(entry.value("msExchCurrentServerRoles", 0)),
             "site": _target_name(entry.value("msExchServerSite", "")),
@@ -57,7 +58,7 @@ def describe_servers(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, Di
     return servers
 
 
-def is_at_version(entry: Mapping[str, Any], wanted: object) -> bool:
+def is_at_version(entry: DirectoryServer, wanted: object) -> bool:
     """Return whether a server from ``describe_servers`` is at a version.
 
     ``wanted``: the number of a service pack; since Exchange 2013 a cumulative update, by its name (``CU15``), its key
@@ -66,14 +67,14 @@ def is_at_version(entry: Mapping[str, Any], wanted: object) -> bool:
     """
     text = str(wanted).strip().lower()
     if wanted is None or text.isdecimal():
-        return bool(entry.get("service_pack") == (None if wanted is None else int(text)))
+        return bool(entry["service_pack"] == (None if wanted is None else int(text)))
     build = re.fullmatch(r"(15\.\d+\.\d+)\.\d+", text)
     if build:
-        return str(entry.get("full_build") or "").rpartition(".")[0] == build[1]
+        return str(entry["full_build"] or "").rpartition(".")[0] == build[1]
     if not re.fullmatch(r"(exchange\w+-)?(cu\d+|rtm)", text):
         raise ValueError(f"{wanted} is neither a service pack nor a cumulative update")
-    name = str(entry.get("cumulative_update") or "").lower()
-    return bool(name) and text in (name, key_of({"product": entry.get("product"), "name": name}))
+    name = str(entry["cumulative_update"] or "").lower()
+    return bool(name) and text in (name, key_of({"product": entry["product"], "name": name}))
 
 
 def _role(roles: int) -> str | None:
@@ -101,7 +102,7 @@ def describe_organizations(entries: Iterable[Mapping[str, list[str]]]) -> dict[s
 
     V, Exchange team blog, 2005-09-02: ``CN=UCE Content Filter,CN=Message Delivery,CN=Global Settings,CN=<name>,...``.
     """
-    found: dict[str, dict[str, bool]] = {}
+    organizations: dict[str, dict[str, bool]] = {}
     for each in entries:
         entry = Entry("msExchMessageDeliveryConfig", each)
         names = names_in(entry.dn)
@@ -109,10 +110,10 @@ def describe_organizations(entries: Iterable[Mapping[str, list[str]]]) -> dict[s
         if "global settings" not in words[:-1]:
             continue
         organization = names[words.index("global settings") + 1]
-        shown = found.setdefault(organization, {"content_filter": False, "may_add": False})
+        shown = organizations.setdefault(organization, {"content_filter": False, "may_add": False})
         shown["content_filter"] |= words[0] == "uce content filter"
         shown["may_add"] |= "msexchuce" in map(str.casefold, entry.value("allowedChildClassesEffective", []))
-    return found
+    return organizations
 
 
 def names_in(dn: str) -> list[str]:
@@ -120,7 +121,7 @@ def names_in(dn: str) -> list[str]:
     return [_unescape(part.partition("=")[2].strip()) for part in re.findall(r"(?:[^\\,]|\\.)+", dn)]
 
 
-def _place(dn: str) -> DirectoryServer:
+def _place(dn: str) -> tuple[str | None, str | None]:
     """Return organisation and administrative group from the name of a server's entry, or None for another form.
 
     V, gscales' scripts, ExBPA: ``CN=server,CN=Servers,CN=<group>,CN=Administrative Groups,CN=<organisation>,...``.
@@ -128,15 +129,15 @@ def _place(dn: str) -> DirectoryServer:
     parts = names_in(dn)
     words = [part.casefold() for part in parts]
     if words[1:2] != ["servers"] or words[3:4] != ["administrative groups"] or len(parts) < 5:
-        return {"organization": None, "administrative_group": None}
-    return {"organization": parts[4], "administrative_group": parts[2]}
+        return None, None
+    return parts[4], parts[2]
 
 
 def _unescape(text: str) -> str:
     """Return a value of a distinguished name without escapes (RFC 4514), which may be one for each byte of UTF-8."""
     whole = re.sub(
         rb"\\([0-9A-Fa-f]{2}|.)",
-        lambda found: bytes([int(found[1], 16)]) if len(found[1]) == 2 else found[1],
+        lambda match: bytes([int(match[1], 16)]) if len(match[1]) == 2 else match[1],
         text.encode(),
         flags=re.DOTALL,
     )
@@ -153,7 +154,7 @@ def _full_name(addresses: Iterable[str]) -> str | None:
 
 def describe_databases(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, list[dict[str, str]]]:
     """Return the databases as ``Directory.databases`` does, from their entries."""
-    found: dict[str, list[dict[str, str]]] = {}
+    databases: dict[str, list[dict[str, str]]] = {}
     for each in entries:
         entry = Entry("msExchMDB", each)
         owner, file = entry.value("msExchOwningServer"), entry.value("msExchEDBFile")
@@ -161,8 +162,8 @@ def describe_databases(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, 
         if owner and file:
             # The owner is a distinguished name, CN=MBX1,CN=Servers,... The name of a computer needs no escapes.
             server = owner.partition(",")[0].partition("=")[2].strip().upper()
-            found.setdefault(server, []).append({"name": name, "file": file})
-    return {server: sorted(rows, key=lambda row: row["file"]) for server, rows in found.items()}
+            databases.setdefault(server, []).append({"name": name, "file": file})
+    return {server: sorted(rows, key=lambda row: row["file"]) for server, rows in databases.items()}
 
 
 def describe_queues(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, list[str]]:
@@ -170,19 +171,19 @@ def describe_queues(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, lis
 
     Their names are ``CN=1,CN=SMTP,CN=Protocols,CN=<server>,...``.
     """
-    found: dict[str, list[str]] = {}
+    queues: dict[str, list[str]] = {}
     for each in entries:
         entry = Entry("msExchMDB", each)
         folder, names = entry.value("msExchSmtpQueueDirectory"), names_in(entry.dn)
         if folder and len(names) > 3 and names[2].casefold() == "protocols":
-            found.setdefault(names[3].upper(), []).append(folder.rstrip("\\"))
-    return {server: sorted(folders) for server, folders in found.items()}
+            queues.setdefault(names[3].upper(), []).append(folder.rstrip("\\"))
+    return {server: sorted(folders) for server, folders in queues.items()}
 
 
-def has_service_pack(update: Update, entry: Mapping[str, Any] | None) -> bool:
+def has_service_pack(update: Update, entry: DirectoryServer | None) -> bool:
     """Return whether the directory shows a server at the level of a service pack, or above it."""
     result = update["result"]
-    if not entry or entry.get("product") != update["product"] or entry.get("build") is None:
+    if not entry or entry["product"] != update["product"] or entry["build"] is None:
         return False
     level = int(entry["service_pack"] or 0)
     return level >= int(result.get("service_pack", 0)) and int(entry["build"]) >= int(result.get("build", 0))

@@ -12,8 +12,9 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import NamedTuple, TypeVar
 
+from ...formats.directory import Domain, DomainController, LostMailboxes, Replication
 from ...formats.host import DirectoryServer
 from ...updates.directory_requirements import counting
 from ...updates.unreadable_directory import unreadable
@@ -59,6 +60,30 @@ _LOST_MAILBOXES = (
 _OF_DOMAIN, _LENGTH = bytes([1, 5, 0, 0, 0, 0, 0, 5, 21, 0, 0, 0]), 28
 
 
+class _Layout(NamedTuple):
+    """The domain controllers and sites of a forest."""
+
+    controllers: list[DomainController]
+    master: DomainController
+    """The schema master. It is empty if that is unknown."""
+    own: str
+    """The name of the domain controller that was asked."""
+    sites: dict[str, str]
+    """Exchange server -> its site."""
+
+
+class _Domains(NamedTuple):
+    """The domains of a forest."""
+
+    names: list[str]
+    controllers: dict[str, list[str]]
+    """Domain -> its domain controllers, if there are several domains."""
+    home: str
+    """The first domain."""
+    own: str
+    """The domain of the domain controller that was asked."""
+
+
 class Forest(Directory):
     """The domain controllers of a forest, which are found through one of them."""
 
@@ -68,17 +93,17 @@ class Forest(Directory):
         addresses: Mapping[str, str | None],
         only: Sequence[str] = (),
         unknown: Sequence[str] = (),
-    ) -> dict[str, Any]:
-        """Return ``master``, ``sites`` and ``controllers``, as directory_info does. Raises ``DirectoryError``.
+    ) -> Replication:
+        """Return the domain controllers that have to show a preparation. Raises ``DirectoryError``.
 
         ``numbers``: preparation as this domain controller shows it; ``unknown``: parts whose number the account cannot
         read. ``addresses``: addresses of domain controllers by their names in the inventory; any other domain
         controller is connected by its full name. ``only``: domain controllers that the operator has chosen.
         """
         layout = self._with_connection(self._layout)
-        master, sites, own = layout["master"], layout["sites"], layout["own"]
-        controllers = []
-        for each in counting(layout["controllers"], sites.values(), master.get("name", ""), only):
+        master, sites, own = layout.master, layout.sites, layout.own
+        controllers: list[DomainController] = []
+        for each in counting(layout.controllers, sites.values(), master.get("name", ""), only):
             seen = self._numbers_or_problem(numbers, unknown)
             if each["name"] != own:
                 seen = self._numbers_of(self._controller_at(each["name"], addresses))
@@ -87,26 +112,24 @@ class Forest(Directory):
 
     def domains(
         self, numbers: Mapping[str, int | None], addresses: Mapping[str, str | None], unknown: Sequence[str] = ()
-    ) -> list[dict[str, Any]]:
+    ) -> list[Domain]:
         """Return the domains of the forest, and whether each is prepared for updates since May 2022.
 
-        Keys: ``name``; ``exchange``: whether it has Exchange's objects (null: unknown); ``number`` of these;
-        ``hardened`` (null: unknown) and ``problem``: the reason. See ``read`` for the arguments. Raises
-        ``DirectoryError``.
+        See ``read`` for the arguments. Raises ``DirectoryError``.
         """
         layout = self._with_connection(self._all_domains)
-        found = []
-        for name in layout["domains"]:
-            home = name == layout["home"]
-            if name == layout["own"]:
+        domains: list[Domain] = []
+        for name in layout.names:
+            home = name == layout.home
+            if name == layout.own:
                 seen = self._domain(numbers, numbers["domain"], readable="domain" not in unknown, home=home)
             else:
-                controllers = [self._controller_at(each, addresses) for each in layout["controllers"].get(name, [])]
+                controllers = [self._controller_at(each, addresses) for each in layout.controllers.get(name, [])]
                 seen = _another_domain(numbers, controllers, home=home)
-            found.append({"name": name, **seen})
-        return found
+            domains.append({"name": name, **seen})
+        return domains
 
-    def lost_mailboxes(self, addresses: Mapping[str, str | None]) -> dict[str, Any]:
+    def lost_mailboxes(self, addresses: Mapping[str, str | None]) -> LostMailboxes:
         """Return Exchange's own mailboxes without a database: ``names``, or None and the reason as ``problem``.
 
         They can be in any domain. Those that were found count even if another domain cannot be read. See ``read`` for
@@ -116,20 +139,20 @@ class Forest(Directory):
             layout = self._with_connection(self._all_domains)
         except DirectoryError as error:
             return {"names": None, "problem": error.message}
-        found: list[str] = []
+        lost: list[str] = []
         problem = None
-        for domain in layout["domains"]:
-            others = [self._controller_at(each, addresses) for each in layout["controllers"].get(domain, [])]
-            controllers = [self] if domain == layout["own"] else others
+        for domain in layout.names:
+            others = [self._controller_at(each, addresses) for each in layout.controllers.get(domain, [])]
+            controllers = [self] if domain == layout.own else others
             names, wrong = _ask_first(controllers, lambda each: each._with_connection(each._lost_mailboxes))
-            found += names or []
+            lost += names or []
             problem = problem or (f"{domain}: {wrong}" if wrong else None)
-        return {"names": None, "problem": problem} if problem and not found else {"names": found, "problem": None}
+        return {"names": None, "problem": problem} if problem and not lost else {"names": lost, "problem": None}
 
     def _lost_mailboxes(self, connection: LdapConnection) -> list[str]:
         """Return the names in the domain of this domain controller."""
-        found = self._entries(connection, self._naming(connection, "defaultNamingContext"), _LOST_MAILBOXES, ["cn"])
-        return sorted(names_in(entry["dn"][0])[0] for entry in found)
+        entries = self._entries(connection, self._naming(connection, "defaultNamingContext"), _LOST_MAILBOXES, ["cn"])
+        return sorted(names_in(entry["dn"][0])[0] for entry in entries)
 
     def servers_to_log_on_to(self) -> dict[str, DirectoryServer]:
         """Return ``servers`` without addresses outside the forest, because a run would log on to them.
@@ -160,9 +183,7 @@ class Forest(Directory):
                     server |= {"fqdn": None, "elsewhere": address}
         return servers
 
-    def _domain(
-        self, numbers: Mapping[str, int | None], number: int | None, *, readable: bool, home: bool
-    ) -> dict[str, Any]:
+    def _domain(self, numbers: Mapping[str, int | None], number: int | None, *, readable: bool, home: bool) -> Domain:
         """Return the preparation of this controller's domain. ``home``: true for the first domain of the forest."""
         if number is None:
             problem = None if readable else unreadable(["domain"], self.user)[0]
@@ -177,16 +198,16 @@ class Forest(Directory):
             problem += ", and the permissions of the domain do not have what it adds" if denied is False else ""
         return {"exchange": True, "number": number, "hardened": hardened, "problem": problem}
 
-    def _all_domains(self, connection: LdapConnection) -> dict[str, Any]:
+    def _all_domains(self, connection: LdapConnection) -> _Domains:
         """Return all domains with their domain controllers, the first domain, and that of this controller."""
         own = _domain_of(self._naming(connection, "defaultNamingContext"))
         home = _domain_of(self._naming(connection, "rootDomainNamingContext"))
         names = {_domain_of(each["nCName"]) for each in self._domain_entries(connection)} | {own, home}
         controllers: dict[str, list[str]] = {}
         if len(names) > 1:
-            for each in self._layout(connection)["controllers"]:
-                controllers.setdefault(str(each["domain"]), []).append(str(each["name"]))
-        return {"domains": sorted(names), "controllers": controllers, "home": home, "own": own}
+            for each in self._layout(connection).controllers:
+                controllers.setdefault(each["domain"], []).append(each["name"])
+        return _Domains(sorted(names), controllers, home, own)
 
     def _domain_entries(self, connection: LdapConnection) -> list[Entry]:
         """Return the entry of each domain in the forest's configuration."""
@@ -198,12 +219,12 @@ class Forest(Directory):
         domain = self._naming(connection, "defaultNamingContext")
         options = {"scope": SearchScope.BASE, "controls": [permissions_only(_PERMISSIONS)]}
         try:
-            found = self._read(connection, domain, "(objectClass=*)", ["nTSecurityDescriptor"], **options)
+            entries = self._read(connection, domain, "(objectClass=*)", ["nTSecurityDescriptor"], **options)
         except BROKEN:
             raise
         except DirectoryError:
             return None
-        values = (value for each in found for value in raw_attributes(each).get("ntsecuritydescriptor", []))
+        values = (value for each in entries for value in raw_attributes(each).get("ntsecuritydescriptor", []))
         descriptor = next(values, None)
         return denies(descriptor) if descriptor else None
 
@@ -227,15 +248,15 @@ class Forest(Directory):
             named = f"(userPrincipalName={escape_filter_value(user)})"
             if self._is_called(connection, domain, prefix or suffix):
                 named = f"(|(sAMAccountName={escape_filter_value(short)}){named})"
-            found = names(connection, domain, f"(&(objectClass=user){named})")
-            if len(found) != 1:
+            accounts = names(connection, domain, f"(&(objectClass=user){named})")
+            if len(accounts) != 1:
                 return None, None
             managers = names(connection, domain, _MANAGERS)
             manages = [
-                bool(names(connection, found[0], f"(memberOf:{_IN_CHAIN}:={escape_filter_value(group)})"))
+                bool(names(connection, accounts[0], f"(memberOf:{_IN_CHAIN}:={escape_filter_value(group)})"))
                 for group in managers
             ]
-            shown = other._read(connection, found[0], "(objectClass=*)", [_GROUPS], scope=SearchScope.BASE)
+            shown = other._read(connection, accounts[0], "(objectClass=*)", [_GROUPS], scope=SearchScope.BASE)
             raw = [value for entry in shown for value in raw_attributes(entry).get(_GROUPS.lower(), [])]
             own = [sid for sid in raw if sid.startswith(_OF_DOMAIN) and len(sid) == _LENGTH]
             groups = sorted({int.from_bytes(sid[-4:], "little") for sid in own}) if raw else None
@@ -254,10 +275,10 @@ class Forest(Directory):
         known = [Entry("crossRef", entry, self.uri).value("nETBIOSName", usual).lower() for entry in entries]
         return name.lower() in (known or [usual])
 
-    def _layout(self, connection: LdapConnection) -> dict[str, Any]:
+    def _layout(self, connection: LdapConnection) -> _Layout:
         """Return the domain controllers with their sites, the name of this one, and the sites of Exchange's servers."""
-        found = self._search(connection, _CONTROLLERS, _PLACE)
-        entries = {each["dn"][0].lower(): each for each in found if not is_conflict_object(each)}
+        listed = self._search(connection, _CONTROLLERS, _PLACE)
+        entries = {each["dn"][0].lower(): each for each in listed if not is_conflict_object(each)}
         controllers = {}
         for dn in entries:
             above = dn.partition(",")[2]
@@ -266,27 +287,27 @@ class Forest(Directory):
         schema = self._naming(connection, "schemaNamingContext")
         owner = self._value(connection, schema, "dMD", "fSMORoleOwner") or ""
         servers = describe_servers(self._search(connection))
-        master: dict[str, Any] = dict(controllers.get(owner.lower(), {}))
+        master = controllers.get(owner.lower(), DomainController()).copy()
         computer = Entry("server", entries.get(owner.partition(",")[2].lower()) or {}).value("serverReference")
         if master and computer:
             # A computer of another domain is unknown here, so its system stays null.
             master["system"] = self._value(connection, computer, "computer", "operatingSystem")
-        return {
-            "controllers": sorted(controllers.values(), key=lambda each: str(each["name"])),
-            "master": master,
-            "own": self._naming(connection, "dnsHostName").lower(),
-            "sites": {name: each["site"] for name, each in servers.items() if each["site"]},
-        }
+        return _Layout(
+            controllers=sorted(controllers.values(), key=lambda each: each["name"]),
+            master=master,
+            own=self._naming(connection, "dnsHostName").lower(),
+            sites={name: each["site"] for name, each in servers.items() if each["site"]},
+        )
 
     def _value(self, connection: LdapConnection, entry: str, class_: str, attribute: str) -> str | None:
         """Return the value of one attribute of an entry, or None if it is unreadable."""
         try:
-            found = self._entries(connection, entry, "(objectClass=*)", [attribute], scope=SearchScope.BASE)
+            entries = self._entries(connection, entry, "(objectClass=*)", [attribute], scope=SearchScope.BASE)
         except BROKEN:
             raise
         except DirectoryError:
             return None
-        return Entry(class_, found[0], self.uri).value(attribute) if found else None
+        return Entry(class_, entries[0], self.uri).value(attribute) if entries else None
 
     def _controller_at(self, name: str, addresses: Mapping[str, str | None]) -> Forest:
         """Return another domain controller, with the same account. ``name``: its full name."""
@@ -296,14 +317,14 @@ class Forest(Directory):
         other.uri = f"{'ldaps' if self.ldaps else 'ldap'}://{other.host}:{self.port}"
         return other
 
-    def _numbers_or_problem(self, numbers: Mapping[str, int | None], unknown: Sequence[str]) -> dict[str, Any]:
+    def _numbers_or_problem(self, numbers: Mapping[str, int | None], unknown: Sequence[str]) -> DomainController:
         """Return the numbers of a domain controller, or the reason why the account cannot read them."""
         if unknown:
             return {"numbers": None, "problem": unreadable(unknown, self.user)[0]}
         return {"numbers": dict(numbers), "problem": None}
 
     @staticmethod
-    def _numbers_of(other: Forest) -> dict[str, Any]:
+    def _numbers_of(other: Forest) -> DomainController:
         """Return the numbers of another domain controller, or the reason why they are unknown."""
         try:
             return other._numbers_or_problem(*other.preparation_seen())
@@ -311,15 +332,15 @@ class Forest(Directory):
             return {"numbers": None, "problem": error.message}
 
 
-def _another_domain(numbers: Mapping[str, int | None], controllers: Sequence[Forest], *, home: bool) -> dict[str, Any]:
+def _another_domain(numbers: Mapping[str, int | None], controllers: Sequence[Forest], *, home: bool) -> Domain:
     """Return the preparation of another domain."""
 
-    def read(other: Forest) -> dict[str, Any]:
+    def read(other: Forest) -> Domain:
         seen, unknown = other.preparation_seen()
         return other._domain(numbers, seen["domain"], readable="domain" not in unknown, home=home)
 
-    found, problem = _ask_first(controllers, read)
-    return found or {"exchange": None, "number": None, "hardened": None, "problem": problem}
+    domain, problem = _ask_first(controllers, read)
+    return domain or {"exchange": None, "number": None, "hardened": None, "problem": problem}
 
 
 def _ask_first(controllers: Sequence[Forest], read: Callable[[Forest], T]) -> tuple[T | None, str]:
@@ -333,7 +354,7 @@ def _ask_first(controllers: Sequence[Forest], read: Callable[[Forest], T]) -> tu
     return None, problem
 
 
-def _describe_controller(entry: Entry) -> dict[str, str]:
+def _describe_controller(entry: Entry) -> DomainController:
     """Return a domain controller from its entry below its site: ``CN=DC1,CN=Servers,CN=<site>,CN=Sites,...``."""
     place = names_in(entry.dn)
     name = entry.value("dNSHostName", place[0]).lower()

@@ -63,8 +63,8 @@ def denies(descriptor: bytes) -> bool:
     """Return whether a security descriptor (MS-DTYP 2.4.6) has the entries that this preparation adds to a domain."""
     data = load_data("hardening.yml")
     computer = UUID(data["computer"])
-    found = {attribute for attribute, kind in _denied_attributes(descriptor) if kind == computer}
-    return {UUID(each) for each in data["denied"].values()} <= found
+    denied = {attribute for attribute, kind in _denied_attributes(descriptor) if kind == computer}
+    return {UUID(each) for each in data["denied"].values()} <= denied
 
 
 def _denied_attributes(descriptor: bytes) -> Iterator[tuple[UUID, UUID]]:

@@ -178,24 +178,24 @@ class LdapConnection:
         while True:
             paging = [] if cookie is None else [sansldap.PagedResultControl(critical=True, size=_PAGE, cookie=cookie)]
             search = Search(base, condition, scope, attributes, more=bool(cookie))
-            found = self._search_once(search, [*controls, *paging])
-            entries += found.entries
-            cookie = next((one.cookie for one in found.controls if isinstance(one, sansldap.PagedResultControl)), b"")
-            if not cookie or found.result.result_code != LDAPResultCode.SUCCESS:
+            page = self._search_once(search, [*controls, *paging])
+            entries += page.entries
+            cookie = next((one.cookie for one in page.controls if isinstance(one, sansldap.PagedResultControl)), b"")
+            if not cookie or page.result.result_code != LDAPResultCode.SUCCESS:
                 break
         for entry in entries:
             self._complete_values(entry)
-        return Found(found.result, entries)
+        return Found(page.result, entries)
 
     def _complete_values(self, entry: dict[str, Any]) -> None:
         """Read the rest of the attributes of which the server has sent the first values only."""
         values: dict[str, list[bytes]] = entry["raw_attributes"]
         while part := next(filter(None, map(_FIRST_VALUES.fullmatch, values)), None):
             name, wanted = part[1], f"{part[1]};range={int(part[2]) + 1}-*"
-            found = self._search_once(Search(entry["dn"], "(objectClass=*)", SearchScope.BASE, [wanted]), [])
-            rest = {key: each for one in found.entries for key, each in one["raw_attributes"].items() if ";" in key}
-            if found.result.result_code != LDAPResultCode.SUCCESS or not rest:
-                raise ConnectionBroken(f"the server does not send all values of {name}: {result_text(found.result)}")
+            further = self._search_once(Search(entry["dn"], "(objectClass=*)", SearchScope.BASE, [wanted]), [])
+            rest = {key: each for one in further.entries for key, each in one["raw_attributes"].items() if ";" in key}
+            if further.result.result_code != LDAPResultCode.SUCCESS or not rest:
+                raise ConnectionBroken(f"the server does not send all values of {name}: {result_text(further.result)}")
             key, more = rest.popitem()
             last = key.rpartition("-")[2]
             values[name if last == "*" else f"{name};range=0-{last}"] = values.pop(part[0]) + more
@@ -238,8 +238,8 @@ class LdapConnection:
         ends, room = (min(ends, self._ends), self._room) if self._ends else (ends, _MESSAGE)
         self._socket.settimeout(self._timeout)
         self._send()
-        found: list[Any] = []
-        while not found or isinstance(found[-1], sansldap.SearchResultEntry | sansldap.SearchResultReference):
+        messages: list[Any] = []
+        while not messages or isinstance(messages[-1], sansldap.SearchResultEntry | sansldap.SearchResultReference):
             self._socket.settimeout(max(ends - time.monotonic(), 0.001))
             data = self._socket.recv(2**16)
             room -= len(data)
@@ -248,9 +248,9 @@ class LdapConnection:
             if room < 0:
                 raise ConnectionBroken("the response is too long")
             for message in self._decrypt(data):
-                found += self._session.receive(message)
+                messages += self._session.receive(message)
         self._room = room
-        return found
+        return messages
 
     def _decrypt(self, data: bytes) -> list[bytes]:
         """Return what can be read of a piece of the server's data."""

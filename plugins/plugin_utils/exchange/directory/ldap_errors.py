@@ -134,12 +134,12 @@ def bind_refused_error(
     uri: str, user: str, result: LDAPResult, kerberos_error: Exception | None = None
 ) -> LdapBindRefused:
     """Return the error for a refused logon. ``kerberos_error``: why it was not made by Kerberos."""
-    found = re.search(r"\bdata ([0-9a-f]+)\b", result.diagnostics_message, re.IGNORECASE)
-    known = load_data("logon_refusals.yml").get(found[1].lower(), {}) if found else {}
+    match = re.search(r"\bdata ([0-9a-f]+)\b", result.diagnostics_message, re.IGNORECASE)
+    known = load_data("logon_refusals.yml").get(match[1].lower(), {}) if match else {}
     remedy = "Fix the account in Active Directory, or specify another one."
     kind: type[LdapBindRefused] = LdapBindRefused
     # A refusal of Active Directory that is not in the table need not concern the password.
-    if known.get("about", "name" if found is None else "") == "name":
+    if known.get("about", "name" if match is None else "") == "name":
         kind, remedy = WrongPassword, "Check the user (name@domain) and the password."
     remedy = str(known.get("remedy") or remedy)
     if known.get("by_kerberos") and kerberos_error is not None:
@@ -166,8 +166,8 @@ def no_ticket_error(uri: str, user: str, error: Exception) -> DirectoryError:
         f"{user} cannot log on to {uri} by Kerberos, and NTLM is not tried because Kerberos is chosen",
         remedy=_no_ticket(error),
     )
-    if isinstance(refused, LdapBindRefused) and (found := cause(error)):
-        refused.why = found[0]
+    if isinstance(refused, LdapBindRefused) and (reason := cause(error)):
+        refused.why = reason[0]
     return refused
 
 

@@ -31,9 +31,9 @@ class Realms(Forest):
             layout = self._layout(connection)
             domains: dict[str, list[str]] = {}
             own = ""
-            for each in sorted(layout["controllers"], key=lambda each: each["name"] != layout["own"]):
-                domains.setdefault(str(each["domain"]), []).append(str(each["name"]))
-                own = own or str(each["domain"])
+            for each in sorted(layout.controllers, key=lambda each: each["name"] != layout.own):
+                domains.setdefault(each["domain"], []).append(each["name"])
+                own = own or each["domain"]
             suffix = self.user.rpartition("@")[2].lower()
             if "\\" in self.user or "@" not in self.user or suffix in domains or not own:
                 return domains, self.user

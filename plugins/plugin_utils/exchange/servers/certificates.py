@@ -24,6 +24,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from ...cmdlets.values import words
 from ...files import printable
+from ...formats.organization import CertificateFacts, Certificates
 from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 
@@ -70,14 +71,14 @@ class Uses:
 
     def of(self, server: str, thumbprint: str) -> list[str]:
         """Return the known uses of a certificate on a server."""
-        found = {TRANSPORT: self.transport.get(server.upper()), AUTHENTICATION: self.authentication}
-        return [use for use, used in found.items() if used == thumbprint]
+        by_use = {TRANSPORT: self.transport.get(server.upper()), AUTHENTICATION: self.authentication}
+        return [use for use, used in by_use.items() if used == thumbprint]
 
 
 def thumbprint_of(value: Any) -> str | None:
     """Return a thumbprint in capitals, or None. Marks that are copied along from Windows' dialogue are removed."""
-    found = re.sub(r"[^0-9A-F]", "", str(value or "").upper())
-    return found if len(found) == _DIGITS else None
+    digits = re.sub(r"[^0-9A-F]", "", str(value or "").upper())
+    return digits if len(digits) == _DIGITS else None
 
 
 def uses(services: Iterable[Mapping[str, Any]], config: Iterable[Mapping[str, Any]]) -> Uses:
@@ -94,14 +95,15 @@ def uses(services: Iterable[Mapping[str, Any]], config: Iterable[Mapping[str, An
     return Uses({name: used for name, used in transport.items() if used}, told)
 
 
-def table(found: Iterable[Mapping[str, Any]], server: str, known: Uses) -> tuple[list[dict[str, Any]], int]:
+def table(answers: Iterable[Mapping[str, Any]], server: str, known: Uses) -> tuple[list[CertificateFacts], int]:
     """Return the certificates of ``Get-ExchangeCertificate`` for a result, and how many cannot be read.
 
     If a shell returns the services, certificates without any are left out. Otherwise all are listed, and ``services``
     is empty if no use is known.
     """
-    rows, unread = [], 0
-    for each in found:
+    rows: list[CertificateFacts] = []
+    unread = 0
+    for each in answers:
         told = words(each["Services"]) if "Services" in each else None
         certificate = read(each)
         if certificate is None:
@@ -121,7 +123,7 @@ def table(found: Iterable[Mapping[str, Any]], server: str, known: Uses) -> tuple
     return rows, unread
 
 
-def in_store(session: Session) -> dict[str, Any]:
+def in_store(session: Session) -> Certificates:
     """Return the ``certificates`` of a machine, and the number of ``unread_certificates``. Their uses are unknown."""
     keys = session.registry_read(trees=[STORE_KEY]).tree(STORE_KEY) or {}
     stored = [{"RawData": _properties(key).get(_CERTIFICATE)} for name, key in keys.items() if name]
@@ -131,8 +133,8 @@ def in_store(session: Session) -> dict[str, Any]:
 
 def usable(store: Mapping[str, Key]) -> set[str | None]:
     """Return the thumbprints of the certificates in a store, without those that certainly have no private key."""
-    found = {name: _properties(key) for name, key in store.items() if name}
-    return {thumbprint_of(name) for name, each in found.items() if _CERTIFICATE not in each or _PRIVATE_KEY in each}
+    stored = {name: _properties(key) for name, key in store.items() if name}
+    return {thumbprint_of(name) for name, each in stored.items() if _CERTIFICATE not in each or _PRIVATE_KEY in each}
 
 
 def _properties(stored: Key) -> dict[int, bytes]:
@@ -141,28 +143,28 @@ def _properties(stored: Key) -> dict[int, bytes]:
     Each follows its number, 1 and its length [V: MS-GPEF 2.2.1.1.1 for the form, the plugin certificates of volatility3
     for the store].
     """
-    found, data = dict[int, bytes](), to_bytes(stored.value("Blob", "")) or b""
+    properties, data = dict[int, bytes](), to_bytes(stored.value("Blob", "")) or b""
     while len(data) >= _HEAD.size:
         number, _one, length = _HEAD.unpack_from(data)
-        found[number], data = data[_HEAD.size : _HEAD.size + length], data[_HEAD.size + length :]
-    return found
+        properties[number], data = data[_HEAD.size : _HEAD.size + length], data[_HEAD.size + length :]
+    return properties
 
 
-def read(found: Mapping[str, Any]) -> Certificate | None:
+def read(answer: Mapping[str, Any]) -> Certificate | None:
     """Return a certificate from its bytes, or from the properties that some shells return, or None without either.
 
     The bytes take precedence, because their end has a time zone, which that of the property may lack.
     """
-    data = to_bytes(found.get("RawData"))
+    data = to_bytes(answer.get("RawData"))
     certificate = decode(data) if data else None
     if certificate is not None:
         return certificate
-    thumbprint, ends = thumbprint_of(found.get("Thumbprint")), found.get("NotAfter")
+    thumbprint, ends = thumbprint_of(answer.get("Thumbprint")), answer.get("NotAfter")
     if thumbprint is None or not isinstance(ends, datetime):
         return None
-    names = found.get("CertificateDomains")
+    names = answer.get("CertificateDomains")
     listed = tuple(str(name) for name in names) if isinstance(names, list | tuple) else ()
-    return Certificate(thumbprint, printable.line(str(found.get("Subject") or "")), listed, ends)
+    return Certificate(thumbprint, printable.line(str(answer.get("Subject") or "")), listed, ends)
 
 
 def to_bytes(raw: Any) -> bytes | None:
@@ -215,10 +217,10 @@ def _value_or_default(part: Callable[[], T], otherwise: T) -> T:
 
 def _names(certificate: x509.Certificate, x509: Any) -> tuple[str, ...]:
     try:
-        found = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+        extension = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     except x509.ExtensionNotFound:
         return ()
-    return tuple(printable.line(name) for name in found.get_values_for_type(x509.DNSName))
+    return tuple(printable.line(name) for name in extension.get_values_for_type(x509.DNSName))
 
 
 def _subject(name: x509.Name) -> str:

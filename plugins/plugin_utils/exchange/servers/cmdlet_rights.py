@@ -10,7 +10,6 @@ server is half out of service.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
 
 from ...cmdlets.cmdlet_errors import NO_SUCH_CMDLET, CmdletFailed
 from ...cmdlets.shell import ExchangeShell
@@ -18,7 +17,7 @@ from ...cmdlets.shell import ExchangeShell
 
 def lacking(shell: ExchangeShell, server: str, group: str | None) -> list[str]:
     """Return the cmdlets that the account may not use, of those for a server and for its availability group, if any."""
-    tried: dict[str, Mapping[str, Any]] = {
+    tried: dict[str, Mapping[str, str]] = {
         "Set-ServerComponentState": {
             "Identity": server,
             "Component": "HubTransport",
@@ -35,7 +34,7 @@ def lacking(shell: ExchangeShell, server: str, group: str | None) -> list[str]:
     return [cmdlet for cmdlet, parameters in tried.items() if not _may(shell, cmdlet, parameters)]
 
 
-def _may(shell: ExchangeShell, cmdlet: str, parameters: Mapping[str, Any]) -> bool:
+def _may(shell: ExchangeShell, cmdlet: str, parameters: Mapping[str, str]) -> bool:
     try:
         shell.rehearse(cmdlet, **parameters)
     except CmdletFailed as error:

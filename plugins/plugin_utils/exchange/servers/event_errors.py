@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import NotRequired, TypedDict
 
 from ...hosts.models import Event
 from ...hosts.session import Session
@@ -25,20 +25,31 @@ _STARTING = 1800.0
 """Seconds after a start in which its errors are logged. The services of Exchange take some minutes [R]."""
 
 
+class _UsualError(TypedDict):
+    """An entry of data/usual_errors.yml, which explains the keys."""
+
+    sources: list[str]
+    ids: list[int]
+    about: NotRequired[str]
+    service: NotRequired[str]
+
+
 def read(session: Session, since: float, started: float | None = None, *, until: float | None = None) -> dict[str, str]:
     """Return each kind of error since a time: source and number -> count and beginning of the newest. Raises HostError.
 
     ``started``: when Windows was started. Errors from the minutes after that count, too.
     """
-    found = [event for log in LOGS for event in session.events(log, since=since, until=until, limit=_MOST, errors=True)]
+    errors = [
+        event for log in LOGS for event in session.events(log, since=since, until=until, limit=_MOST, errors=True)
+    ]
     if started is not None and started < since:
         until = min(started + _STARTING, since)
         for log in LOGS:
-            found += session.events(log, since=started, until=until, limit=_MOST, errors=True)
+            errors += session.events(log, since=started, until=until, limit=_MOST, errors=True)
     # The services are only read if an entry may name one in another language.
-    unsure = any("service" in known for event in found if not _usual(event, {}) for known in _usual_errors_like(event))
+    unsure = any("service" in known for event in errors if not _usual(event, {}) for known in _usual_errors_like(event))
     services = session.all_services().values() if unsure else ()
-    return kinds(found, {each.name.casefold(): each.display_name for each in services if each.display_name})
+    return kinds(errors, {each.name.casefold(): each.display_name for each in services if each.display_name})
 
 
 def kinds(events: Iterable[Event], display_names: Mapping[str, str]) -> dict[str, str]:
@@ -64,7 +75,7 @@ def _usual(event: Event, display_names: Mapping[str, str]) -> bool:
     return False
 
 
-def _usual_errors_like(event: Event) -> list[dict[str, Any]]:
+def _usual_errors_like(event: Event) -> list[_UsualError]:
     """Return the usual errors with the source and number of an entry."""
     return [
         known

@@ -9,9 +9,9 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from functools import cache
-from typing import Any
+from typing import NotRequired, TypedDict
 
-from ...formats.host import Exchange
+from ...formats.host import Exchange, no_exchange
 from ...hosts import pending_renames
 from ...hosts.computer import COMPUTER_NAME_KEY
 from ...hosts.console.machine import BOOT_TIME
@@ -62,16 +62,39 @@ MODERN_SYSTEMS = frozenset({*MODERN_WINDOWS.values(), WORKSTATION})
 """Versions of Windows on which Exchange 2013 or later can be installed."""
 
 
+class _UpdatesKey(TypedDict):
+    """The registry key with a folder for each product."""
+
+    key: str
+    exchange: dict[str, list[str]]
+    windows: list[str]
+
+
+class _HotfixKeys(TypedDict):
+    """The content of data/hotfix_keys.yml, which explains the keys."""
+
+    updates: _UpdatesKey
+    flat: list[str]
+
+
+class KnownService(TypedDict):
+    """An entry of data/services.yml, which explains the keys."""
+
+    of: list[str]
+    evidence: NotRequired[bool]
+    edition: NotRequired[str]
+
+
 @cache
-def _hotfix_keys() -> dict[str, Any]:
-    table: dict[str, Any] = load_data("hotfix_keys.yml")
+def _hotfix_keys() -> _HotfixKeys:
+    table: _HotfixKeys = load_data("hotfix_keys.yml")
     return table
 
 
 @cache
-def exchange_services() -> dict[str, dict[str, Any]]:
+def exchange_services() -> dict[str, KnownService]:
     """Return the services of Exchange (data/services.yml)."""
-    table: dict[str, dict[str, Any]] = load_data("services.yml")
+    table: dict[str, KnownService] = load_data("services.yml")
     return table
 
 
@@ -96,26 +119,26 @@ def read_exchange(session: Session) -> Exchange:
     later = [] if session.is_legacy else [REBOOT_KEY, *INSTALLED_KEYS]
     session.ask_ahead([BOOT_TIME], **{**questions, "values": [*questions["values"], *later]})
     answers = session.ask(**questions)
-    exchange: Exchange = {**_describe(answers), "boot_time": session.boot_time(), "store_version": None}
+    exchange: Exchange = {**_describe(answers), "boot_time": session.boot_time()}
     if exchange["os"]["name"] in MODERN_SYSTEMS:
         exchange["hotfixes"] = sorted({*exchange["hotfixes"], *session.windows_updates()})
         exchange["pending_restart"] |= session.registry_key(REBOOT_KEY).there
-        exchange |= _read_modern_exchange(session, member=exchange["clustered"])
+        exchange = _with_modern_exchange(session, exchange)
     store = _store_path(answers.registry) if exchange["installed"] else None
     if store:
         exchange["store_version"] = session.file_version(store)
     return exchange
 
 
-def _read_modern_exchange(session: Session, *, member: bool) -> Exchange:
-    """Return the part of ``read_exchange`` that is specific to Exchange 2013 or later, or {} without it.
+def _with_modern_exchange(session: Session, exchange: Exchange) -> Exchange:
+    """Return the facts with what is specific to Exchange 2013 or later, if the host has it.
 
-    ``member``: whether a Cluster service is in use. It serves the availability group, not Exchange itself. On a
-    computer with only the management tools it has another purpose.
+    Its Cluster service serves the DAG, not Exchange itself. On a computer with only the management tools it has
+    another purpose.
     """
-    marks = _modern_marks(session)
-    if not marks:
-        return {}
+    marks = _with_modern_marks(session, exchange)
+    if marks is None:
+        return exchange
     every = session.all_services()
     # The tools have no services. Services of Windows on such a computer have other purposes, and may be off on purpose.
     services = {} if marks["role"] == TOOLS else own_services(every)
@@ -125,7 +148,7 @@ def _read_modern_exchange(session: Session, *, member: bool) -> Exchange:
         **marks,
         "installed": True,
         "clustered": False,
-        "member": member and marks["role"] != TOOLS,
+        "member": exchange["clustered"] and marks["role"] != TOOLS,
         "left_disabled": wrongly_disabled_services(services),
         "services": {name: {"state": each.state, "start_type": each.start_type} for name, each in own.items()},
         "site": _site(session) if marks["role"] == TOOLS else None,
@@ -134,26 +157,27 @@ def _read_modern_exchange(session: Session, *, member: bool) -> Exchange:
 
 def _site(session: Session) -> str | None:
     """Return the site of the computer, which the directory only has for servers."""
-    found = session.registry_key(SITE_KEY)
-    site: str | None = found.value("SiteName") or found.value("DynamicSiteName")
+    netlogon = session.registry_key(SITE_KEY)
+    site: str | None = netlogon.value("SiteName") or netlogon.value("DynamicSiteName")
     return site
 
 
-def _modern_marks(session: Session) -> Exchange:
-    found = read_installed(session)
-    if found is None:
-        return {}
-    version, build = found.build.rsplit(".", 2)[0], ".".join(found.build.split(".")[2:])
+def _with_modern_marks(session: Session, exchange: Exchange) -> Exchange | None:
+    installed = read_installed(session)
+    if installed is None:
+        return None
+    version, build = installed.build.rsplit(".", 2)[0], ".".join(installed.build.split(".")[2:])
     return {
-        "product": found.product,
+        **exchange,
+        "product": installed.product,
         "version": version,
         "version_shown": f"Version {version} (Build {build})",
-        "build": found.build,
+        "build": installed.build,
         "service_pack": 0,
-        "cumulative_update": level(found.build)[1],
-        "security_update": release_of(found.build),
-        "unfinished_setup": found.unfinished,
-        "role": found.role,
+        "cumulative_update": level(installed.build)[1],
+        "security_update": release_of(installed.build),
+        "unfinished_setup": installed.unfinished,
+        "role": installed.role,
     }
 
 
@@ -192,12 +216,12 @@ def _waiting(manager: Key) -> list[tuple[str, str]]:
 
 
 def exchange_root(session: Session) -> str | None:
-    """Return the folder in which Exchange was installed, or None if Setup has noted none."""
+    """Return the folder in which Exchange was installed, or None if Setup has saved none."""
     return _root(session.registry_key(SETUP_KEY))
 
 
 def _root(setup: Key) -> str | None:
-    """Return the install root that Setup has noted (``Services`` [V] KB texts)."""
+    """Return the install root that Setup has saved (``Services`` [V] KB texts)."""
     root: str = setup.value("Services", "").rstrip("\\")
     return root if re.match(r"[A-Za-z]:\\", root) else None
 
@@ -242,6 +266,7 @@ def _describe(answers: Answers) -> Exchange:
             name: {"state": service.state, "start_type": service.start_type} for name, service in services.items()
         },
         "pending_restart": any(pending_renames.affects_folders(entry, folders) for entry in waiting),
+        "store_version": None,
     }
 
 
@@ -284,7 +309,7 @@ def find_hotfixes(
     keys = _hotfix_keys()["updates"]
     own = [folder.lower() for folder in keys["exchange"].get(product or "", [])]
     windows = [folder.lower() for folder in keys["windows"]]
-    found: set[str] = set()
+    installed: set[str] = set()
     earlier: set[str] = set()
     for key in updates:
         parts = key.split("\\")
@@ -292,16 +317,16 @@ def find_hotfixes(
         if not hotfix:
             continue
         if parts[0].lower() in windows:
-            found.add(hotfix)
+            installed.add(hotfix)
         elif parts[0].lower() in own:
             folder = re.fullmatch(r"SP(\d+)", parts[1], re.IGNORECASE)
             is_earlier = folder is not None and service_pack is not None and int(folder[1]) <= service_pack
-            (earlier if is_earlier else found).add(hotfix)
+            (earlier if is_earlier else installed).add(hotfix)
     for name in flat:
         hotfix = normal_hotfix(name)
         if hotfix and hotfix not in earlier:
-            found.add(hotfix)
-    return sorted(found), sorted(earlier - found)
+            installed.add(hotfix)
+    return sorted(installed), sorted(earlier - installed)
 
 
 def _level(product: str | None, setup: Key) -> tuple[int | None, int | None]:
@@ -327,7 +352,7 @@ def read_marks(session: Session) -> Exchange:
     """
     updates, flat = _update_keys()
     marks = _marks(session.registry_read([SETUP_KEY], trees=[updates], subkeys=flat), installed=True)
-    return marks if marks["product"] else {**marks, **_modern_marks(session)}
+    return marks if marks["product"] else _with_modern_marks(session, marks) or marks
 
 
 def _marks(registry: RegistryReading, installed: bool) -> Exchange:
@@ -338,6 +363,7 @@ def _marks(registry: RegistryReading, installed: bool) -> Exchange:
     flat = [name for key in flat_keys for name in registry.subkeys[key] or []]
     hotfixes, earlier = find_hotfixes(registry.tree(updates_key) or {}, flat, product, service_pack)
     return {
+        **no_exchange(),
         "product": product,
         "service_pack": service_pack,
         "build": build,

@@ -57,8 +57,8 @@ class Trail:
                 # The other servers need not be asked once one of them has had the message.
                 waiting = waiting if self.seen else []
                 self.seen.append(name)
-            if found := _final_result(rows):
-                return found
+            if final := _final_result(rows):
+                return final
             if away := [row for row in rows if row["EventId"].upper() == _SENT_AWAY]:
                 return LEFT, f"handed to {_short(away[0].value('ServerHostname')) or 'a server elsewhere'}"
             sent = [_short(row.value("ServerHostname")) for row in rows if row["EventId"].upper() == _SENT]

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from functools import partial
 from itertools import count
-from typing import Any
+from typing import Any, Literal, TypeVar
 
 from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
@@ -17,6 +17,18 @@ from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import set_state_command
 from ...dag.names import quote, short
+from ...formats.organization import (
+    Aspects,
+    CertificateFacts,
+    ComponentFacts,
+    MailboxDatabase,
+    OrganizationFacts,
+    OrganizationServer,
+    QueueFacts,
+    ReceiveConnector,
+    Routes,
+    SettingOverride,
+)
 from ...hosts.errors import Refused
 from ..catalogue.modern_exchange import level
 from ..catalogue.security_updates import is_left_behind, newest_for
@@ -38,13 +50,13 @@ _PROGRESS = 10
 WARN_DAYS = 30
 """A certificate is a problem from this number of days before its end, when the new one should be ordered."""
 
-Server = dict[str, Any]
+T = TypeVar("T")
 Problem = dict[str, str]
 
 
 def read_organization(
     shell: ExchangeShell, names: Sequence[str], aspects: Sequence[str], tell: Callable[[str], None]
-) -> dict[str, Any]:
+) -> tuple[OrganizationFacts, list[Problem]]:
     """Return the servers of the organisation, its databases, and the problems of both.
 
     ``names``: the servers to read, or all if empty. Raises Refused for an unknown name.
@@ -71,54 +83,53 @@ def read_organization(
     asked = [name for name, each in servers.items() if "edge" not in each["roles"] and each["product"] is not None]
     numbers = count(1)
 
-    def read_server(shell: ExchangeShell, name: str) -> tuple[Server, list[Problem]]:
+    def read_server(shell: ExchangeShell, name: str) -> tuple[Aspects, list[Problem]]:
         if (number := next(numbers)) % _PROGRESS == 0:
             tell(f"Reading {name}, server {number} of {len(asked)}")
         return _read_aspects(shell, name, aspects, uses)
 
     per_server = any(aspect in (*_READERS, "certificates") for aspect in aspects)
     for name, (read, unread) in shell.for_each(asked, read_server, side_by_side=per_server).items():
-        servers[name] |= read
+        servers[name] = {**servers[name], **read}
         problems += [*unread, *problems_of(servers[name], datetime.now(UTC))]
     missing_rights = None
     if RIGHTS in aspects and servers:
         # One member of a group is representative of all.
-        name, server = max(servers.items(), key=lambda each: each[1].get("dag") is not None)
+        name, server = max(servers.items(), key=lambda each: each[1]["dag"] is not None)
         missing_rights = _read_or_report(
-            partial(lacking, shell, name, server.get("dag")), "the account's permissions", problems
+            partial(lacking, shell, name, server["dag"]), "the account's permissions", problems
         )
     databases = None
     if "databases" in aspects:
-        found = _read_or_report(partial(shell.read, "Get-MailboxDatabase", Status=True), "the databases", problems)
-        databases = {each["Name"]: _database(each) for each in found or [] if _holder(each) in servers}
+        answers = _read_or_report(partial(shell.read, "Get-MailboxDatabase", Status=True), "the databases", problems)
+        databases = {each["Name"]: _database(each) for each in answers or [] if _holder(each) in servers}
         problems += problems_of_databases(databases)
-    return {
+    organization: OrganizationFacts = {
         "servers": servers,
         "databases": databases,
         "overrides": _overrides(shell) if "overrides" in aspects else None,
         "routes": _routes(shell) if ROUTES in aspects else None,
         "authentication": uses.authentication,
         "lacking": missing_rights,
-        "problems": problems,
     }
+    return organization, problems
 
 
 def _read_aspects(
     shell: ExchangeShell, name: str, aspects: Sequence[str], uses: certificates.Uses
-) -> tuple[Server, list[Problem]]:
+) -> tuple[Aspects, list[Problem]]:
     """Return the aspects of one server, and a problem for each that cannot be read."""
-    server: Server = {}
+    server: Aspects = {}
     problems: list[Problem] = []
-    for aspect in aspects:
-        if aspect in _READERS:
-            server[aspect] = _read_or_report(partial(_READERS[aspect], shell, name), f"{aspect} of {name}", problems)
+    for aspect in sorted((each for each in _READERS if each in aspects), key=aspects.index):
+        server[aspect] = _read_or_report(partial(_READERS[aspect], shell, name), f"{aspect} of {name}", problems)
     if "certificates" in aspects:
-        found = _read_or_report(partial(_certificates, shell, name, uses), f"certificates of {name}", problems)
-        server["certificates"], server["unread_certificates"] = found or (None, None)
+        table = _read_or_report(partial(_certificates, shell, name, uses), f"certificates of {name}", problems)
+        server["certificates"], server["unread_certificates"] = table or (None, None)
     return server, problems
 
 
-def _read_or_report(read: Callable[[], Any], what: str, problems: list[Problem]) -> Any:
+def _read_or_report(read: Callable[[], T], what: str, problems: list[Problem]) -> T | None:
     """Return the result of ``read``, or None after an error, which is only added to ``problems``."""
     try:
         return read()
@@ -128,18 +139,17 @@ def _read_or_report(read: Callable[[], Any], what: str, problems: list[Problem])
         return None
 
 
-def _overrides(shell: ExchangeShell) -> list[dict[str, Any]] | None:
+def _overrides(shell: ExchangeShell) -> list[SettingOverride] | None:
     """Return the setting overrides, or None if the account may not read them, which does not stop a run."""
 
-    def read() -> list[dict[str, Any]]:
-        found = shell.read("Get-SettingOverride")
-        return [{"name": each["Name"], "parameters": list(each.value("Parameters") or [])} for each in found]
+    def read() -> list[SettingOverride]:
+        answers = shell.read("Get-SettingOverride")
+        return [{"name": each["Name"], "parameters": list(each.value("Parameters") or [])} for each in answers]
 
-    overrides: list[dict[str, Any]] | None = _read_or_report(read, "the overrides", [])
-    return overrides
+    return _read_or_report(read, "the overrides", [])
 
 
-def _routes(shell: ExchangeShell) -> dict[str, Any]:
+def _routes(shell: ExchangeShell) -> Routes:
     """Return which sites and servers carry the mail of others. An error stops the run, which has to spare them."""
     connectors = shell.read("Get-SendConnector")
     return {
@@ -150,39 +160,41 @@ def _routes(shell: ExchangeShell) -> dict[str, Any]:
     }
 
 
-def _server(found: Answer) -> Server:
-    version = values.version(found.value("AdminDisplayVersion"))
+def _server(answer: Answer) -> OrganizationServer:
+    version = values.version(answer.value("AdminDisplayVersion"))
     product, update = level(version)
     return {
-        "name": found["Name"],
-        "fqdn": str(found.value("Fqdn", found["Name"])).lower(),
+        "name": answer["Name"],
+        "fqdn": str(answer.value("Fqdn", answer["Name"])).lower(),
         "product": product,
         "cumulative_update": update,
         "version": version,
         "newest_update": newest_for(version),
-        "edition": found.value("Edition"),
-        "roles": [role.lower() for role in values.words(found.value("ServerRole"))],
-        "site": str(found.value("Site") or "").rpartition("/")[2] or None,
+        "edition": answer.value("Edition"),
+        "roles": [role.lower() for role in values.words(answer.value("ServerRole"))],
+        "site": str(answer.value("Site") or "").rpartition("/")[2] or None,
         # Nothing depends on this value, so an unexpected one does not stop a run.
         "mitigations": [
-            str(each) for each in _read_or_report(partial(found.value, "MitigationsApplied"), "", []) or []
+            str(each) for each in _read_or_report(partial(answer.value, "MitigationsApplied"), "", []) or []
         ],
+        "dag": None,
+        "activation_policy": None,
     }
 
 
 # ---- one server, aspect by aspect ----------------------------------------------------------------------------
 
 
-def _components(shell: ExchangeShell, name: str) -> dict[str, Any]:
+def _components(shell: ExchangeShell, name: str) -> dict[str, ComponentFacts]:
     """Return the components that were requested to be inactive or draining, or are so by themselves."""
-    found = {}
+    components: dict[str, ComponentFacts] = {}
     for each in shell.read("Get-ServerComponentState", Identity=name):
         here, there = _restrictions(each["LocalStates"]), _restrictions(each["RemoteStates"])
         # If the whole server is offline, the other components are, too. List only those with a request of their own.
         by_itself = each["State"] != _ACTIVE and not each["ServerWideOfflineIsOffline"]
         if each["Component"] not in _ALWAYS_INACTIVE and (here or there or by_itself):
-            found[each["Component"]] = {"state": each["State"], "registry": here, "directory": there}
-    return found
+            components[each["Component"]] = {"state": each["State"], "registry": here, "directory": there}
+    return components
 
 
 def _restrictions(states: Any) -> dict[str, str] | None:
@@ -202,7 +214,7 @@ def _health(shell: ExchangeShell, name: str) -> list[str]:
     return sorted(health(shell, name))
 
 
-def _queues(shell: ExchangeShell, name: str) -> list[dict[str, Any]]:
+def _queues(shell: ExchangeShell, name: str) -> list[QueueFacts]:
     """Return the queues that contain messages."""
     return [
         {
@@ -218,7 +230,7 @@ def _queues(shell: ExchangeShell, name: str) -> list[dict[str, Any]]:
     ]
 
 
-def _connectors(shell: ExchangeShell, name: str) -> list[dict[str, Any]]:
+def _connectors(shell: ExchangeShell, name: str) -> list[ReceiveConnector]:
     """Return the receive connectors, each with its transport service and its bindings."""
     return [
         {"name": each["Name"], "role": each["TransportRole"], "bindings": [str(one) for one in each["Bindings"]]}
@@ -236,12 +248,14 @@ def _uses(shell: ExchangeShell, problems: list[Problem]) -> certificates.Uses:
     return certificates.uses(services or [], config or [])
 
 
-def _certificates(shell: ExchangeShell, name: str, uses: certificates.Uses) -> tuple[list[dict[str, Any]], int]:
+def _certificates(shell: ExchangeShell, name: str, uses: certificates.Uses) -> tuple[list[CertificateFacts], int]:
     """Return the certificates that Exchange uses or may use, and the number of those that cannot be read."""
     return certificates.table(shell.read("Get-ExchangeCertificate", Server=name), name, uses)
 
 
-_READERS: dict[str, Callable[[ExchangeShell, str], Any]] = {
+_READERS: dict[
+    Literal["components", "services", "health", "queues", "connectors"], Callable[[ExchangeShell, str], Any]
+] = {
     "components": _components,
     "services": _services,
     "health": _health,
@@ -254,32 +268,32 @@ def _holder(database: Answer) -> str:
     return str(database.value("Server") or "").upper()
 
 
-def _database(found: Answer) -> dict[str, Any]:
-    backup = found.value("LastFullBackup")
+def _database(answer: Answer) -> MailboxDatabase:
+    backup = answer.value("LastFullBackup")
     return {
-        "server": _holder(found),
-        "mounted": found.value("Mounted"),
-        "size": values.size(found.value("DatabaseSize")),
+        "server": _holder(answer),
+        "mounted": answer.value("Mounted"),
+        "size": values.size(answer.value("DatabaseSize")),
         "last_full_backup": backup.isoformat() if isinstance(backup, datetime) else None,
-        "backup_running": bool(found.value("BackupInProgress")),
-        "copies": found.value("ReplicationType") == "Remote",
-        "recovery": bool(found.value("Recovery")),
+        "backup_running": bool(answer.value("BackupInProgress")),
+        "copies": answer.value("ReplicationType") == "Remote",
+        "recovery": bool(answer.value("Recovery")),
     }
 
 
 # ---- problems --------------------------------------------------------------------------------------------------
 
 
-def problems_of(server: Server, now: datetime) -> Iterator[Problem]:
+def problems_of(server: OrganizationServer, now: datetime) -> Iterator[Problem]:
     """Yield the problems of a server. Aspects that were not read have none."""
     name = server["name"]
-    if is_left_behind(server.get("version")):
+    if is_left_behind(server["version"]):
         yield {
             "what": f"{name}: {server['cumulative_update']} no longer receives security updates",
             "remedy": "install a newer cumulative update, or move its mailboxes to a newer server",
         }
-    for component, found in (server.get("components") or {}).items():
-        yield _of_component(name, component, found)
+    for component, facts in (server.get("components") or {}).items():
+        yield _of_component(name, component, facts)
     if stopped := server.get("services"):
         yield {
             "what": f"{name}: required services are not running: {', '.join(stopped)}",
@@ -303,7 +317,7 @@ def problems_of(server: Server, now: datetime) -> Iterator[Problem]:
             yield _of_certificate(name, certificate, left)
 
 
-def _of_certificate(name: str, certificate: Mapping[str, Any], left: int) -> Problem:
+def _of_certificate(name: str, certificate: CertificateFacts, left: int) -> Problem:
     when = "has expired" if left < 0 else f"expires in {left} days"
     subject = certificate["subject"] or ", ".join(certificate["names"]) or certificate["thumbprint"]
     if used := ", ".join(certificate["services"]):
@@ -319,12 +333,12 @@ def _of_certificate(name: str, certificate: Mapping[str, Any], left: int) -> Pro
     }
 
 
-def _of_component(name: str, component: str, found: Mapping[str, Any]) -> Problem:
-    asked = {**(found["directory"] or {}), **(found["registry"] or {})}
-    what = f"{name}: {component} is {found['state']}"
+def _of_component(name: str, component: str, facts: ComponentFacts) -> Problem:
+    asked = {**(facts["directory"] or {}), **(facts["registry"] or {})}
+    what = f"{name}: {component} is {facts['state']}"
     if asked:
         what += f" by request of {' and '.join(asked)}"
-    if found["registry"] != found["directory"]:
+    if facts["registry"] != facts["directory"]:
         what += "; the server's registry and the directory differ"
     back = (set_state_command(name, component, who, ACTIVE) for who in asked)
     remedy = (
@@ -333,7 +347,7 @@ def _of_component(name: str, component: str, found: Mapping[str, Any]) -> Proble
     return {"what": what, "remedy": remedy}
 
 
-def problems_of_databases(databases: Mapping[str, Mapping[str, Any]]) -> Iterator[Problem]:
+def problems_of_databases(databases: Mapping[str, MailboxDatabase]) -> Iterator[Problem]:
     """Yield a problem for each database that users cannot reach."""
     for name, each in databases.items():
         if each["mounted"] is not True:

@@ -17,5 +17,5 @@ def other_work(services: Mapping[str, Service]) -> list[str]:
     """Return that work in words, from the running services, or [] if none is known."""
     running = [name.casefold() for name, service in services.items() if service.state == "running"]
     known: dict[str, str] = load_data("other_work.yml")
-    found = (words for name, words in known.items() if any(fnmatchcase(each, name.casefold()) for each in running))
-    return list(dict.fromkeys(found))
+    work = (words for name, words in known.items() if any(fnmatchcase(each, name.casefold()) for each in running))
+    return list(dict.fromkeys(work))

@@ -38,8 +38,8 @@ ILL = ("Unhealthy", "Degraded")
 
 def health(shell: ExchangeShell, name: str) -> Aspect:
     """Return the unhealthy health sets of a server -> their state."""
-    found = shell.read("Get-HealthReport", Identity=name)
-    return {each["HealthSet"]: each["AlertValue"] for each in found if each["AlertValue"] in ILL}
+    report = shell.read("Get-HealthReport", Identity=name)
+    return {each["HealthSet"]: each["AlertValue"] for each in report if each["AlertValue"] in ILL}
 
 
 @dataclass
@@ -94,8 +94,8 @@ class HealthCheck:
         return pages
 
     def _databases(self, shell: ExchangeShell) -> Aspect:
-        found = standalone_databases.mount_states(shell, self.name)
-        return {name: "" if mounted else "not mounted" for name, mounted in found.items() if mounted is not None}
+        states = standalone_databases.mount_states(shell, self.name)
+        return {name: "" if mounted else "not mounted" for name, mounted in states.items() if mounted is not None}
 
     def _copies(self, shell: ExchangeShell) -> Aspect:
         # For an active copy, the mount state of its database counts. Copies suspended on purpose wait for their
@@ -108,15 +108,15 @@ class HealthCheck:
 
     def _components(self, shell: ExchangeShell) -> Aspect:
         """Return the components that are offline -> their requesters. Maintenance mode is checked elsewhere."""
-        found = {
+        components = {
             name: ", ".join(sorted(who for who, state in asked.items() if state != ACTIVE and who != dags.REQUESTER))
             for name, asked in Components(shell, self.name).read().items()
         }
-        optional = {name: service for name, service in _OPTIONAL.items() if found.get(name)}
+        optional = {name: service for name, service in _OPTIONAL.items() if components.get(name)}
         services = self.session.services([*optional.values()]) if optional else {}
         used = {name for name, each in services.items() if each.state == "running" or each.start_type == "auto"}
         unused = {name for name, service in optional.items() if service not in used}
-        return {name: requesters for name, requesters in found.items() if requesters and name not in unused}
+        return {name: requesters for name, requesters in components.items() if requesters and name not in unused}
 
     def _lagged_databases(self, shell: ExchangeShell) -> set[str]:
         """Return the databases whose copy on the server replays its logs later on purpose."""
@@ -129,9 +129,9 @@ class HealthCheck:
         }
 
 
-def failed_checks(found: Found) -> dict[str, Aspect]:
+def failed_checks(reading: Found) -> dict[str, Aspect]:
     """Return the problems by aspect. Healthy aspects are left out."""
-    ill = {aspect: {thing: why for thing, why in (each or {}).items() if why} for aspect, each in found.items()}
+    ill = {aspect: {thing: why for thing, why in (each or {}).items() if why} for aspect, each in reading.items()}
     return {aspect: each for aspect, each in ill.items() if each}
 
 
@@ -146,10 +146,10 @@ class Difference:
 
 def compare_health(before: Mapping[str, Mapping[str, str] | None], now: Found) -> Difference:
     """Compare the results with those from before."""
-    found = Difference()
+    difference = Difference()
     for aspect, things in failed_checks(now).items():
         known = before.get(aspect)
         for thing, why in things.items():
-            to = found.unsure if known is None else found.already if known.get(thing) else found.since
+            to = difference.unsure if known is None else difference.already if known.get(thing) else difference.since
             to.setdefault(aspect, {})[thing] = why
-    return found
+    return difference

@@ -14,11 +14,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any
 from xml.etree import ElementTree as ET
 
 from ...files import printable
-from ...formats.host import Exchange
+from ...formats.host import Exchange, SetupPrerequisites
 from ...formats.update import Update
 from ...hosts.console.commands import quote
 from ...hosts.console.output import registry_sections
@@ -85,19 +84,8 @@ def questions() -> dict[str, list[str]]:
     return {"lines": list(_LINES), "values": [FRAMEWORK_KEY, SETUP_KEY, POLICY_KEY, EVENT_LOG_KEY, *_KEYS.values()]}
 
 
-def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> dict[str, Any]:
-    """Return the prerequisites on a host. ``exchange``: as ``read_exchange``; ``updates``: those of the run.
-
-    * ``framework``: release number of .NET Framework, or null without it
-    * ``found``: installed components, in the words of the gates' setup.yml
-    * ``lost_packages``, ``lost_patches``: installed products, and their security updates, whose package is missing,
-      with its file
-    * ``lost_folders``: missing folders that setup would look for
-    * ``script_policy``: whether Group Policy restricts scripts of PowerShell
-    * ``event_log_closed``: whether administrators may not write to the log Application
-    * ``deleted_services``: services of Exchange that Windows is about to delete
-    * ``foreign_agents``: enabled transport agents of other makers
-    """
+def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> SetupPrerequisites:
+    """Return the prerequisites on a host. ``updates``: those of the run."""
     upgraded = cumulative.is_due(updates, exchange)
     answers = session.ask(**questions())
     names, packages, patches, cached, files, deleted = answers.outputs
@@ -117,7 +105,7 @@ def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> dic
         "script_policy": any(name in registry.key(POLICY_KEY) for name in _POLICIES),
         "event_log_closed": _denies_writing(registry.key(EVENT_LOG_KEY).value("CustomSD", "")),
         "deleted_services": sorted(
-            found[1] for key in registry_sections(deleted.stdout) if (found := _DELETED.search(key))
+            match[1] for key in registry_sections(deleted.stdout) if (match := _DELETED.search(key))
         ),
         "foreign_agents": _foreign_agents(session, root) if root else [],
     }
@@ -128,7 +116,7 @@ def _foreign_agents(session: Session, root: str) -> list[str]:
 
     [V, Microsoft's "Agents configuration file elements for Exchange 2013": files, attributes]
     """
-    found = []
+    foreign = []
     for text in session.read_texts([rf"{root}\TransportRoles\Shared\{name}" for name in _AGENTS]):
         try:
             agents = [*ET.fromstring(decode_file(session, text or "").strip()).iter("agent")]
@@ -137,8 +125,8 @@ def _foreign_agents(session: Session, root: str) -> list[str]:
         for each in agents:
             program = each.get("assemblyPath", "").rpartition("\\")[2].lower()
             if each.get("enabled", "").lower() == "true" and not program.startswith("microsoft."):
-                found.append(printable.line(each.get("name", "")))
-    return sorted(set(found))
+                foreign.append(printable.line(each.get("name", "")))
+    return sorted(set(foreign))
 
 
 def _folders(session: Session, exchange: Exchange, root: str) -> list[str]:
@@ -175,10 +163,10 @@ def _missing_packages(titles: Mapping[str, str], packages: Mapping[str, str], ca
 
 def _of_products(host: str, output: Output, name: str) -> dict[str, str]:
     """Return one value of each installed product and patch that has it, by its code."""
-    found = {}
+    by_code = {}
     for key, values in registry_sections(output.stdout).items():
         code = _CODE.search(key)
         text = Key(key, host, values).value(name) if code else None
         if text and code:
-            found[(code[1] or code[2]).upper()] = text
-    return found
+            by_code[(code[1] or code[2]).upper()] = text
+    return by_code

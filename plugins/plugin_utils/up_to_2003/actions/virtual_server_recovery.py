@@ -16,7 +16,7 @@ from ...hosts.computer import computer_name
 from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
 from ..cluster import operations
-from ..cluster.model import Group
+from ..cluster.model import Group, ServerEvent
 from ..cluster.state_reader import read_cluster
 from ..exchange.installer.virtual_server import ServerDirectory
 from ..exchange.maintenance.offline_resources import left_offline, state_of
@@ -36,7 +36,7 @@ def restore_virtual_server(
     Returns ``changed``, ``before``, ``after``, ``events`` and ``msg``. Raises Refused if no suitable node is known.
     """
     started = session.clock.now()
-    events: list[dict[str, Any]] = []
+    events: list[ServerEvent] = []
     before: dict[str, Any] = {}
     tried: list[str] = []
     try:
@@ -72,7 +72,7 @@ def restore_virtual_server(
         raise
 
 
-def _result(name: str, before: dict[str, Any], after: dict[str, Any], events: list[dict[str, Any]]) -> dict[str, Any]:
+def _result(name: str, before: dict[str, Any], after: dict[str, Any], events: list[ServerEvent]) -> dict[str, Any]:
     words = f"{name} is online on {after['owner']}."
     return {"changed": True, "before": before, "after": after, "events": events, "msg": words}
 

@@ -135,27 +135,27 @@ def attendant_of(members: Mapping[str, ResourceConfiguration]) -> str | None:
 
 
 def _children(keys: Mapping[str, object], parent: str) -> list[str]:
-    found: dict[str, None] = {}
+    children: dict[str, None] = {}
     for key in keys:
         if key.startswith(parent + "\\"):
-            found[key[len(parent) + 1 :].split("\\")[0]] = None
-    return list(found)
+            children[key[len(parent) + 1 :].split("\\")[0]] = None
+    return list(children)
 
 
 def _text(keys: Mapping[str, Key], key: str, value: str) -> str:
     """Return a text from the registry. Raises Unreadable, also if the key does not exist."""
     if key not in keys:
         raise Unreadable(f"the cluster's configuration in the registry is incomplete: there is no {KEY}\\{key}")
-    found: str = keys[key][value]
-    return found
+    text: str = keys[key][value]
+    return text
 
 
 def _resolve_names(keys: Mapping[str, Key], key: str, value: str, names: Mapping[str, str]) -> list[str]:
     """Return the names for a list of numbers or GUIDs, or an empty list if the value does not exist."""
-    found = []
+    resolved = []
     for entry in filter(None, keys[key][value] or []):
         name = names.get(entry.lower())
         if name is None:
             raise Unreadable(f"{KEY}\\{key}: {value} names {entry}, which the cluster does not know")
-        found.append(name)
-    return found
+        resolved.append(name)
+    return resolved

@@ -7,13 +7,50 @@
 from __future__ import annotations
 
 from dataclasses import asdict, dataclass, field
-from typing import Any
+from typing import NotRequired, TypedDict
 
+from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts
+from ...formats.incoming import read_as
 from .configuration import INFORMATION_STORE, Configuration
 from .state_words import Words
 
 PENDING_RESOURCE_STATES = frozenset({"online_pending", "offline_pending", "pending", "initializing"})
 """Transient states of a resource: it is about to change to another one."""
+
+
+class Observed(TypedDict, total=False):
+    """The part of a cluster that an operation changes, in the format of a step."""
+
+    owner: str
+    state: str
+    resources: dict[str, str]
+    """Of a group: resource -> its state."""
+    possible_owners: list[str]
+    service: str
+    node: str
+    """With ``service``: the states of the Cluster service and of its node."""
+
+
+class ServerEvent(TypedDict):
+    """A change of a virtual server."""
+
+    virtual_server: str
+    event: str
+    """offline, online or moved."""
+    at: float
+    """Epoch seconds by the session's clock."""
+
+
+class Change(TypedDict):
+    """The result of an operation."""
+
+    changed: bool
+    before: Observed
+    after: Observed
+    taken: NotRequired[list[str]]
+    left: NotRequired[list[str]]
+    """Only from ``take_offline``: the resources that it has taken offline, and those that were offline before."""
+    events: list[ServerEvent]
 
 
 @dataclass(frozen=True)
@@ -35,11 +72,7 @@ class Group:
     virtual_server: bool
     quorum: bool
     network_name: str | None
-    hold: dict[str, Any] | None = None
-    """System Attendant resource of a virtual server (``resource``) and the nodes that may own it (``possible_owners``).
-
-    During an update this list keeps the virtual server on updated nodes.
-    """
+    hold: Hold | None = None
     failback: bool = False
     """True if the group moves back to a preferred owner by itself when that node joins the cluster again."""
 
@@ -69,29 +102,33 @@ class ClusterState:
     words: Words = field(default_factory=Words, compare=False, repr=False)
     configuration: Configuration | None = field(default=None, compare=False, repr=False)
 
-    def to_dict(self) -> dict[str, Any]:
+    def to_dict(self) -> ClusterFacts:
         """Return the state as plain JSON types, without the words learnt from the cluster and its configuration."""
         return {
             "service": self.service,
             "name": self.name,
             "quorum_resource": self.quorum_resource,
             "language_known": self.words.language_known,
-            "nodes": {name: asdict(node) for name, node in self.nodes.items()},
-            "groups": {name: asdict(group) for name, group in self.groups.items()},
-            "resources": {name: asdict(resource) for name, resource in self.resources.items()},
+            "nodes": {name: read_as(NodeFacts, asdict(node), name) for name, node in self.nodes.items()},
+            "groups": {name: read_as(GroupFacts, asdict(group), name) for name, group in self.groups.items()},
+            "resources": {
+                name: read_as(ResourceFacts, asdict(resource), name) for name, resource in self.resources.items()
+            },
         }
 
     @property
     def transient_states(self) -> list[str]:
         """Nodes, groups and resources in a transient state, each with this state."""
-        found = [f"node {name} is {node.state}" for name, node in self.nodes.items() if node.state == "joining"]
-        found += [f"group {name} is {group.state}" for name, group in self.groups.items() if group.state == "pending"]
-        found += [
+        transient = [f"node {name} is {node.state}" for name, node in self.nodes.items() if node.state == "joining"]
+        transient += [
+            f"group {name} is {group.state}" for name, group in self.groups.items() if group.state == "pending"
+        ]
+        transient += [
             f"resource {name} is {resource.state}"
             for name, resource in self.resources.items()
             if resource.state in PENDING_RESOURCE_STATES
         ]
-        return found
+        return transient
 
     @property
     def coming_online(self) -> list[str]:

@@ -4,9 +4,7 @@
 
 """Operations on a cluster. Each is idempotent: it reads the state first, and changes only what differs.
 
-Each returns ``changed``, ``before``, ``after`` and ``events``: the times at which a virtual server went offline, came
-online or was moved (``at``: epoch seconds by the session's clock). If an operation fails, the details of the error
-contain the events up to then.
+If an operation fails, the details of the error contain the events up to then.
 """
 
 from __future__ import annotations
@@ -19,7 +17,7 @@ from ...hosts.console.commands import command, quote, switch
 from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
 from .configuration import INFORMATION_STORE
-from .model import PENDING_RESOURCE_STATES, ClusterState, Group
+from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, Observed, ServerEvent
 from .run_and_wait import LONG, STABLE, TRANSIENT, Reading, run_and_wait
 from .service import start_cluster_service, stop_cluster_service
 from .state_reader import group_row, read_cluster, refresh
@@ -43,34 +41,34 @@ __all__ = [
 ]
 
 
-def move_group(session: Session, group: str, node: str, timeout: float) -> dict[str, Any]:
+def move_group(session: Session, group: str, node: str, timeout: float) -> Change:
     """Move a group to a node, and wait until its state there is as before or online.
 
     Raises Refused if the node is not up or may not own the group, and ``CommandFailed`` if the group stays failed on
     the target or returns to its previous node. ``timeout``: seconds.
     """
     started = session.clock.now()
-    state, name, found = _observe(session, group, timeout)
+    state, name, initial = _observe(session, group, timeout)
     target = state.find_node(node)
-    before = {"owner": found.owner, "state": found.state}
+    before: Observed = {"owner": initial.owner, "state": initial.state}
     if target is None:
         raise Refused(f"the cluster has no node {node}", remedy=f"Its nodes are {', '.join(state.nodes)}.")
-    if found.owner == target:
+    if initial.owner == target:
         return {"changed": False, "before": before, "after": before, "events": []}
     if state.nodes[target].state != "up":
         raise Refused(
             f"{name} cannot move to {target}: the node is {state.nodes[target].state}",
             remedy="Make sure that the Cluster service is running on the node, and that the node is not paused.",
         )
-    if target not in found.possible_owners:
+    if target not in initial.possible_owners:
         raise Refused(
             f"{name} cannot move to {target}: the node is not a possible owner of all of its resources",
             remedy=f"Add {target} to the possible owners of each resource, or choose one of "
-            f"{', '.join(found.possible_owners) or 'none'}.",
+            f"{', '.join(initial.possible_owners) or 'none'}.",
         )
-    events = _Events(name, found.virtual_server)
+    events = _Events(name, initial.virtual_server)
     teller = _Teller(session, state, name)
-    serving = ("online", found.state) if state.serves(name) else ("online",)
+    serving = ("online", initial.state) if state.serves(name) else ("online",)
 
     last = ("", "")
 
@@ -81,20 +79,20 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> dict[
             teller.tell()
             return Reading("pending", key, "")
         if owner == target:
-            if word == "online" or (word == found.state and word != "failed"):
+            if word == "online" or (word == initial.state and word != "failed"):
                 return Reading("done", key, word)
             return Reading("bad", key, f"{name} is {word} on {target}", _EVENT_LOGS)
-        if owner == found.owner:
+        if owner == initial.owner:
             return Reading("unchanged", key, f"{name} stayed on, or came back to, {owner} and is {word}", _EVENT_LOGS)
         return Reading("bad", key, f"{name} went to {owner} and is {word}", _EVENT_LOGS)
 
     with events.kept_in_errors():
-        if found.state in serving:
+        if initial.state in serving:
             events.add("offline", session.clock.now())
         line = command("cluster", "group", quote(name), switch("moveto", target))
         rest = max(timeout - (session.clock.now() - started), 0.0)
         try:
-            what = f"moving {name} from {found.owner} to {target}"
+            what = f"moving {name} from {initial.owner} to {target}"
             done = run_and_wait(session, line, read_status, what=what, timeout=rest, hint=_hint(state, name))
         except CommandFailed:
             if last[1] in serving:
@@ -113,19 +111,16 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> dict[
     }
 
 
-def take_offline(
-    session: Session, group: str, keep_types: Sequence[str] = KEPT_TYPES, timeout: float = 600
-) -> dict[str, Any]:
+def take_offline(session: Session, group: str, keep_types: Sequence[str] = KEPT_TYPES, timeout: float = 600) -> Change:
     """Take the resources of a group offline, dependent ones first. Resources of the types ``keep_types`` stay online.
 
-    In the result, ``taken`` lists the resources that were taken offline, and ``left`` those that were offline before.
     Raises Refused for the group of the quorum resource. Raises it also if the word for "offline" is unknown, because
     this run or a later one must recognise that state before it can bring the group online again. ``timeout``: seconds
     for all resources together.
     """
     started = session.clock.now()
-    state, name, found = _observe(session, group, timeout)
-    if found.quorum:
+    state, name, initial = _observe(session, group, timeout)
+    if initial.quorum:
         raise Refused(
             f"{name} holds the quorum resource; its resources are not taken offline",
             remedy="Specify the group of a virtual server.",
@@ -140,7 +135,7 @@ def take_offline(
     before = _group_dict(state, name)
     left = [r for r in targets if state.resources[r].state == "offline"]
     taken: list[str] = []
-    events = _Events(name, found.virtual_server)
+    events = _Events(name, initial.virtual_server)
     current = state
 
     def read_status(resource: str, was: str) -> Reading:
@@ -181,18 +176,18 @@ def take_offline(
     }
 
 
-def bring_online(session: Session, group: str, timeout: float, leave_offline: Sequence[str] = ()) -> dict[str, Any]:
+def bring_online(session: Session, group: str, timeout: float, leave_offline: Sequence[str] = ()) -> Change:
     """Bring a group online, and wait until all of its resources are online, except those in ``leave_offline``.
 
     ``leave_offline``: resources that were offline before the update and stay so. Raises ``CommandFailed`` with the name
     of a resource that fails. ``timeout``: seconds.
     """
     started = session.clock.now()
-    state, name, found = _observe(session, group, timeout)
+    state, name, initial = _observe(session, group, timeout)
     spared = {resource.lower() for resource in leave_offline}
     wanted = [r for r in reversed(_dependents_first(state, name)) if r.lower() not in spared]
     before = _group_dict(state, name)
-    events = _Events(name, found.virtual_server)
+    events = _Events(name, initial.virtual_server)
     current = state
     equal: list[Any] = [None, 0]
     teller = _Teller(session, state, name)
@@ -254,7 +249,7 @@ class _Events:
     def __init__(self, group: str, virtual_server: bool) -> None:
         self.group = group
         self.virtual_server = virtual_server
-        self.list: list[dict[str, Any]] = []
+        self.list: list[ServerEvent] = []
 
     def add(self, event: str, at: float) -> None:
         if self.virtual_server:
@@ -298,8 +293,8 @@ class _Teller:
 
 def _hint(state: ClusterState, group: str, members: Sequence[str] | None = None) -> str:
     """Return why a group, or some of its resources, may take long to come online. It is empty if no reason is known."""
-    found = state.resources_of(group)
-    store = any(found[name].type == INFORMATION_STORE for name in members or found)
+    resources = state.resources_of(group)
+    store = any(resources[name].type == INFORMATION_STORE for name in members or resources)
     return f"{group} is still coming online: {_UPGRADES}" if store else ""
 
 
@@ -347,10 +342,10 @@ def _dependents_first(state: ClusterState, group: str) -> list[str]:
     return ordered
 
 
-def _group_dict(state: ClusterState, group: str) -> dict[str, Any]:
-    found = state.groups[group]
+def _group_dict(state: ClusterState, group: str) -> Observed:
+    current = state.groups[group]
     return {
-        "owner": found.owner,
-        "state": found.state,
+        "owner": current.owner,
+        "state": current.state,
         "resources": {name: entry.state for name, entry in state.resources_of(group).items()},
     }

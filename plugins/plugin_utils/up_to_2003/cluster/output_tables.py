@@ -99,13 +99,15 @@ def parse_groups(text: str, groups: Iterable[str], nodes: Iterable[str]) -> list
     known_groups, known_nodes = list(groups), list(nodes)
     rows = []
     for line in lines:
-        found: set[GroupRow] = set()
+        readings: set[GroupRow] = set()
         for exact in (True, False):
             for group, rest in _names(line, known_groups, widths[0], exact):
-                found |= {GroupRow(group, owner, word) for owner, word in _owners(rest, known_nodes, widths[1], exact)}
-            if found:
+                readings |= {
+                    GroupRow(group, owner, word) for owner, word in _owners(rest, known_nodes, widths[1], exact)
+                }
+            if readings:
                 break
-        rows.append(_only(found, line, "group"))
+        rows.append(_only(readings, line, "group"))
     return rows
 
 
@@ -118,15 +120,15 @@ def parse_resources(
     known_resources, known_groups, known_nodes = list(resources), list(groups), list(nodes)
     rows = []
     for line in lines:
-        found: set[ResourceRow] = set()
+        readings: set[ResourceRow] = set()
         for exact in (True, False):
             for resource, after_resource in _names(line, known_resources, widths[0], exact):
                 for group, after_group in _names(after_resource, known_groups, widths[1], exact):
                     for owner, word in _owners(after_group, known_nodes, widths[2], exact):
-                        found.add(ResourceRow(resource, group, owner, word))
-            if found:
+                        readings.add(ResourceRow(resource, group, owner, word))
+            if readings:
                 break
-        rows.append(_only(found, line, "resource"))
+        rows.append(_only(readings, line, "resource"))
     return rows
 
 
@@ -159,9 +161,9 @@ def _owners(rest: str, nodes: Iterable[str], width: int, exact: bool) -> Iterato
         yield owner, match[3]
 
 
-def _only(found: set[_Row], line: str, what: str) -> _Row:
-    if not found:
+def _only(readings: set[_Row], line: str, what: str) -> _Row:
+    if not readings:
         raise Unreadable(f"this row of the {what} table matches no known name: {line!r}")
-    if len(found) > 1:
+    if len(readings) > 1:
         raise Ambiguous(f"this row of the {what} table matches several names: {line!r}")
-    return found.pop()
+    return readings.pop()

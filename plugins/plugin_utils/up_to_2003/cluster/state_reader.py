@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
+from ...formats.cluster import Hold
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.console.commands import command, quote
 from ...hosts.errors import NotAnswering, Unreadable
@@ -254,7 +255,7 @@ def _state(
     )
 
 
-def _owner_restriction(members: dict[str, ResourceConfiguration]) -> dict[str, object] | None:
+def _owner_restriction(members: dict[str, ResourceConfiguration]) -> Hold | None:
     """Return the resource that can hold a virtual server on some nodes, and the nodes that may own it now.
 
     A group can only move to nodes that are possible owners of all of its resources, so one resource is sufficient.

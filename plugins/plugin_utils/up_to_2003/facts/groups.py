@@ -5,17 +5,16 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from ...hosts.session import Session
+from ..cluster.model import Observed
 from ..cluster.state_reader import read_cluster
 
 
-def observed_group(session: Session, name: str, *, resources: bool = False) -> dict[str, Any]:
+def observed_group(session: Session, name: str, *, resources: bool = False) -> Observed:
     """Return owner and state of a cluster group, and the states of its resources, in the format of a step."""
     state = read_cluster(session)
     group = state.groups[state.find_group(name) or name]
-    found: dict[str, Any] = {"owner": group.owner, "state": group.state}
+    observed: Observed = {"owner": group.owner, "state": group.state}
     if resources:
-        found["resources"] = {key: resource.state for key, resource in state.resources_of(name).items()}
-    return found
+        observed["resources"] = {key: resource.state for key, resource in state.resources_of(name).items()}
+    return observed

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...gates.interfering import monitors
-from ...gates.model import FAILED, INFORMATION, WARNING, Finding, View
+from ...gates.model import FAILED, INFORMATION, WARNING, Finding, View, preflight_facts
 from ...updates.procedures import procedure_for
 
 _OWN = "admin.exe"
@@ -37,18 +37,18 @@ def server_monitors(view: View) -> Iterator[Finding]:
     running = {name: monitors(processes, view.keep_services) for name, processes in _processes(view).items()}
     failing = False
     for host in due:
-        found = [
+        watching = [
             f"{image} on {name} ({why})"
             for name, images in running.items()
             for image, why in images.items()
             if name != host or image.lower() == _OWN
         ]
-        if found:
+        if watching:
             failing = True
             yield Finding(
                 host,
                 FAILED,
-                f"a monitor could start its services during the update: {'; '.join(found)}",
+                f"a monitor could start its services during the update: {'; '.join(watching)}",
                 "Close all server monitors and Performance Monitor, including on admin workstations. Monitoring "
                 "another server, or a maintenance notification (admin /t), is not enough (Q177221). Then rerun.",
             )
@@ -75,5 +75,5 @@ def terminal_services(view: View) -> Iterator[Finding]:
 def _processes(view: View) -> dict[str, list[str]]:
     """Return the image names on all servers and domain controllers whose processes were read."""
     machines = {**view.controllers, **view.hosts}
-    found = {name: ((entry or {}).get("facts") or {}).get("processes") for name, entry in sorted(machines.items())}
-    return {name: list(images) for name, images in found.items() if images is not None}
+    processes = {name: preflight_facts(entry)["processes"] for name, entry in sorted(machines.items())}
+    return {name: list(images) for name, images in processes.items() if images is not None}

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import interference_table, monitors
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.packages_and_levels import _wrong_name
 from ansible_collections.mailops.exchange.tests.unit.gates.support import (
     FILES_55,
@@ -21,6 +20,7 @@ from ansible_collections.mailops.exchange.tests.unit.gates.support import (
     judged,
     old_estate,
     row,
+    view_of,
 )
 
 HOTFIX_55 = {**SP4, "id": "exchange55-kb894689", "kind": "hotfix", "from": [{"service_pack": 4}]}
@@ -184,7 +184,7 @@ def exchange(**changes: Any) -> dict[str, Any]:
 
 def chain(updates: list[dict[str, Any]], server: dict[str, Any]) -> tuple[list[str], list[str]]:
     """Return the updates that the gates still expect on a server, and their objections."""
-    view = View(hosts={"x": {"exchange": server}}, controllers={}, directory=None, updates=updates, now=0)
+    view = view_of(hosts={"x": {"exchange": server}}, controllers={}, directory=None, updates=updates, now=0)
     return [each["id"] for each in view.chain("x")], [text for text, unused in view.install_obstacles("x")]
 
 
@@ -237,5 +237,5 @@ def test_a_hotfix_after_the_service_pack_of_the_same_run() -> None:
 )
 def test_a_package_name_that_does_not_match_is_reported(name: str, product: str, language: str, wrong: str) -> None:
     given = old_estate() | {"language": {"old1": language}}
-    found = _wrong_name(View(**given), "old1", name, product)
+    found = _wrong_name(view_of(**given), "old1", name, product)
     assert (wrong in found[0]) if found and wrong else (found is None and not wrong)

@@ -16,9 +16,9 @@ import base64
 import binascii
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from functools import cache
-from typing import Any
+from typing import TypedDict
 
 from ....exchange.catalogue.builds import load_data
 from ....exchange.directory.controller import Directory
@@ -34,23 +34,38 @@ _SHOWN = 20
 Maps = dict[str, list[bytes]]
 
 
+class _Policy(TypedDict):
+    """The part of data/connector_maps.yml that says where the maps are."""
+
+    policy: str
+    attributes: list[str]
+
+
+class Difference(TypedDict):
+    """The changed lines of one attribute."""
+
+    attribute: str
+    removed: list[str]
+    added: list[str]
+
+
 @cache
-def facts() -> dict[str, Any]:
+def facts() -> _Policy:
     """Return the facts about the maps (data/connector_maps.yml)."""
-    table: dict[str, Any] = load_data("connector_maps.yml")
+    table: _Policy = load_data("connector_maps.yml")
     return table
 
 
 def read(directory: Directory) -> tuple[str, Maps]:
     """Return the policy's name in the directory, and both maps. Raises DirectoryError, also if there is no policy."""
-    found = directory.configuration_entry(facts()["policy"], facts()["attributes"])
-    if found is None:
+    policy = directory.configuration_entry(facts()["policy"], facts()["attributes"])
+    if policy is None:
         raise DirectoryError(
             f"the directory at {directory.uri} has no {facts()['policy'].split(',')[0]}",
             remedy="Check whether the directory belongs to the connector's forest, and whether the account can"
             " read it; set mailops_exchange_connector to leave if you do not want to upgrade the connector.",
         )
-    return found
+    return policy
 
 
 def export_text(host: str, policy: str, maps: Maps, at: str) -> str:
@@ -87,9 +102,9 @@ def ldif(policy: str, maps: Maps) -> str:
     return "\n".join(lines) + "\n\n"
 
 
-def differences(before: Maps, after: Maps) -> list[dict[str, Any]]:
+def differences(before: Maps, after: Maps) -> list[Difference]:
     """Return ``attribute``, ``removed`` and ``added`` lines of each changed attribute, whatever the order of values."""
-    found = []
+    changes: list[Difference] = []
     for name in sorted({*before, *after}):
         old, new = before.get(name, []), after.get(name, [])
         if sorted(old) == sorted(new):
@@ -97,14 +112,14 @@ def differences(before: Maps, after: Maps) -> list[dict[str, Any]]:
         was, now = _lines(old), _lines(new)
         removed = [line for line in was if line not in set(now)]
         added = [line for line in now if line not in set(was)]
-        found.append({"attribute": name, "removed": removed[:_SHOWN], "added": added[:_SHOWN]})
-    return found
+        changes.append({"attribute": name, "removed": removed[:_SHOWN], "added": added[:_SHOWN]})
+    return changes
 
 
-def describe_differences(found: Sequence[Mapping[str, Any]]) -> str:
+def describe_differences(changes: Sequence[Difference]) -> str:
     """Return a short text about the differences."""
     parts = []
-    for each in found:
+    for each in changes:
         removed, added = len(each["removed"]), len(each["added"])
         what = f"{removed} lines removed, {added} added" if removed or added else "formatted differently"
         parts.append(f"{each['attribute']} ({what})")

@@ -26,7 +26,7 @@ from ....hosts.process_names import running_on
 from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ...cluster import operations
-from ...cluster.model import ClusterState
+from ...cluster.model import ClusterState, ServerEvent
 from ...cluster.run_and_wait import TRANSIENT
 from ...cluster.state_reader import SERVICE, read_cluster
 
@@ -208,7 +208,7 @@ def restore_group(
         raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
     found = state.groups[name]
     before = {"owner": found.owner, "state": found.state}
-    events: list[dict[str, Any]] = []
+    events: list[ServerEvent] = []
     if found.state == "online":
         # Setup may have brought the group online itself. The change record still needs the end of the outage.
         events = [{"virtual_server": name, "event": "online", "at": session.clock.now()}]
@@ -230,9 +230,9 @@ def restore_group(
     return _result(name, before, after, [*events, *done["events"]], changed=True)
 
 
-def _go_home(session: Session, name: str, home: str, timeout: float) -> list[dict[str, Any]]:
+def _go_home(session: Session, name: str, home: str, timeout: float) -> list[ServerEvent]:
     """Move the offline group back to its original node. A failure is reported, but raises no error."""
-    events: list[dict[str, Any]] = []
+    events: list[ServerEvent] = []
     try:
         events += operations.take_offline(session, name, timeout=timeout)["events"]
         session.progress(f"moving {name} back to its original owner {home}")
@@ -244,7 +244,7 @@ def _go_home(session: Session, name: str, home: str, timeout: float) -> list[dic
 
 
 def _result(
-    name: str, before: dict[str, Any], after: dict[str, Any], events: list[dict[str, Any]], *, changed: bool
+    name: str, before: dict[str, Any], after: dict[str, Any], events: list[ServerEvent], *, changed: bool
 ) -> dict[str, Any]:
     words = f"{name} is online on {after['owner']}."
     return {"changed": changed, "before": before, "after": after, "events": events, "msg": words}

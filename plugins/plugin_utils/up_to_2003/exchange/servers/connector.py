@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from functools import cache
-from typing import Any
+from typing import TypedDict
 
 from ....exchange.catalogue.builds import load_data
 from ....exchange.state_files.json_files import read_json
@@ -26,14 +26,25 @@ from ....hosts.session import Session
 from ....updates.security import version_tuple
 
 STATE_FILE = "connector.json"
-"""Save that exists from before the connector's setup until its schema maps have been compared."""
+"""State file that exists from before the connector's setup until its schema maps have been compared."""
 _ALGORITHMS = {32: "md5", 40: "sha1", 64: "sha256"}
 
 
+class ConnectorData(TypedDict):
+    """The content of data/connector.yml, which explains the keys."""
+
+    service: str
+    files: dict[str, str]
+    package_folder: str
+    setup: str
+    products: dict[str, str]
+    versions: dict[str, dict[int, str]]
+
+
 @cache
-def facts() -> dict[str, Any]:
+def facts() -> ConnectorData:
     """Return the facts about the connector (data/connector.yml)."""
-    table: dict[str, Any] = load_data("connector.yml")
+    table: ConnectorData = load_data("connector.yml")
     return table
 
 
@@ -66,7 +77,7 @@ def read_connector(
     version = session.file_version(program) if program else None
     folder = program.rpartition("\\")[0] if program else None
     maps = {kind: _kind_of(session, folder, file, known) for kind, file in table["files"].items()}
-    custom = [kind for kind, found in maps.items() if found != "shipped"]
+    custom = [kind for kind, origin in maps.items() if origin != "shipped"]
     update = matching_service_pack(updates, version)
     state_file = read_json(session, STATE_FILE)
     return {
@@ -110,8 +121,8 @@ def matching_service_pack(updates: Sequence[Update], version: str | None) -> Upd
 
 def minimum_version(update: Update) -> str | None:
     """Return the lowest version of adc.exe that belongs to a service pack, or None if it has no connector."""
-    found = facts()["versions"].get(update["product"], {}).get(update["result"].get("service_pack"))
-    return str(found) if found else None
+    version = facts()["versions"].get(str(update["product"]), {}).get(update["result"].get("service_pack") or 0)
+    return str(version) if version else None
 
 
 def has_version(version: str | None, update: Update) -> bool:
@@ -127,24 +138,24 @@ def _kind_of(session: Session, folder: str | None, file: str, known: Sequence[st
     made = False
     for algorithm in [name for length, name in reversed(_ALGORITHMS.items()) if length in map(len, wanted)]:
         try:
-            found = session.file_hash(f"{folder}\\{file}", algorithm)
+            digest = session.file_hash(f"{folder}\\{file}", algorithm)
         except CommandFailed:
             return "unknown"
-        if found in wanted:
+        if digest in wanted:
             return "shipped"
-        made = made or found is not None
+        made = made or digest is not None
     return "custom" if made else "unknown"
 
 
 def check_hashes(given: Sequence[str]) -> list[str]:
     """Return the hashes of map files in lower case. Raises Refused for an invalid one."""
-    found = []
+    hashes = []
     for written in given:
         try:
-            found.append(read_hash(written, tuple(_ALGORITHMS)))
+            hashes.append(read_hash(written, tuple(_ALGORITHMS)))
         except ValueError as error:
             raise Refused(
                 f"{written!r} is not a valid map file hash: {error}",
                 remedy="Specify SHA-256, SHA-1 or MD5 as hexadecimal digits (mailops_exchange_connector_shipped_maps).",
             ) from None
-    return found
+    return hashes
