@@ -10,12 +10,15 @@ from typing import Any, ClassVar
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import account_options
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import ArgumentRules
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.folders import control_file
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.operator_action import OperatorAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import failure
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import failed_with
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.update_action import UpdateAction
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import package
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.paths import is_of_windows
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Connector
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.results import ObjectState, Result, SetupResult
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.update import Update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer import connector_setup
@@ -25,30 +28,38 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
 )
 
 
+class ConnectorResult(SetupResult, total=False):
+    """The result of ``adc_upgrade``."""
+
+    connector: Connector | None
+
+
 class ActionModule(UpdateAction, OperatorAction):
     """Upgrades the connector, or removes the files of its upgrade."""
 
     accounts = (account_options.SETUP,)
-    rules: ClassVar[dict[str, Any]] = {
+    rules: ClassVar[ArgumentRules] = {
         "required_if": [("state", "upgraded", ["updates"]), ("method", "command", ["command"])],
     }
 
-    def expected_state(self, options: dict[str, Any], step: Step) -> dict[str, Any]:
+    def expected_state(self, options: dict[str, Any], step: Step) -> ObjectState:
         """Return that nothing is due any more."""
         return {"due": False} if options["state"] == "upgraded" else {}
 
-    def observe(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def observe(self, session: Session, options: dict[str, Any]) -> ObjectState:
         """Return whether the connector needs the upgrade."""
         found = read_connector(session, self.named_updates(options), options["shipped_maps"], options["maps"] or {})
         return {"due": bool(found and found["due"])}
 
-    def preview(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def preview(self, session: Session, options: dict[str, Any]) -> Result:
         """Return what an upgrade, or removing its files, would change."""
-        if options["state"] != "upgraded":
-            return {"before": {options["state"]: False}, "after": {options["state"]: True}}
+        if options["state"] == "staged":
+            return {"before": {"staged": False}, "after": {"staged": True}}
+        if options["state"] == "cleared":
+            return {"before": {"cleared": False}, "after": {"cleared": True}}
         return {"before": self.observe(session, options), "after": {"due": False}}
 
-    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def perform(self, session: Session, options: dict[str, Any]) -> ConnectorResult:
         """Upgrade the connector or resume its upgrade, and check the result."""
         maps = {
             kind: control_file(path, "mailops_exchange_connector_maps") if path and not is_of_windows(path) else path
@@ -58,16 +69,16 @@ class ActionModule(UpdateAction, OperatorAction):
         with self.copying(session) if here else nullcontext() as files:
             return self._perform(session, {**options, "maps": maps}, files)
 
-    def _perform(self, session: Session, options: dict[str, Any], files: Session | None) -> dict[str, Any]:
+    def _perform(self, session: Session, options: dict[str, Any], files: Session | None) -> ConnectorResult:
         if options["state"] == "cleared":
             changed = connector_setup.clear(session)
-            before = {"cleared": not changed}
+            before: ObjectState = {"cleared": not changed}
             return {"changed": changed, "before": before, "after": {"cleared": True}, "msg": "No files are left."}
         share = self.share_account(session, options, list(options["maps"].values()))
         if options["state"] == "staged":
             staged = connector_setup.stage_maps(session, options["maps"], *share, files)
             words = ", ".join(staged.values()) or "none"
-            after = {"staged": True}
+            after: ObjectState = {"staged": True}
             return {"changed": bool(staged), "before": {"staged": False}, "after": after, "msg": f"Map files: {words}."}
         updates = self.named_updates(options)
         method = self.method(options, options["command"])
@@ -91,7 +102,7 @@ class ActionModule(UpdateAction, OperatorAction):
         )
         problems = [{"host": session.host, **problem} for problem in result["problems"]]
         found = result["after"]
-        shown: dict[str, Any] = {
+        shown: ConnectorResult = {
             "changed": result["changed"],
             "before": {"due": result["changed"]},
             "after": {"due": not result["success"]},
@@ -102,7 +113,7 @@ class ActionModule(UpdateAction, OperatorAction):
             "problems": problems,
         }
         if not result["success"]:
-            return failure(shown, "Active Directory Connector was not upgraded", problems)
+            return {**shown, **failed_with("Active Directory Connector was not upgraded", problems)}
         if result["restart_required"]:
             shown["due"] = [
                 f"{session.host}: Setup for Active Directory Connector requested a restart. Restart the server when "

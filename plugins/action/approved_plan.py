@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any, ClassVar
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import ArgumentRules
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import approved_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 
@@ -15,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text
 class ActionModule(HostAction):
     """Writes, removes or reads the plan."""
 
-    rules: ClassVar[dict[str, Any]] = {"required_if": [("state", "present", ["plan"])]}
+    rules: ClassVar[ArgumentRules] = {"required_if": [("state", "present", ["plan"])]}
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Write the plan, remove it, or return what is there."""

@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import Any, ClassVar
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import ArgumentRules
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files import owners
 
@@ -18,7 +19,7 @@ NONE: dict[str, Any] = {"owners": None}
 class ActionModule(HostAction):
     """Writes or removes the state file."""
 
-    rules: ClassVar[dict[str, Any]] = {"required_if": [("state", "present", ["owners"])]}
+    rules: ClassVar[ArgumentRules] = {"required_if": [("state", "present", ["owners"])]}
 
     def expected_state(self, options: dict[str, Any], step: Step) -> dict[str, Any]:
         """Return what is saved afterwards."""

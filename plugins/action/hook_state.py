@@ -9,16 +9,23 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import pending_hooks
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.results import Result
+
+
+class HookResult(Result, total=False):
+    """The result of ``hook_state``."""
+
+    pending: list[str]
 
 
 class ActionModule(HostAction):
     """Writes the state file. This does not count as a change of the server."""
 
-    def observe(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def observe(self, session: Session, options: dict[str, Any]) -> HookResult:
         """Return the pending hooks."""
         return _result(pending_hooks.read(session))
 
-    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def perform(self, session: Session, options: dict[str, Any]) -> HookResult:
         """Add and remove pending hooks. A hook may have restarted the server, so wait for it."""
         if session.read_only:
             return self.observe(session, options)
@@ -31,5 +38,5 @@ class ActionModule(HostAction):
         )
 
 
-def _result(pending: list[str]) -> dict[str, Any]:
+def _result(pending: list[str]) -> HookResult:
     return {"pending": pending, "msg": f"Pending hooks: {', '.join(pending) or 'none'}."}

@@ -18,7 +18,7 @@ _UNCHANGED = "Nothing was changed."
 class ActionModule(server_lock.ActionModule):
     """Returns a refusal instead of a failure, because a failed task with ``run_once`` would skip the end of the run."""
 
-    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def perform(self, session: Session, options: dict[str, Any]) -> server_lock.LockResult:
         """Read or write the lock. After a refusal, the remaining servers of the task are left alone."""
         if session.run_facts.knows(self._gives_way):
             return {"msg": "This run yields to another one.", "locked": False}

@@ -16,14 +16,26 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import obsolete_state
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import MaintenanceFacts, OtherRun
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.results import ObjectState, Result
 
 _GIVES_WAY = "yields to another run"
+
+
+class LockResult(Result, total=False):
+    """The result of ``server_lock``."""
+
+    other: OtherRun | None
+    maintenance: MaintenanceFacts | None
+    locked: bool
+    refusal: str
+    """With ``locked``: only of ``run_lock``."""
 
 
 class ActionModule(HostAction):
     """Writes or removes the lock. This does not count as a change of the server."""
 
-    def observe(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def observe(self, session: Session, options: dict[str, Any]) -> ObjectState:
         """Return the other run that is working on the server."""
         seen, run = lock_file.read(session), self.own_run(session)
         own = seen is not None and is_own_maintenance(seen, run, options["maintenance"] or "")
@@ -34,11 +46,12 @@ class ActionModule(HostAction):
         """A fact of the run about the servers of one task. It does not concern one that has a task of its own."""
         return f"{_GIVES_WAY}: {self._task_variables.get('inventory_hostname')}"
 
-    def _read_lock(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
-        found = {**self.observe(session, options), "maintenance": obsolete_state.judge(session).maintenance}
-        return {**found, "msg": f"{found['other']['words']}." if found["other"] else "No other run holds the lock."}
+    def _read_lock(self, session: Session, options: dict[str, Any]) -> LockResult:
+        other, maintenance = self.observe(session, options)["other"], obsolete_state.judge(session).maintenance
+        words = f"{other['words']}." if other else "No other run holds the lock."
+        return {"other": other, "maintenance": maintenance, "msg": words}
 
-    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def perform(self, session: Session, options: dict[str, Any]) -> LockResult:
         """Write or remove the lock. After finding a server with another run, this run locks no further ones."""
         run, out, key = self.own_run(session), options["maintenance"] or "", lock_file.lock_key(session)
         if options["state"] == "observed":

@@ -15,12 +15,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
     obsolete_state,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file, pending_hooks
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.results import Result
 
 
 class ActionModule(HostAction):
     """Deletes obsolete entries of the state file, ended jobs, and scheduled tasks that do not run."""
 
-    def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
+    def perform(self, session: Session, options: dict[str, Any]) -> Result:
         """Read the server again, and delete what is still left. A server that another run has locked stays as it is."""
         other = other_run(lock_file.read(session), self.own_run(session), options["take_over"])
         if other and not other["over"]:

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any, ClassVar
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import ArgumentRules
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import recorded_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.update_action import UpdateAction
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import update_progress
@@ -35,7 +36,7 @@ _FIX = "Fix the cause, and rerun: the tasks run again on this server."
 class ActionModule(UpdateAction, HostAction):
     """Begins a step, or takes the result of its tasks. The step is recorded with the result that has no ``next``."""
 
-    rules: ClassVar[dict[str, Any]] = {
+    rules: ClassVar[ArgumentRules] = {
         "required_one_of": [("step", "after")],
         "mutually_exclusive": [("step", "after")],
     }

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, TypedDict
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.module_utils.common.validation import check_type_path, check_type_str
@@ -20,11 +20,22 @@ from ..settings.spec import Setting
 from ..settings.suggestions import did_you_mean, nearest
 from ..settings.values import Mistake, describe_expected_value
 from .results import hide
+from .specification import OptionSpec
 
 _LONGEST = 80
 
 
-def drop_empty_strings(spec: Mapping[str, Any], arguments: Mapping[str, Any]) -> dict[str, Any]:
+class ArgumentRules(TypedDict, total=False):
+    """The rules among the options of a module, as Ansible's validator takes them."""
+
+    required_if: Sequence[tuple[str, str, Sequence[str]]]
+    """Option, its value, and the options that are required then."""
+    required_one_of: Sequence[Sequence[str]]
+    required_together: Sequence[Sequence[str]]
+    mutually_exclusive: Sequence[Sequence[str]]
+
+
+def drop_empty_strings(spec: Mapping[str, OptionSpec], arguments: Mapping[str, Any]) -> dict[str, Any]:
     """Return the arguments without empty strings for options of another type, in suboptions too.
 
     Before ansible-core 2.19, a template without a value (null) results in an empty string, which is no mapping, no
@@ -41,7 +52,7 @@ def drop_empty_strings(spec: Mapping[str, Any], arguments: Mapping[str, Any]) ->
 
 
 def validate_arguments(
-    spec: Mapping[str, Any], arguments: Mapping[str, Any], rules: Mapping[str, Any]
+    spec: Mapping[str, OptionSpec], arguments: Mapping[str, Any], rules: ArgumentRules
 ) -> tuple[dict[str, Any], list[str]]:
     """Return the options as Ansible reads them, and its sentences about mistakes in them.
 
@@ -53,7 +64,7 @@ def validate_arguments(
 
 
 def find_mistakes(
-    spec: Mapping[str, Any], arguments: Mapping[str, Any], secrets: Sequence[str], above: str = ""
+    spec: Mapping[str, OptionSpec], arguments: Mapping[str, Any], secrets: Sequence[str], above: str = ""
 ) -> Iterator[Mistake]:
     """Yield the mistakes in the arguments, in suboptions too. None of ``secrets`` is shown, wherever it was written.
 
@@ -71,7 +82,7 @@ def find_mistakes(
             yield Mistake(f"{above}{name} is missing", f"{above}{name} must be {_describe_expected(rules)}.")
 
 
-def secrets_written(spec: Mapping[str, Any], arguments: Any) -> Iterator[str]:
+def secrets_written(spec: Mapping[str, OptionSpec], arguments: Any) -> Iterator[str]:
     """Yield every text in the secret arguments of a task, whatever their form, and under misspelt names too."""
     if isinstance(arguments, list):
         for each in arguments:
@@ -95,26 +106,33 @@ def texts(value: Any) -> Iterator[str]:
         yield str(value)
 
 
-def _find_mistakes_in_value(
-    place: str, rules: Mapping[str, Any], value: Any, secrets: Sequence[str]
-) -> Iterator[Mistake]:
+def _find_mistakes_in_value(place: str, rules: OptionSpec, value: Any, secrets: Sequence[str]) -> Iterator[Mistake]:
     """Yield the mistakes in a value, or in its items."""
     elements = rules.get("elements")
-    own = ("type", "required", "default", *([] if elements else ["choices"]))
-    means, wrong = validate_arguments({place: {key: rules[key] for key in own if key in rules}}, {place: value}, {})
+    whole = rules.copy()
+    whole.pop("elements", None)
+    whole.pop("options", None)
+    whole.pop("no_log", None)
+    if elements:
+        whole.pop("choices", None)
+    means, wrong = validate_arguments({place: whole}, {place: value}, {})
     if wrong:
         yield Mistake(
             f"{place} is {_describe_value(rules, value, secrets)}", f"{place} must be {_describe_expected(rules)}."
         )
     elif elements:
-        each = {**{key: rules[key] for key in ("choices", "options") if key in rules}, "type": elements}
+        each: OptionSpec = {"type": elements}
+        if "choices" in rules:
+            each["choices"] = rules["choices"]
+        if "options" in rules:
+            each["options"] = rules["options"]
         for index, item in enumerate(means[place] or []):
             yield from _find_mistakes_in_value(f"{place}[{index}]", each, item, secrets)
     elif rules.get("options") and means[place] is not None:
         yield from find_mistakes(rules["options"], means[place], secrets, f"{place}.")
 
 
-def _describe_expected(rules: Mapping[str, Any]) -> str:
+def _describe_expected(rules: OptionSpec) -> str:
     """Return in a few words what a value has to be, as the messages about settings do."""
     options = {key: Setting(key, "raw") for key in rules.get("options", {})}
     return describe_expected_value(
@@ -122,7 +140,7 @@ def _describe_expected(rules: Mapping[str, Any]) -> str:
     )
 
 
-def _describe_value(rules: Mapping[str, Any], value: Any, secrets: Sequence[str]) -> str:
+def _describe_value(rules: OptionSpec, value: Any, secrets: Sequence[str]) -> str:
     """Return a value as it was written. Of a list or a mapping return only the type, as any item may be secret."""
     if value is None:
         return "empty"
@@ -138,14 +156,14 @@ def _describe_value(rules: Mapping[str, Any], value: Any, secrets: Sequence[str]
     return f"'{text if len(text) <= _LONGEST else f'{text[:_LONGEST]} ...'}'"
 
 
-def _strict(spec: Mapping[str, Any]) -> dict[str, Any]:
+def _strict(spec: Mapping[str, OptionSpec]) -> dict[str, Any]:
     """Return a copy that accepts no list or mapping as a text: Ansible would write it out, with the secrets in it.
 
     It is a copy, because Ansible completes the defaults in place, and the next task needs them unchanged.
     """
     found = {}
     for name, rules in spec.items():
-        own = copy.deepcopy({key: value for key, value in rules.items() if key != "options"})
+        own: dict[str, Any] = copy.deepcopy({key: value for key, value in rules.items() if key != "options"})
         own |= {key: _TEXTS[own[key]] for key in ("type", "elements") if own.get(key) in _TEXTS}
         found[name] = {**own, **({"options": _strict(rules["options"])} if "options" in rules else {})}
     return found

@@ -25,6 +25,7 @@ from typing import Any
 
 from ansible import constants
 
+from ..formats.host import AccountTrial
 from ..hosts.accounts import domain_of, is_local, plain
 from ..hosts.errors import NotTried, PasswordRefused, refuses_password
 from ..hosts.lost_contact import REFUSED_LOGONS
@@ -210,7 +211,7 @@ def by_controllers() -> Callable[[str, str, str], AbstractContextManager[None]]:
     return partial(try_on_one_host_first, folder(), again=1)
 
 
-def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], AccountTrial]) -> AccountTrial:
     """Return the result of ``attempt``, which logs on by a job, unless the password is known to be wrong.
 
     If nothing was tried, ``left_out`` says why, and ``refused`` that another host has refused the password.

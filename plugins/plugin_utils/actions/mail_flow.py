@@ -18,7 +18,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TypedDict
 
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.servers.exchange_info import SETUP_KEY
@@ -59,6 +59,21 @@ class Server:
     """True if tracking logs show where a message is."""
 
 
+class MailTest(TypedDict):
+    """The test of one server."""
+
+    server: str
+    address: str
+    result: str
+    """Without a message: open or closed. With one: delivered, through (accepted, and gone from the queue), taken
+    (accepted, but the queue could not be read), refused, returned (accepted, but not delivered) or stuck (still in the
+    queue). Else untested."""
+    why: str
+    """The reason, if the result is not good."""
+    waiting: int | None
+    """How many messages are in the queue, or None if that is unknown."""
+
+
 def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequence[str]]) -> list[Server]:
     """Return the servers on a host: the host itself, or the virtual servers that are online on it.
 
@@ -87,7 +102,7 @@ def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequ
     return [Server(host, address, incoming or queues.get(computer_name(session).upper()) or usual, lacks)]
 
 
-def check_recipient(server: Server, port: int, recipient: str) -> dict[str, Any]:
+def check_recipient(server: Server, port: int, recipient: str) -> MailTest:
     """Return whether a server would accept mail for the recipient. Nothing is sent."""
     if server.lacks:
         return _row(server, "untested", server.lacks)
@@ -106,13 +121,8 @@ def send_test_message(
     timeout: float,
     closed: Collection[str] = (),
     shell: ExchangeShell | None = None,
-) -> dict[str, Any]:
+) -> MailTest:
     """Send a test message through a server, and return what became of it.
-
-    ``result``: delivered, through (accepted, and gone from the queue), taken (accepted, but the queue could not be
-    read), refused, returned (accepted, but not delivered), stuck (still in the queue), untested. ``why``: the reason,
-    if the result is not good. ``waiting``: number of messages in the queue, or null if unknown. ``server`` and
-    ``address``: the tested server.
 
     ``timeout``: seconds to accept the message, and again as many to deliver it. ``closed``: servers that accepted no
     mail before the update either, so that a refusal says nothing about the update. ``shell``: finds the message in the
@@ -149,7 +159,7 @@ def send_test_message(
     return _wait_for_queue(session, server, before, number, timeout)
 
 
-def _wait_for_delivery(session: Session, server: Server, trail: Trail, timeout: float) -> dict[str, Any]:
+def _wait_for_delivery(session: Session, server: Server, trail: Trail, timeout: float) -> MailTest:
     """Wait until the tracking logs show what became of the message."""
     try:
         result, why = session.wait(trail.end, what="the test message to be delivered", timeout=timeout, interval=_LOOK)
@@ -164,7 +174,7 @@ def _wait_for_delivery(session: Session, server: Server, trail: Trail, timeout: 
 
 def _wait_for_queue(
     session: Session, server: Server, before: Collection[str] | None, number: str, timeout: float
-) -> dict[str, Any]:
+) -> MailTest:
     """Wait until everything has left the queue that arrived there together with the test message."""
     came: set[str] | None = None
     now: set[str] | None = set()
@@ -214,6 +224,6 @@ def _holds(session: Session, path: str, number: str) -> bool:
         return True
 
 
-def _row(server: Server, result: str, why: str = "", queue: Collection[str] | None = None) -> dict[str, Any]:
+def _row(server: Server, result: str, why: str = "", queue: Collection[str] | None = None) -> MailTest:
     waiting = None if queue is None else len(queue)
     return {"server": server.name, "address": server.address, "result": result, "why": why, "waiting": waiting}

@@ -19,7 +19,7 @@ from typing import Any, NoReturn
 from ansible import constants
 from ansible.utils.display import Display
 
-from ..exchange.installer.operator_call import OperatorCalled, OperatorOptions
+from ..exchange.installer.operator_call import CallData, OperatorCalled, OperatorOptions
 from ..files import atomic_files, limits
 from ..files.text import decode
 from ..hosts.errors import Refused
@@ -100,8 +100,17 @@ class OperatorAction(HostAction):
             f"{self._host_name}: {problem}",
             "Bring it up, or correct the password. The run resumes automatically.",
         ]
-        call = {"computer": self._host_name, "task": "find out why the server does not respond", "away": away}
-        raise OperatorCalled({**call, "steps": steps, "trouble": [], "given": {}, "until": "", "text": [away, *steps]})
+        call: CallData = {
+            "computer": self._host_name,
+            "task": "find out why the server does not respond",
+            "away": away,
+            "steps": steps,
+            "trouble": [],
+            "given": {},
+            "until": "",
+            "text": [away, *steps],
+        }
+        raise OperatorCalled(call)
 
     def _attempt(self, options: dict[str, Any]) -> dict[str, Any]:
         if options["call"] == "only":
@@ -116,7 +125,7 @@ class OperatorAction(HostAction):
             return {"call": called.call, "msg": _call_message(called.call)}
 
 
-def _call_message(call: dict[str, Any] | None) -> str:
+def _call_message(call: CallData | None) -> str:
     return f"An operator is asked to {call['task']} at {call['computer']}." if call else "No operator is needed."
 
 

@@ -10,6 +10,7 @@ from datetime import UTC, date, datetime
 from typing import Any, Final
 
 from ..files import printable
+from ..formats.results import Result
 from ..hosts import redaction
 from ..hosts.clock import Clock, RehearsalClock
 from ..record.times import stamp
@@ -55,13 +56,18 @@ def plain(value: Any) -> Any:
 
 
 def failure(shown: Mapping[str, Any], words: str, problems: Sequence[Mapping[str, str]]) -> dict[str, Any]:
-    """Return the result ``shown`` as a failed one: ``words`` followed by all problems, and each remedy once.
+    """Return the result ``shown`` as a failed one: see ``failed_with``."""
+    return {**shown, **failed_with(words, problems)}
+
+
+def failed_with(words: str, problems: Sequence[Mapping[str, str]]) -> Result:
+    """Return the keys of a failure: ``words`` followed by all problems, and each remedy once.
 
     problems: ``what`` and ``remedy`` of each.
     """
     what = "; ".join(problem["what"].rstrip(".") for problem in problems)
     remedy = " ".join(dict.fromkeys(problem["remedy"] for problem in problems))
-    return {**shown, "failed": True, "msg": f"{words}: {what}.", "remedy": remedy}
+    return {"failed": True, "msg": f"{words}: {what}.", "remedy": remedy}
 
 
 def hide(value: Any, secrets: Sequence[str]) -> Any:

@@ -9,20 +9,33 @@ import re
 from collections.abc import Mapping
 from functools import cache
 from importlib import import_module
-from typing import Any
+from typing import Any, Final, TypedDict
 
 import yaml
 
 from ..settings.spec import PREFIX
 
 _PLUGINS = __name__.rpartition(".plugin_utils")[0]
-_SAID = ("type", "elements", "required", "default", "choices")
+_SAID: Final = ("type", "elements", "required", "default", "choices")
 _STANDS_IN = re.compile(rf"By default C\({PREFIX}([a-z_.]+)\)")
 _Loader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
 
+class OptionSpec(TypedDict, total=False):
+    """An option, as Ansible's validator takes it."""
+
+    type: str
+    elements: str
+    required: bool
+    default: object
+    choices: list[str]
+    no_log: bool
+    options: dict[str, OptionSpec]
+    """Its suboptions."""
+
+
 @cache
-def specification(action: str) -> dict[str, Any]:
+def specification(action: str) -> dict[str, OptionSpec]:
     """Return the argument specification of an action."""
     return _rules(_read_options(action))
 
@@ -50,12 +63,15 @@ def _read_options(action: str) -> dict[str, Any]:
     return {**options, **(documentation.get("options") or {})}
 
 
-def _rules(options: Mapping[str, Any]) -> dict[str, Any]:
-    found = {}
+def _rules(options: Mapping[str, Any]) -> dict[str, OptionSpec]:
+    spec: dict[str, OptionSpec] = {}
     for name, said in options.items():
-        found[name] = {key: said[key] for key in _SAID if key in said}
+        spec[name] = {}
+        for key in _SAID:
+            if key in said:
+                spec[name][key] = said[key]
         if "suboptions" in said:
-            found[name]["options"] = _rules(said["suboptions"])
+            spec[name]["options"] = _rules(said["suboptions"])
         if "password" in name:
-            found[name]["no_log"] = True
-    return found
+            spec[name]["no_log"] = True
+    return spec

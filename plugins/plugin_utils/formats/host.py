@@ -385,6 +385,8 @@ class AccountTrial(TypedDict, total=False):
     """The error of Windows."""
     left_out: str
     """Why it was not tried."""
+    refused: bool
+    """With ``left_out``: true if another host has refused its password."""
 
 
 class SetupTrial(TypedDict, total=False):

@@ -96,8 +96,8 @@ def _for_kerberos(own: str | None, same: Sequence[str], realm: str) -> str | Non
 
 def full_name(exchange: Exchange) -> str | None:
     """Return the DNS name that a server gives itself, or None if it is malformed."""
-    name = ".".join(filter(None, (exchange.get("computer_name"), exchange.get("domain"))))
-    return dns_name(name) if exchange.get("computer_name") and computer_of(name) else None
+    name = ".".join(filter(None, (exchange["computer_name"], exchange["domain"])))
+    return dns_name(name) if exchange["computer_name"] and computer_of(name) else None
 
 
 def shell_address(exchange: Exchange, transport: str | None, listed: Mapping[str, Any]) -> str | None:

@@ -40,7 +40,7 @@ def judge_setup(
     there = levels.has(update, levels.Level.of(after))
     if cut:
         return Outcome(False, False, [_problem(f"Setup was interrupted {cut}", _AGAIN)])
-    problems = _of_log(update, run, exit_code, serves=after.get("role") != "tools")
+    problems = _of_log(update, run, exit_code, serves=after["role"] != "tools")
     if not problems and exit_code:
         what = f"Setup ended with exit code {exit_code_text(exit_code)}, but its log shows no failure"
         problems = [_problem(what, _AGAIN)]

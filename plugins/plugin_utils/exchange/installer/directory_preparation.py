@@ -10,9 +10,11 @@ it does what is missing [V, Microsoft's document on preparing Active Directory].
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Mapping
+from collections.abc import Callable
+from typing import TypedDict
 
+from ...formats.directory import Preparation
 from ...formats.update import Update
 from ...hosts.errors import CommandFailed, Refused, WaitTimeout
 from ...hosts.jobs import JobState
@@ -32,8 +34,19 @@ from .setup_troubles import explain, phrases, way_on
 FOLDER = "directory"
 _WHAT = "Active Directory preparation"
 
-ReadDirectory = Callable[[], Mapping[str, Any]]
+ReadDirectory = Callable[[], Preparation]
 """Returns what the domain controllers show now: ``preparation`` of directory_info."""
+
+
+class PreparationOutcome(TypedDict):
+    """How the preparation has ended."""
+
+    changed: bool
+    before: Mapping[str, int | None]
+    after: Mapping[str, int | None]
+    """With ``before``: the lowest number of each part."""
+    problems: list[dict[str, str]]
+    """Why Setup has failed."""
 
 
 def prepare(
@@ -51,14 +64,12 @@ def prepare(
     timeout: float = 7200,
     replication_timeout: float = 7200,
     files: Session | None = None,
-) -> dict[str, Any]:
+) -> PreparationOutcome:
     """Prepare the directory, or continue an earlier preparation, and wait for replication.
 
     ``method`` ``run``: a job runs setup from the medium (``source``: full path of its Setup.exe) as ``account``.
     ``person``: an operator is called, as ``hand`` says. ``timeout``: seconds for either; ``replication_timeout``:
     seconds until all domain controllers in use show the result. ``files``: see ``medium.stage``.
-
-    Returns ``changed``, ``before``, ``after`` (the lowest number of each part) and ``problems``: why setup failed.
     """
     once, limit = _once(session), Limit(session, timeout)
     due = find_due(update, read_directory())

@@ -6,12 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, NotRequired
 
 from ...cmdlets.local_shell import end_local_shells, listing
+from ...formats.cluster_node import NodeReport
 from ...formats.host import Exchange, Installation
+from ...formats.results import SetupOutcome
 from ...formats.update import Update
 from ...hosts.console.files import read_line
 from ...hosts.errors import HostError, Refused, WaitTimeout
@@ -55,6 +57,22 @@ attempts. The server is out of service meanwhile."""
 
 _EMPTIED = r'if exist "{folder}\files" rd /s /q "{folder}\files"'
 """Folder into which each ``extract`` of the catalogue unpacks."""
+
+
+class InstallOutcome(SetupOutcome):
+    """How an installation has ended."""
+
+    restart_required: bool
+    boot_time: str
+    """The start of Windows at the beginning."""
+    without_log: str
+    """A message if a service pack has left no log, else empty."""
+    log_lines: list[str]
+    before: Exchange
+    after: Exchange
+    installation: Installation
+    events: NotRequired[list[dict[str, Any]]]
+    """The outage of a cluster with Exchange 5.5."""
 
 
 def job_of(session: Session, update: Update) -> Job:
@@ -122,9 +140,9 @@ def install(
     hand: OperatorOptions | None = None,
     timeout: float = 7200,
     database_timeout: float = DATABASE_TIMEOUT,
-    peers: Sequence[Mapping[str, Any]] = (),
+    peers: Sequence[NodeReport] = (),
     watch: Callable[[], None] | None = None,
-) -> dict[str, Any]:
+) -> InstallOutcome:
     """Install the update, or continue an installation that was begun, and judge the outcome.
 
     * ``method``: with ``command`` a job runs the catalogue's ``extract`` and ``command``, with ``operator`` a person is
@@ -143,11 +161,7 @@ def install(
     service is stopped, and no other installer is running. If another installation prevents the start, it is retried for
     half an hour.
 
-    Returns ``changed``, ``success``, ``restart_required``, ``boot_time`` (start of Windows at the beginning),
-    ``without_log`` (message if a service pack has left no log, else empty), ``problems``, ``exit_code``, ``log_lines``,
-    ``before`` and ``after`` (as ``read_exchange``), ``installation`` (as ``observe``). A failed installation is a
-    result with ``success`` false, not an exception. The job's files stay until the caller removes them (``clear``) at
-    the end of the turn.
+    The job's files stay until the caller removes them (``clear``) at the end of the turn.
     """
     if method not in ("command", "operator"):
         raise Refused(f"{method} is not an installation method", remedy="Use command or operator.")
@@ -284,12 +298,12 @@ def _conclude(
     limit: Limit,
     database_timeout: float,
     since: float,
-) -> dict[str, Any]:
+) -> InstallOutcome:
     """Judge a job that has ended. ``since``: when it began, at the latest."""
     session = once.session
     state = wait_for_restart(session, installer, state)
-    notes = [read_line(once.job.path(name), session.token) for name in LOG_FILES]
-    installer_backup.prefetch(session, installer, lines=notes)
+    logs = [read_line(once.job.path(name), session.token) for name in LOG_FILES]
+    installer_backup.prefetch(session, installer, lines=logs)
     installer_backup.enable_services(session, installer)
     # Some hotfixes return long before they are done (documented for 5.5), so wait for their processes. The setup of a
     # cumulative update does not: another program of that name may be anybody's.
@@ -397,11 +411,13 @@ def _result(
     *,
     changed: bool,
     written: bool = True,
-) -> dict[str, Any]:
+) -> InstallOutcome:
     return {
         "changed": changed,
         "without_log": without_log(installer, written=written) if outcome.success else "",
-        **outcome.to_dict(),
+        "success": outcome.success,
+        "restart_required": outcome.restart_required,
+        "problems": outcome.problems,
         "exit_code": state.exit_code,
         "boot_time": state.started_boot or before["boot_time"],
         "log_lines": lines[-50:],

@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
+from ...formats.cluster_node import NodeReport
 from ...formats.host import Exchange
 from ...hosts.computer import CLUSTER_SERVICE as SERVICE
 from ...hosts.computer import computer_name
@@ -36,7 +36,7 @@ def check_applies(session: Session, installer: Installer, exchange: Exchange) ->
         raise Refused(wrong[0], remedy=wrong[1])
 
 
-def check_may_install(session: Session, installer: Installer, peers: Sequence[Mapping[str, Any]] = ()) -> None:
+def check_may_install(session: Session, installer: Installer, peers: Sequence[NodeReport] = ()) -> None:
     """Raise Refused if the installer must not be started on this host now."""
     if not installer.procedure.frees_nodes:
         require_legacy([installer.update]).check_may_install(session, installer.update, peers)

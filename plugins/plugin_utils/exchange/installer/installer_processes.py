@@ -55,7 +55,7 @@ def store_problems(update: Update, after: Exchange) -> list[dict[str, str]]:
 
     ``after``: as ``read_exchange``. An unknown version contradicts nothing.
     """
-    hotfix, version = update["result"].get("hotfix"), after.get("store_version")
+    hotfix, version = update["result"].get("hotfix"), after["store_version"]
     if not update["returns_early"] or not version or hotfix not in after["hotfixes"]:
         return []
     difference = store_difference(str(after["product"]), after["service_pack"] or 0, [hotfix], version)

@@ -18,7 +18,7 @@ From the control node, where the medium may also be the image from Microsoft, a 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import TypedDict
 
 from ...files.package_inspection import SETUP
 from ...files.paths import normalise_path
@@ -36,6 +36,14 @@ STATE_FILE = "medium.txt"
 _COPY, _COPIED, _BEGUN = "medium", "copied", "copying"
 """Folder of a copy, and the line of the state file for a complete or incomplete copy."""
 _PROOF = r"Setup\ServerRoles\Common\ExSetup.exe"
+
+
+class Staging(TypedDict):
+    """A package or a medium before and after ``stage``."""
+
+    changed: bool
+    before: StagedPackage
+    after: StagedPackage
 
 
 def observe(session: Session, update: Update, source: str | None, folder: str) -> StagedPackage:
@@ -74,13 +82,12 @@ def stage(
     share_password: str | None = None,
     timeout: float = 7200,
     files: Session | None = None,
-) -> dict[str, Any]:
+) -> Staging:
     """Prove the medium: Setup.exe exists, has the catalogue's hash if there is one, and the right version.
 
     ``files``: session to the host that copies files of the control node; by default ``session``.
 
-    Returns ``changed``, and the result of ``observe`` before and after. Raises ``Refused`` if no medium is named, and
-    ``CommandFailed`` if it is missing or wrong.
+    Raises ``Refused`` if no medium is named, and ``CommandFailed`` if it is missing or wrong.
     """
     before = observe(session, update, source, folder)
     if before["staged"]:

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, Protocol, TypeVar
+from typing import NotRequired, Protocol, TypedDict, TypeVar
 
 from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
 from ...hosts.legacy_folder import ROOT
@@ -58,6 +58,23 @@ class Call:
     """Advice if something is not as expected."""
 
 
+class CallData(TypedDict):
+    """A ``Call`` as modules return it, for the tasks that page an operator."""
+
+    computer: str
+    task: str
+    away: str
+    steps: list[str]
+    trouble: list[str]
+    given: dict[str, str]
+    until: str
+    """How long the run waits, in words."""
+    text: list[str]
+    """The whole call as lines."""
+    file: NotRequired[str]
+    """The file on the server that has this text."""
+
+
 class OperatorTerminal(Protocol):
     """Terminal from which an operator watches the run."""
 
@@ -77,10 +94,10 @@ class OperatorTerminal(Protocol):
 class OperatorCalled(Exception):
     """An operator has been called, and the caller does not want to wait. ``call`` contains the details."""
 
-    def __init__(self, call: Mapping[str, Any] | None) -> None:
+    def __init__(self, call: CallData | None) -> None:
         """Create the exception. ``call``: None if no operator is needed."""
         super().__init__(call["task"] if call else "no operator is needed")
-        self.call = dict(call) if call else None
+        self.call = call
 
 
 class ProgressTerminal:
@@ -154,14 +171,7 @@ def wait_for_operator(
         session.write_text(state_file, [*_head(call), "", *lines])
         desk.show(lines, again=False)
     if not hand.wait:
-        raise OperatorCalled(
-            {
-                **_call_data(call),
-                "until": format_deadline(limit, session.clock.now()),
-                "text": lines,
-                "file": state_file,
-            }
-        )
+        raise OperatorCalled(_call_data(call, format_deadline(limit, session.clock.now()), lines, state_file))
     shown = answered = session.clock.now()
 
     def read_status() -> T | None:
@@ -238,7 +248,7 @@ def _head(call: Call) -> list[str]:
     return [f"{about}: {key}", f"host: {call.computer}", *(f"{name}: {value}" for name, value in call.given.items())]
 
 
-def _call_data(call: Call) -> dict[str, Any]:
+def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
     return {
         "computer": call.computer,
         "task": call.task,
@@ -246,6 +256,9 @@ def _call_data(call: Call) -> dict[str, Any]:
         "steps": list(call.steps),
         "trouble": list(call.trouble),
         "given": dict(call.given),
+        "until": until,
+        "text": text,
+        "file": file,
     }
 
 

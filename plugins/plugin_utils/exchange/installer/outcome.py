@@ -6,12 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field
-from typing import Any
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
 
 from ...formats.host import Exchange
-from ...formats.update import Update
+from ...formats.update import ExitCode, Update
 from ...updates import levels
 from ...updates.kinds import kind_of
 from ..catalogue.load import is_msu
@@ -28,10 +27,6 @@ class Outcome:
     success: bool
     restart_required: bool
     problems: list[dict[str, str]] = field(default_factory=list)
-
-    def to_dict(self) -> dict[str, Any]:
-        """Return plain JSON types."""
-        return asdict(self)
 
 
 def has_update(update: Update, exchange: Exchange) -> bool:
@@ -56,7 +51,7 @@ def _shows(update: Update, exchange: Exchange, *, suite: bool) -> bool:
     # matter.
     later = level.service_pack > update["result"]["service_pack"]
     built = later or level.build is None or int(level.build) >= int(update["result"]["build"])
-    return bool(built and exchange.get("product") == update["product"])
+    return bool(built and exchange["product"] == update["product"])
 
 
 def shows_installation(update: Update, exchange: Exchange) -> bool:
@@ -95,7 +90,7 @@ def judge(
     """
     problems: list[dict[str, str]] = []
     restart = False
-    meaning: Mapping[str, Any] | None = None
+    meaning: ExitCode | None = None
     if exit_code is not None:
         code = exit_code & 0xFFFFFFFF
         meaning = update["exit_codes"].get(code) or update["exit_codes"].get(exit_code)

@@ -7,9 +7,9 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any
+from typing import TypedDict
 
 from ...files import limits
 from ...files.paths import normalise_path
@@ -27,6 +27,15 @@ WHOSE_PATH = (
     "Put the file there on the machine that runs ansible-playbook, or correct package.path in the catalogue file. A "
     "path on a server starts with a drive letter, and a path on a share with two backslashes."
 )
+
+
+class PackageProof(TypedDict):
+    """The hash of a package, which is valid as long as the file is not written again."""
+
+    path: str | None
+    sha256: str | None
+    stamp: str | None
+    """See ``Session.file_stamp``."""
 
 
 def observe(
@@ -89,7 +98,7 @@ def observe(
 
 def prove(
     session: Session, update: Update, source: str | None, folder: str
-) -> tuple[StagedPackage, dict[str, str | None] | None]:
+) -> tuple[StagedPackage, PackageProof | None]:
     """Return the result of ``observe`` with a hash computed now, and a proof of it for later.
 
     If a host cannot compute hashes, the whole package is read back. That takes minutes, and should not happen while
@@ -98,11 +107,11 @@ def prove(
     """
     found = observe(session, update, source, folder)
     stamp = session.file_stamp(str(found["path"])) if found["staged"] and found["sha256"] else None
-    proof = {"path": found["path"], "sha256": found["sha256"], "stamp": stamp}
+    proof: PackageProof = {"path": found["path"], "sha256": found["sha256"], "stamp": stamp}
     return found, proof if stamp else None
 
 
-def prove_again(session: Session, update: Update, folder: str, proof: Mapping[str, Any] | None, path: str) -> None:
+def prove_again(session: Session, update: Update, folder: str, proof: PackageProof | None, path: str) -> None:
     """Raise CommandFailed if the package no longer matches the catalogue. Call this right before each start.
 
     ``path``: of the package on the host; ``folder``: the update's own there. ``proof``: from ``prove``. It is valid as
@@ -125,7 +134,7 @@ def stage(
     share_password: str | None = None,
     timeout: float = 7200,
     files: Session | None = None,
-) -> dict[str, Any]:
+) -> medium.Staging:
     """Copy the package into the folder: first under another name, then check and rename it.
 
     A source that begins with ``/`` is a file of the control node. It is copied by ``files``, a session to the same host

@@ -12,10 +12,10 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Any
 
 from ...files import limits
 from ...files.package_inspection import open_to_all
+from ...formats.host import SourceFile
 from ...formats.update import Update
 from ...hosts.session import RegistryReading, Session
 from ...updates.kinds import kind_of
@@ -25,8 +25,8 @@ SHARES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services\LanmanServer\Shares"
 """Key with a value for each share, whose lines are its parameters: ``Path=D:\\updates`` [R]."""
 NAME_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\ComputerName\ComputerName"
 
-Files = dict[str, dict[str, Any]]
-"""Path of a package, in lower case -> ``size`` (null: no such file) and ``sha256`` (null: not computed)."""
+Files = dict[str, SourceFile]
+"""Packages by their paths in lower case."""
 
 
 def shared_here(

@@ -10,8 +10,8 @@ instead of a job, see ``operator_call``.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
+from ...formats.update import ExitCode
 from ...hosts.computer import to_down_level_name
 from ...hosts.console.job_starter import SYSTEM
 from ...hosts.errors import (
@@ -136,7 +136,7 @@ class SetupJob:
         return self.job.wait(limit.rest, self.what, watch, word)
 
     def problems(
-        self, state: JobState, exit_codes: Mapping[int, Mapping[str, Any]] | None = None, remedy: str = AGAIN
+        self, state: JobState, exit_codes: Mapping[int, ExitCode] | None = None, remedy: str = AGAIN
     ) -> list[dict[str, str]]:
         """Return the problems of a job that has ended, each with ``what`` and ``remedy``, or [] if no job was run.
 

@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from functools import cache
-from typing import Any
+from typing import Final, Required, TypedDict
 
 from ..catalogue.builds import load_data
 from . import setup_log
@@ -32,9 +32,23 @@ _LAST = 3
 """Setup logs an error from the outside in, so the last few lines belong together."""
 
 
+class _Entry(TypedDict, total=False):
+    """A known error. The head of ``setup_troubles.yml`` explains the keys."""
+
+    explanation: Required[str]
+    remedy: Required[str]
+    source: Required[str]
+    rules: list[str]
+    text: list[list[str]]
+    step: str
+    rather_than: list[str]
+    way: str
+    again: bool
+
+
 @cache
-def _troubles() -> dict[str, dict[str, Any]]:
-    table: dict[str, dict[str, Any]] = load_data("setup_troubles.yml")
+def _troubles() -> dict[str, _Entry]:
+    table: dict[str, _Entry] = load_data("setup_troubles.yml")
     return table
 
 
@@ -49,7 +63,7 @@ def explain(run: SetupRun) -> list[Trouble]:
     """Return each cause, or [] without errors: ``id``, ``explanation``, ``remedy``, ``source``, ``evidence``."""
     if not _has_failed(run):
         return []
-    parts = ("explanation", "remedy", "source")
+    parts: Final = ("explanation", "remedy", "source")
     known = [
         {"id": key, **{part: _troubles()[key][part] for part in parts}, "evidence": said}
         for key, said in _find_troubles(run)
@@ -111,7 +125,7 @@ def _find_troubles(run: SetupRun) -> list[tuple[str, str]]:
     return [(key, evidence) for key, evidence in seen.items() if key not in covered]
 
 
-def _evidence(entry: Mapping[str, Any], run: SetupRun) -> str:
+def _evidence(entry: _Entry, run: SetupRun) -> str:
     """Return the evidence of a problem in setup's words, or "" if there is none."""
     if rule := _rule(entry, run, run.rules):
         return rule
@@ -127,7 +141,7 @@ def _evidence(entry: Mapping[str, Any], run: SetupRun) -> str:
     return ""
 
 
-def _rule(entry: Mapping[str, Any], run: SetupRun, seen: Collection[str]) -> str:
+def _rule(entry: _Entry, run: SetupRun, seen: Collection[str]) -> str:
     rule = next((rule for rule in entry.get("rules", []) if rule in seen), "")
     return run.sentences.get(rule) or (f"prerequisite {rule}" if rule else "")
 

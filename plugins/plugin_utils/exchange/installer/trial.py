@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
 
-from ...formats.update import Update
+from ...formats.host import AccountTrial, SourceFile
+from ...formats.update import Package, Update
 from ...hosts.computer import to_down_level_name
 from ...hosts.errors import HostError, ReadOnlyViolation, Unreachable
 from ...hosts.session import Session
@@ -24,23 +24,25 @@ _WHERE = (
 )
 
 
-def log_on(session: Session, account: str, password: str, updates: Iterable[Update]) -> dict[str, Any]:
+def log_on(session: Session, account: str, password: str, updates: Iterable[Update]) -> AccountTrial:
     """Log on with the account as for an installer, which may read its medium from a share.
 
-    Returns ``name``; ``administrator`` and ``sees`` as in a ``Trial``; ``file``: the file that it had to see;
-    ``problem``, ``remedy`` and ``exit_code`` (error of Windows) if the logon fails. Raises ReadOnlyViolation in a
-    session that may change nothing.
+    Raises ReadOnlyViolation in a session that may change nothing.
     """
     whole = [each for each in updates if kind_of(each).whole and not each["package"].get("copy")]
     media = [str(source_path(each, None) or "") for each in whole]
     file = next(filter(SHARE.match, media), None)
-    found: dict[str, Any] = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
+    found: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
     try:
         trial = session.starter(session.place, _TASK).log_on(to_down_level_name(session, account), password, file)
     except (ReadOnlyViolation, Unreachable):
         raise
     except HostError as error:
-        told = {"problem": error.message, "remedy": error.remedy, "exit_code": error.details.get("exit_code")}
+        told: AccountTrial = {
+            "problem": error.message,
+            "remedy": error.remedy,
+            "exit_code": error.details.get("exit_code"),
+        }
         return {**found, "administrator": None, "sees": None, **told}
     return {**found, "administrator": trial.administrator, "sees": trial.sees}
 
@@ -68,11 +70,9 @@ def shared_files(session: Session, updates: Iterable[Update], user: str | None, 
     return found
 
 
-def _read_shared(
-    session: Session, wanted: Mapping[str, Any], path: str, user: str | None, password: str | None
-) -> dict[str, Any]:
+def _read_shared(session: Session, wanted: Package, path: str, user: str | None, password: str | None) -> SourceFile:
     """Return one entry of ``shared_files``. Raises HostError."""
-    seen: dict[str, Any] = {"size": None, "sha256": None, "problem": "", "remedy": ""}
+    seen: SourceFile = {"size": None, "sha256": None, "problem": "", "remedy": ""}
     if here := session.open_share_on_control_node(path, user, password):
         with here:
             file = here.file(path)

@@ -6,11 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache
-from typing import Any
+from typing import NotRequired, TypedDict
 
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Event, Session
@@ -32,17 +32,48 @@ class Signs:
     timeout: str = ""
 
 
+class Trouble(TypedDict):
+    """A known error that was recognised."""
+
+    id: str
+    explanation: str
+    remedy: str
+    source: str
+    evidence: NotRequired[list[str]]
+    """The matching signs in words."""
+
+
+class _Sign(TypedDict, total=False):
+    """A sign of a known error."""
+
+    event: list[int]
+    source: str
+    text: str
+    code: int
+    file: str
+    timeout: str
+
+
+class _Entry(TypedDict):
+    """A known error. The head of ``troubles.yml`` explains the keys."""
+
+    products: NotRequired[list[str]]
+    signs: list[_Sign]
+    explanation: str
+    remedy: str
+    source: str
+
+
 @cache
-def _troubles() -> dict[str, dict[str, Any]]:
-    table: dict[str, dict[str, Any]] = load_data("troubles.yml")
+def _troubles() -> dict[str, _Entry]:
+    table: dict[str, _Entry] = load_data("troubles.yml")
     return table
 
 
-def recognise(signs: Signs, product: str | None = None) -> dict[str, Any] | None:
+def recognise(signs: Signs, product: str | None = None) -> Trouble | None:
     """Return the known problem that matches the signs, or None.
 
-    Its keys: ``id``, ``explanation``, ``remedy``, ``source``, ``evidence``. ``product``: that of the host, or None if
-    unknown. ``evidence``: the matching sign in words. Pure.
+    ``product``: that of the host, or None if unknown. Pure.
     """
     for key, entry in _troubles().items():
         if product is not None and product not in entry.get("products", [product]):
@@ -50,17 +81,16 @@ def recognise(signs: Signs, product: str | None = None) -> dict[str, Any] | None
         for sign in entry["signs"]:
             evidence = _evidence(sign, signs)
             if evidence:
-                shown = {name: entry[name] for name in ("explanation", "remedy", "source")}
-                return {"id": key, **shown, "evidence": evidence}
+                return {**_trouble(key, entry), "evidence": evidence}
     return None
 
 
-def of_file(name: str, product: str) -> dict[str, Any] | None:
+def of_file(name: str, product: str) -> Trouble | None:
     """Return the known problem of a file in use, by its name without a folder (``mdbperf.dll``), or None."""
     wanted = name.replace("/", "\\").rpartition("\\")[2].casefold()
     for key, entry in _troubles().items():
         if product in entry.get("products", [product]) and any(s.get("file") == wanted for s in entry["signs"]):
-            return {"id": key, **{part: entry[part] for part in ("explanation", "remedy", "source")}}
+            return _trouble(key, entry)
     return None
 
 
@@ -109,13 +139,17 @@ def explain_failures(session: Session, product: str | None = None) -> Iterator[N
         raise
 
 
-def attach(error: HostError, trouble: Mapping[str, Any]) -> None:
+def attach(error: HostError, trouble: Trouble) -> None:
     """Add a known problem to an error, with its remedy."""
     error.details["trouble"] = dict(trouble)
     error.remedy = f"{trouble['explanation']} {trouble['remedy']}"
 
 
-def _evidence(sign: Mapping[str, Any], signs: Signs) -> list[str]:
+def _trouble(key: str, entry: _Entry) -> Trouble:
+    return {"id": key, "explanation": entry["explanation"], "remedy": entry["remedy"], "source": entry["source"]}
+
+
+def _evidence(sign: _Sign, signs: Signs) -> list[str]:
     words = str(sign.get("text", "")).casefold()
     if "file" in sign:
         # The installer's log shows this, see ``of_file``.
@@ -138,6 +172,6 @@ def _evidence(sign: Mapping[str, Any], signs: Signs) -> list[str]:
     return [f"output: {line[:300]}"] if line else []
 
 
-def _all_signs() -> Iterator[dict[str, Any]]:
+def _all_signs() -> Iterator[_Sign]:
     for entry in _troubles().values():
         yield from entry["signs"]

@@ -14,10 +14,10 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any
 
 from ...cluster.failover import DOWN, PAUSED, UP, FailoverCluster
 from ...cmdlets.cmdlet_errors import CmdletFailed
+from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
 from ...dag.activation import POOR_INDEX, lacking
 from ...dag.maintenance_checks import Objection, member_removal_advice, members_away, objections
@@ -279,7 +279,7 @@ class Membership:
             remedy=f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(here[0])}",
         )
 
-    def _active_here(self, rows: Sequence[Mapping[str, Any]] | None = None) -> list[str]:
+    def _active_here(self, rows: Sequence[Answer] | None = None) -> list[str]:
         """Return the databases that are active here and have copies on other members, except for dismounted ones.
 
         ``rows``: the copies here, read a moment ago.
@@ -428,7 +428,7 @@ class Membership:
         self.policy = policy
 
 
-def _has_passed(check: Mapping[str, Any]) -> bool:
+def _has_passed(check: Answer) -> bool:
     """Return whether a check has passed. Its result is the name of a value, or only a text in the server's language.
 
     A German server writes "Prüfung bestanden", and leaves ``Error`` empty [V, Checkmk's check msexch_replhealth]. The

@@ -138,7 +138,7 @@ def copies(shell: ExchangeShell, *, server: str = "", database: str = "") -> lis
     return shell.read("Get-MailboxDatabaseCopyStatus", **chosen)
 
 
-def active_copies(rows: Iterable[Mapping[str, Any]]) -> dict[str, tuple[str, bool | None]]:
+def active_copies(rows: Iterable[Answer]) -> dict[str, tuple[str, bool | None]]:
     """Return where each database is active, and whether it is mounted.
 
     None instead of the latter means that it is unknown, for example because the active copy is not among ``rows``.
@@ -152,7 +152,7 @@ def active_copies(rows: Iterable[Mapping[str, Any]]) -> dict[str, tuple[str, boo
     return found
 
 
-def rebalancing_interval(group: Mapping[str, Any]) -> float | None:
+def rebalancing_interval(group: Answer) -> float | None:
     """Return the interval in seconds at which a group moves databases back, or None if it never does.
 
     Groups of Exchange 2013 never do.
@@ -162,13 +162,13 @@ def rebalancing_interval(group: Mapping[str, Any]) -> float | None:
     return every if every is not None and every > 0 else None
 
 
-def maintenance_components(states: Iterable[Mapping[str, Any]]) -> dict[str, str]:
+def maintenance_components(states: Iterable[Answer]) -> dict[str, str]:
     """Return the components of a server that are out of service for maintenance, with states. Raises Unreadable."""
     asked = {each["Component"]: requesters(each).get(REQUESTER) for each in states}
     return {name: state for name, state in asked.items() if state not in (None, _ACTIVE)}
 
 
-def requesters(state: Mapping[str, Any]) -> dict[str, str]:
+def requesters(state: Answer) -> dict[str, str]:
     """Return requester -> requested state of a component, from the server's own registry. Raises Unreadable."""
     asked = values.requesters(state["LocalStates"])
     if asked is None:
@@ -223,9 +223,7 @@ def read_maintenance_components(shell: ExchangeShell, name: str) -> dict[str, st
         return {}
 
 
-def _add_databases(
-    groups: Mapping[str, DagFacts], databases: Iterable[Mapping[str, Any]], rows: Sequence[Mapping[str, Any]]
-) -> None:
+def _add_databases(groups: Mapping[str, DagFacts], databases: Iterable[Answer], rows: Sequence[Answer]) -> None:
     """Add each database with its copies to the group of its servers. ``rows``: the state of all copies."""
     home = {member: group for group in groups.values() for member in group["members"]}
     settings = {str(each["Name"]).casefold(): each for each in databases}
@@ -235,31 +233,32 @@ def _add_databases(
         if server not in home:
             continue
         where, mounted = active[name]
-        own = settings.get(name.casefold(), {})
+        own = settings.get(name.casefold())
         database = home[server]["databases"].setdefault(
-            name, {"active": where or None, "mounted": mounted, "recovery": bool(own.get("Recovery")), "copies": {}}
+            name,
+            {"active": where or None, "mounted": mounted, "recovery": bool(own and own.get("Recovery")), "copies": {}},
         )
         database["copies"][server] = _copy(row, own)
         if row["Status"] == _SILENT:
             home[server]["members"][server]["up"] = False
 
 
-def _copy(row: Mapping[str, Any], database: Mapping[str, Any]) -> CopyFacts:
+def _copy(row: Answer, database: Answer | None) -> CopyFacts:
     """Return a copy with its state, and with the settings that its database has for it."""
     # Exchange 2013 and 2016 report the same preference in the state of all copies [V].
-    preference = _of_server(database.get("ActivationPreference"), row) or row["ActivationPreference"]
+    preference = _of_server(database and database.get("ActivationPreference"), row) or row["ActivationPreference"]
     return {
         "preference": int(preference or 1),
         "status": row["Status"],
         "copy_queue": row["CopyQueueLength"],
         "replay_queue": row["ReplayQueueLength"],
         "activation_suspended": row["ActivationSuspended"],
-        "lag": values.seconds(_of_server(database.get("ReplayLagTimes"), row)) or 0.0,
+        "lag": values.seconds(_of_server(database and database.get("ReplayLagTimes"), row)) or 0.0,
         "index": row["ContentIndexState"] or "NotApplicable",
     }
 
 
-def _of_server(pairs: Any, row: Mapping[str, Any]) -> Any:
+def _of_server(pairs: Any, row: Answer) -> Any:
     """Return the value for the server of a copy from a list of pairs, or None if there is none."""
     server = short(row["MailboxServer"])
     return next((each for name, each in values.pairs(pairs).items() if short(name) == server), None)

@@ -8,9 +8,7 @@ The output of the cmdlet is not relied on. Instead, the state of the copies is r
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
@@ -164,7 +162,7 @@ class Moves:
                 return
 
 
-def repair_copy_command(row: Mapping[str, Any]) -> str:
+def repair_copy_command(row: Answer) -> str:
     """Return the command that repairs a copy which does not recover by itself, or "" for any other copy."""
     return _ENDED_BY.get(row["Status"], "").format(copy_name(str(row["DatabaseName"]), short(row["MailboxServer"])))
 
@@ -179,7 +177,7 @@ def repair_index_command(row: Answer) -> str:
     return reseed_index_command(str(row["DatabaseName"]), short(row["MailboxServer"]))
 
 
-def copy_failure_message(row: Mapping[str, Any]) -> str:
+def copy_failure_message(row: Answer) -> str:
     """Return why a copy does not become healthy by itself, with its comment and repair command, or "" if it does."""
     if not (line := repair_copy_command(row)):
         return ""
@@ -188,7 +186,7 @@ def copy_failure_message(row: Mapping[str, Any]) -> str:
     return f"the copy of {where} is {row['Status']}{comment}; to fix it, run {line}"
 
 
-def suspended_copy_message(row: Mapping[str, Any]) -> str:
+def suspended_copy_message(row: Answer) -> str:
     """Return ``copy_failure_message`` for a copy that was suspended on purpose, which is no fault; else ""."""
     return copy_failure_message(row) if row["Status"] == SUSPENDED else ""
 

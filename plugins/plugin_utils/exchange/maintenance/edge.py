@@ -30,6 +30,7 @@ from ..state_files.server_record import (
 from . import configuration_backup, default_start_types, service_snapshot
 from .deferred_errors import DeferredErrors
 from .incomplete_recovery import IncompleteRecovery
+from .maintenance_result import MaintenanceResult
 
 SERVICE = "MSExchangeTransport"
 KEY = rf"{ROLES_KEY}\EdgeTransportRole"
@@ -73,7 +74,7 @@ class EdgeMaintenance:
         service = self.session.services([SERVICE]).get(SERVICE)
         return STOPPED if service is None else service.state
 
-    def begin(self, *unused: Any) -> dict[str, Any]:
+    def begin(self, *unused: Any) -> MaintenanceResult:
         """Stop accepting mail, and deliver the queues. Like ``end``, this returns whether the server ``served`` before.
 
         If a run has done so already, the state is checked again, because a restart ends the pause.
@@ -102,7 +103,7 @@ class EdgeMaintenance:
             changed = True
         return {"changed": changed, "served": served, "messages_left": left}
 
-    def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> dict[str, Any]:
+    def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> MaintenanceResult:
         """Accept mail again, and restore the services.
 
         ``retry``: whether to wait again for services that did not run when the server was last returned to service.
@@ -131,8 +132,10 @@ class EdgeMaintenance:
         wrong.check(f"{self.name} is back in service, but not everything was restored", no_mail=missing.stops_mail)
         if state_file is None:
             return {"changed": started, "served": state == RUNNING, "lifted": []}
-        due = configuration_backup.find_settings_lost_in_setup(self.session)
-        return {"changed": True, "served": state == RUNNING, "lifted": [], **({"due": due} if due else {})}
+        result: MaintenanceResult = {"changed": True, "served": state == RUNNING, "lifted": []}
+        if due := configuration_backup.find_settings_lost_in_setup(self.session):
+            result["due"] = due
+        return result
 
     def _resume(self) -> None:
         try:

@@ -19,9 +19,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from typing import Any, TypeGuard
+from typing import TypeGuard
 
-from ...formats.host import Interfering
+from ...formats.host import Interfering, InterferingService, ServiceFacts
+from ...formats.results import RestoredServices, ServiceChanges
 from ...formats.state_files import SavedService
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.models import Service
@@ -44,10 +45,18 @@ _REFUSALS = {
 _SINCE_2012 = "UALSVC"
 """Service that servers have since 2012. No older Windows protects services [V, SERVICE_LAUNCH_PROTECTED_INFO]."""
 
-Table = Mapping[str, Mapping[str, Any]]
 SavedServices = dict[str, SavedService]
-Find = Callable[[Table], Mapping[str, Mapping[str, Any]]]
-"""Filter from name -> display_name, state, start_type to interfering name -> display_name, start_type, why."""
+Find = Callable[[Mapping[str, ServiceFacts]], Mapping[str, InterferingService]]
+"""Selects the interfering services from all services."""
+
+
+class StoppedServices(ServiceChanges):
+    """The interfering services after ``stop``."""
+
+    running: dict[str, InterferingService]
+    """As in ``observe``."""
+    left: dict[str, str]
+    """Service that could not be stopped -> why."""
 
 
 def read_state_file(session: Session) -> SavedServices | None:
@@ -90,11 +99,10 @@ def observe(
     return {"running": running, "note": read_state_file(session), "held": held, "needed_by": needed_by}
 
 
-def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout: float) -> dict[str, Any]:
+def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout: float) -> StoppedServices:
     """Save and stop the interfering services, as far as they can be stopped. Idempotent.
 
-    ``timeout``: seconds for each service. Returns ``changed``, ``before`` and ``after`` (service -> running or
-    stopped), ``running`` (as in ``observe``) and ``left`` (service that could not be stopped -> why).
+    ``timeout``: seconds for each service.
     """
     running, held = _to_stop(session, find, protected)
     left: dict[str, str] = {}
@@ -133,7 +141,7 @@ def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout
     }
 
 
-def _stop_each(session: Session, running: Mapping[str, Mapping[str, Any]], timeout: float) -> dict[str, HostError]:
+def _stop_each(session: Session, running: Mapping[str, InterferingService], timeout: float) -> dict[str, HostError]:
     """Disable and stop the services in their order. Return the errors of those that do not stop."""
     refused: dict[str, HostError] = {}
     for name, entry in running.items():
@@ -184,12 +192,11 @@ def running_services_message(left: Mapping[str, str]) -> str:
     return f"{names} {'keeps' if len(left) == 1 else 'keep'} running during the update" if left else ""
 
 
-def restore(session: Session, timeout: float) -> dict[str, Any]:
+def restore(session: Session, timeout: float) -> RestoredServices:
     """Restore everything in the state file, then remove the state file. Idempotent.
 
     ``timeout``: seconds for each service. A service that no longer exists is left out. If one does not start, the
-    others are restored nevertheless, the state file stays, and CommandFailed is raised. Returns ``changed``,
-    ``before``, ``after`` and ``gone``.
+    others are restored nevertheless, the state file stays, and CommandFailed is raised.
     """
     state_file = read_state_file(session)
     if state_file is None:
@@ -233,24 +240,24 @@ def _to_stop(
     protected: Callable[[str], bool],
     known: Mapping[str, Service] | None = None,
     needed_by: dict[str, list[str]] | None = None,
-) -> tuple[dict[str, dict[str, Any]], dict[str, str]]:
+) -> tuple[dict[str, InterferingService], dict[str, str]]:
     """Return the services to stop, dependent services first, and those that cannot be stopped -> why.
 
     ``needed_by`` is filled with the dependent services of each.
     """
     services = session.all_services() if known is None else known
-    table = {
-        name: {"display_name": service.display_name, "state": service.state, "start_type": service.start_type}
+    table: dict[str, ServiceFacts] = {
+        name: {"display_name": service.display_name or "", "state": service.state, "start_type": service.start_type}
         for name, service in services.items()
     }
-    found = {name: dict(entry) for name, entry in find(table).items()}
+    found = {name: entry.copy() for name, entry in find(table).items()}
     names = {name.casefold(): name for name in services}
-    order: dict[str, dict[str, Any]] = {}
+    order: dict[str, InterferingService] = {}
     held = dict.fromkeys(_launch_protected(session, list(found)) if _SINCE_2012 in services else (), _REFUSALS[5])
 
-    def stop_order(name: str, entry: dict[str, Any], above: tuple[str, ...]) -> dict[str, dict[str, Any]]:
+    def stop_order(name: str, entry: InterferingService, above: tuple[str, ...]) -> dict[str, InterferingService]:
         """Return a service after those that stop with it, or {} if it must keep running, for the reason in ``held``."""
-        stopping: dict[str, dict[str, Any]] = {}
+        stopping: dict[str, InterferingService] = {}
         try:
             dependents = [names.get(told.casefold(), told) for told in session.dependent_services(name)]
         except CommandFailed as error:
@@ -285,7 +292,7 @@ def _launch_protected(session: Session, names: Sequence[str]) -> list[str]:
     return [name for name, key in zip(names, keys, strict=True) if key.value("LaunchProtected", 0)]
 
 
-def _dependent(service: Service, needed: str) -> dict[str, Any]:
+def _dependent(service: Service, needed: str) -> InterferingService:
     return {
         "display_name": service.display_name or service.name,
         "start_type": service.start_type,
@@ -294,7 +301,7 @@ def _dependent(service: Service, needed: str) -> dict[str, Any]:
 
 
 def _extend_saved(
-    state_file: SavedServices, running: Mapping[str, Mapping[str, Any]], late: Collection[str]
+    state_file: SavedServices, running: Mapping[str, InterferingService], late: Collection[str]
 ) -> SavedServices:
     """Return the state file with the services that run now. Existing entries stay, because they say how it was
     before."""
@@ -308,6 +315,6 @@ def _extend_saved(
     return saved
 
 
-def _words(name: str, entry: Mapping[str, Any]) -> str:
+def _words(name: str, entry: InterferingService) -> str:
     long = entry.get("display_name")
     return f"{name} ({long})" if long and long != name else name

@@ -36,6 +36,7 @@ from .components import (
 from .dag_member import BLOCKED
 from .dags import REQUESTER
 from .maintenance_base import MaintenanceBase
+from .maintenance_result import MaintenanceResult
 
 _MET = 60.0
 """Seconds until another server is back in service that began its maintenance at the same moment."""
@@ -48,7 +49,7 @@ class Maintenance(MaintenanceBase):
         """Return whether no component is out of service for maintenance."""
         return not maintenance_components(self.components.read())
 
-    def end(self, **options: Any) -> dict[str, Any]:
+    def end(self, **options: Any) -> MaintenanceResult:
         """End the maintenance. For the options see ``MaintenanceEnd``."""
         return maintenance_end.MaintenanceEnd(self, **options).run()
 
@@ -58,7 +59,7 @@ class Maintenance(MaintenanceBase):
         copies_left: int | None = None,
         dead: Sequence[str] = (),
         at_once: Sequence[str] = (),
-    ) -> dict[str, Any]:
+    ) -> MaintenanceResult:
         """Put the server into maintenance. Its messages go to the servers in ``hand_to`` (full names), if any.
 
         If the server is in maintenance already, its state is read again, and whatever has become active is taken
@@ -135,9 +136,11 @@ class Maintenance(MaintenanceBase):
         write_entries(self.session, {MAINTENANCE: {**state_file, "offline": True}})
         return self._out(state_file, True, served, left)
 
-    def _out(self, state_file: SavedMaintenance, changed: bool, served: bool, left: int | None) -> dict[str, Any]:
+    def _out(self, state_file: SavedMaintenance, changed: bool, served: bool, left: int | None) -> MaintenanceResult:
         """Return the result for a server in maintenance, with the warning that an interrupted run could not give."""
-        due = {"due": [_cut_off(self.name, state_file["saving"])]} if state_file.get("saving") else {}
+        due: MaintenanceResult = (
+            {"due": [_cut_off(self.name, state_file["saving"])]} if state_file.get("saving") else {}
+        )
         by_hand = end_maintenance_commands(self.name, state_file)
         return {"changed": changed, "served": served, "messages_left": left, "by_hand": by_hand, **due}
 

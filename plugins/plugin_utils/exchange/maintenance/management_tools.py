@@ -16,9 +16,8 @@ from ...hosts.session import Session
 from ..state_files.server_record import MISSING, read_record
 from .deferred_errors import DeferredErrors
 from .incomplete_recovery import IncompleteRecovery
+from .maintenance_result import MaintenanceResult
 from .service_snapshot import ServiceSnapshot
-
-_AS_BEFORE = {"after": {"serving": True}}
 
 
 @dataclass
@@ -33,13 +32,13 @@ class ToolsMaintenance:
         """Return True, because no user depends on the computer."""
         return True
 
-    def begin(self, *unused: Any) -> dict[str, Any]:
+    def begin(self, *unused: Any) -> MaintenanceResult:
         """Report that there is nothing to do."""
         said = f"{self.name} has only the management tools, so it needs no maintenance mode"
         self.session.progress(said)
-        return {"changed": False, "served": True, "messages_left": 0, **_AS_BEFORE, "msg": f"{said}."}
+        return {"changed": False, "served": True, "messages_left": 0, "after": {"serving": True}, "msg": f"{said}."}
 
-    def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> dict[str, Any]:
+    def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> MaintenanceResult:
         """Start the services that an installer has left stopped, as saved before.
 
         ``retry``: whether to wait again for services that did not start before.
@@ -52,4 +51,4 @@ class ToolsMaintenance:
         IncompleteRecovery(tuple(down), before=before.before).save(kept, wrong, down)
         wrong.check(f"some services that were running on {self.name} are not running now")
         said = f"{self.name} has only the management tools, and was not in maintenance mode."
-        return {"changed": started, "served": True, "lifted": [], **_AS_BEFORE, "msg": said}
+        return {"changed": started, "served": True, "lifted": [], "after": {"serving": True}, "msg": said}

@@ -22,9 +22,10 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
-from typing import Any
+from typing import Any, TypedDict
 
 from ...formats.host import Rotation
+from ...formats.results import Result
 from ...hosts.computer import computer_name
 from ...hosts.console.commands import command
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
@@ -54,6 +55,32 @@ _REMEDY = (
     "Run `wlbs query` on the server. If this collection cannot parse its output, switch the front-end server with "
     "custom tasks: mailops_exchange_rotation: hook."
 )
+
+
+class BalancedCluster(TypedDict):
+    """A cluster of Network Load Balancing, as ``nlb_info`` returns it."""
+
+    address: str
+    starts_with_windows: bool
+
+
+class BalancingFacts(TypedDict):
+    """A ``Balancing``, as ``nlb_info`` returns it."""
+
+    present: bool
+    state: str
+    source: str
+    clusters: list[BalancedCluster]
+    held: bool
+    """Whether a run keeps the host out of the rotation."""
+
+
+class RotationResult(Result, total=False):
+    """The result of ``nlb_node``."""
+
+    forced: bool
+    """Whether the drain timed out, so that connections were closed."""
+    seconds: int
 
 
 @dataclass(frozen=True)
@@ -91,7 +118,7 @@ class Balancing:
         """Return the host's place in its load-balanced set, as the plan takes it."""
         return {"set": name, "method": "nlb", "state": self.rotation, "held": self.state_file is not None}
 
-    def to_dict(self) -> dict[str, Any]:
+    def to_dict(self) -> BalancingFacts:
         """Return plain values for a result."""
         return {
             "present": self.present,
@@ -123,7 +150,7 @@ def check_present(session: Session, balancing: Balancing, name: str | None) -> N
         )
 
 
-def leave(session: Session, timeout: float) -> dict[str, Any]:
+def leave(session: Session, timeout: float) -> RotationResult:
     """Take the host out of the rotation, and make sure that nothing brings it back before ``join``.
 
     New connections are refused at once. Existing ones have ``timeout`` seconds to end by themselves, then they are
@@ -168,7 +195,7 @@ def leave(session: Session, timeout: float) -> dict[str, Any]:
     }
 
 
-def join(session: Session, timeout: float) -> dict[str, Any]:
+def join(session: Session, timeout: float) -> RotationResult:
     """Put the host back into the rotation, and wait ``timeout`` seconds until its cluster has converged with it.
 
     Restores the value of ClusterModeOnStart that ``leave`` saved. Raises Refused, Unreadable, WaitTimeout.

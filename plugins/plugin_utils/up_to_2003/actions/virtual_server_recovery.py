@@ -11,6 +11,7 @@ from ...exchange.directory.entries import has_service_pack
 from ...exchange.installer.outcome import has_update
 from ...exchange.servers.exchange_info import read_marks
 from ...formats.host import DirectoryServer
+from ...formats.results import GroupResult, ObjectState
 from ...formats.update import Update
 from ...hosts.computer import computer_name
 from ...hosts.errors import CommandFailed, HostError, Refused
@@ -29,15 +30,15 @@ def restore_virtual_server(
     directory: ServerDirectory | None,
     fallback_node: str | None,
     timeout: float,
-) -> dict[str, Any]:
+) -> GroupResult:
     """Bring a virtual server online. If its current node does not support its version, move it first.
 
     One that is online is not changed. ``fallback_node``: its node before the turn. ``timeout``: seconds for everything.
-    Returns ``changed``, ``before``, ``after``, ``events`` and ``msg``. Raises Refused if no suitable node is known.
+    Raises Refused if no suitable node is known.
     """
     started = session.clock.now()
     events: list[ServerEvent] = []
-    before: dict[str, Any] = {}
+    before: ObjectState = {}
     tried: list[str] = []
     try:
         while True:
@@ -46,7 +47,7 @@ def restore_virtual_server(
             if name is None:
                 raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
             found = state.groups[name]
-            after = {"owner": found.owner, "state": state_of(session, state, name)}
+            after: ObjectState = {"owner": found.owner, "state": state_of(session, state, name)}
             before = before or after
             if after["state"] == "online":
                 return {**_result(name, before, after, events), "changed": bool(tried)}
@@ -72,7 +73,7 @@ def restore_virtual_server(
         raise
 
 
-def _result(name: str, before: dict[str, Any], after: dict[str, Any], events: list[ServerEvent]) -> dict[str, Any]:
+def _result(name: str, before: ObjectState, after: ObjectState, events: list[ServerEvent]) -> GroupResult:
     words = f"{name} is online on {after['owner']}."
     return {"changed": True, "before": before, "after": after, "events": events, "msg": words}
 

@@ -14,13 +14,14 @@ Services that are stopped for this, or that ran before a setup, are saved in the
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from ....exchange.catalogue.load import fill, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
 from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob, check_account
+from ....formats.results import SetupOutcome
 from ....formats.update import Update
 from ....hosts.console.commands import Raw, command, quote
 from ....hosts.errors import CommandFailed, Refused
@@ -30,9 +31,17 @@ from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ....updates.procedures import procedure_for
 from . import services as services55
-from .server import addon_programs, facts, is_due, read_addons
+from .server import Addon, addon_programs, facts, is_due, read_addons
 
 _RIGHTS = "a local administrator"
+
+
+class AddonOutcome(SetupOutcome):
+    """How the upgrade of an add-on has ended."""
+
+    before: Addon | None
+    after: Addon | None
+    """None if it is not installed."""
 
 
 def newest(updates: Sequence[Update]) -> Update | None:
@@ -60,16 +69,13 @@ def upgrade(
     hand: OperatorOptions | None = None,
     timeout: float = 3600,
     service_timeout: float = 600,
-) -> dict[str, Any]:
+) -> AddonOutcome:
     """Upgrade one add-on to the level of the service pack in ``updates``. It does nothing if none is installed or due.
 
     ``method`` (Mailbox Manager): with ``command`` a job runs ``line`` as ``account`` ({folder} is the setup's folder);
     with ``operator`` a person is called, as ``hand`` describes. ``source``: root of the unpacked service pack on the
     host, if it is not in the update's own folder. ``package``: the file to unpack, or a function that returns it. The
     function is called only if something has to be unpacked, because verifying the package takes minutes.
-
-    Returns ``changed``, ``success``, ``problems``, ``exit_code``, ``before`` and ``after`` (``version``, ``due``; null:
-    not installed).
     """
     if name not in facts()["addons"]:
         raise Refused(f"{name} is not a known add-on", remedy=f"Use one of {', '.join(facts()['addons'])}.")
@@ -103,7 +109,7 @@ def upgrade(
             services55.restore(session, service_timeout)
     after = read_addons(session, build).get(name)
     if after is None or after["due"]:
-        found = (after or {}).get("version") or "(not known)"
+        found = (after["version"] if after else None) or "(not known)"
         what = f"{title} is version {found}, but {update['title']} contains a later one ({build})"
         problems.append({"what": what, "remedy": AGAIN})
     work.end(problems, exit_code)
@@ -282,14 +288,14 @@ def _result(
     changed: bool,
     problems: list[dict[str, str]],
     exit_code: int | None,
-    before: Mapping[str, Any] | None,
-    after: Mapping[str, Any] | None,
-) -> dict[str, Any]:
+    before: Addon | None,
+    after: Addon | None,
+) -> AddonOutcome:
     return {
         "changed": changed,
         "success": not problems,
         "problems": problems,
         "exit_code": exit_code,
-        "before": dict(before) if before else None,
-        "after": dict(after) if after else None,
+        "before": before,
+        "after": after,
     }

@@ -21,6 +21,7 @@ from typing import Any
 from ....exchange.installer.setup_job import IDLE, Limit, SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_marks
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....formats.results import ServiceChanges, SetupOutcome
 from ....formats.state_files import SavedOptimizer
 from ....hosts import logs
 from ....hosts.console.commands import command, quote
@@ -43,6 +44,15 @@ _TYPES = {"public": 1, "private": 2, "connectors": 4, "several_servers": 8, "pop
 _MOST = {"users": 5, "org_users": 4}
 _NOT_ENDED = "not ended in time"
 _UNKNOWN: SavedOptimizer = {"update": None, "optimizer": None, "tuning_saved": False, "stopped": {}}
+
+
+class OptimizerOutcome(SetupOutcome):
+    """How the optimizer has ended."""
+
+    set: list[dict[str, str]]
+    """The values that it has set, from its log."""
+    changes: list[tuning.ValueChange]
+    """The values that differ from the saved ones."""
 
 
 def answers(settings: Mapping[str, Any] | None) -> list[str]:
@@ -115,12 +125,11 @@ def run(
     password: str | None = None,
     timeout: float = 3600,
     service_timeout: float = 600,
-) -> dict[str, Any]:
+) -> OptimizerOutcome:
     """Run the optimizer, or resume an interrupted run, and evaluate its result. It does nothing if none is due.
 
     ``account``: a local administrator, for the job. ``timeout``: seconds until WaitTimeout; the optimizer continues
-    then. Returns ``changed``, ``success``, ``problems``, ``exit_code``, ``set`` (values that it has set, from its log)
-    and ``changes`` (values that differ from the saved ones, see ``tuning.differences``).
+    then.
     """
     limit = Limit(session, timeout)
     lines = answers(settings)
@@ -148,11 +157,8 @@ def run(
     return _conclude(once, state, service_timeout)
 
 
-def restore(session: Session, timeout: float) -> dict[str, Any]:
-    """Start the services that the optimizer has stopped, unless it is still running. For `rescue`; idempotent.
-
-    Returns ``changed``, ``before`` and ``after`` (service -> running or stopped).
-    """
+def restore(session: Session, timeout: float) -> ServiceChanges:
+    """Start the services that the optimizer has stopped, unless it is still running. For `rescue`; idempotent."""
     state_file = read_optimizer_state(session)
     if state_file is None or not state_file["stopped"]:
         return {"changed": False, "before": {}, "after": {}}
@@ -223,7 +229,7 @@ def _begin(
     return once.start([text.replace("%", "%%") for text in texts], account, password, rights=_RIGHTS, log=log)
 
 
-def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> dict[str, Any]:
+def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> OptimizerOutcome:
     """Evaluate an ended run, and start the services that ran before."""
     session = once.session
     state_file = read_optimizer_state(session) or _UNKNOWN
@@ -289,8 +295,8 @@ def _hang_remedy(session: Session) -> str:
 
 
 def _result(
-    *, changed: bool, problems: list[dict[str, str]], exit_code: int | None, log: Log, changes: list[dict[str, Any]]
-) -> dict[str, Any]:
+    *, changed: bool, problems: list[dict[str, str]], exit_code: int | None, log: Log, changes: list[tuning.ValueChange]
+) -> OptimizerOutcome:
     return {
         "changed": changed,
         "success": not problems,

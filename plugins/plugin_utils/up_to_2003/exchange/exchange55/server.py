@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import cache
-from typing import Any, TypeGuard
+from typing import Any, TypedDict, TypeGuard
 
 from ....exchange.catalogue.builds import load_data
 from ....exchange.maintenance.interfering_services import ACTIVE, START_TYPES
@@ -33,6 +33,15 @@ SERVICES_FILE = "exchange.json"
 OPTIMIZER_FILE = "optimizer.json"
 """State file with the progress of the Performance Optimizer."""
 _SERVICES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services"
+
+
+class Addon(TypedDict):
+    """An installed add-on."""
+
+    version: str | None
+    """None if it is unknown."""
+    due: bool
+    """Whether it is older than the service pack."""
 
 
 @cache
@@ -67,7 +76,7 @@ def observe55(
 
     Raises Unreadable if the state file of an earlier run cannot be read.
     """
-    if exchange.get("product") != PRODUCT:
+    if exchange["product"] != PRODUCT:
         return None
     found = session.all_services() if services is None else services
     images = session.processes() if processes is None else processes
@@ -108,21 +117,19 @@ def newest_build(exchange: Exchange, updates: Sequence[Update]) -> int:
         if update["product"] == PRODUCT and kind_of(update).new_level
     ]
     # Without a service pack on the host, no add-on can be behind it.
-    own = int(exchange.get("build") or 0) if exchange.get("service_pack") else 0
+    own = int(exchange["build"] or 0) if exchange["service_pack"] else 0
     return max([own, *builds], default=0)
 
 
-def read_addons(
-    session: Session, build: int, services: Mapping[str, Service] | None = None
-) -> dict[str, dict[str, Any]]:
-    """Return the installed add-ons: name -> ``version``, ``due`` (older than this build; see data/exchange55.yml)."""
+def read_addons(session: Session, build: int, services: Mapping[str, Service] | None = None) -> dict[str, Addon]:
+    """Return the installed add-ons by name. ``build``: that of the service pack; see data/exchange55.yml."""
     table = facts()["addons"]
     wanted = {name: entry["service"] for name, entry in table.items()}
     if services is None:
         services = session.services(list(wanted.values()))
     there = {known.casefold() for known in services}
     names = [name for name, service in wanted.items() if service.casefold() in there]
-    found: dict[str, dict[str, Any]] = {}
+    found: dict[str, Addon] = {}
     for name, program in addon_programs(session, names).items():
         version = session.file_version(program) if program else None
         found[name] = {"version": version, "due": is_due(version, build)}
@@ -177,8 +184,8 @@ def optimizer_due(state_file: SavedOptimizer | None, exchange: Exchange) -> str 
     if state_file is None:
         return None
     waits = state_file["optimizer"] == "due" and state_file.get("level") == [
-        exchange.get("service_pack"),
-        exchange.get("build"),
+        exchange["service_pack"],
+        exchange["build"],
     ]
     return None if waits else state_file["optimizer"]
 

@@ -15,11 +15,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from fnmatch import fnmatchcase
-from typing import Any
 
 from ....exchange.maintenance.interfering_services import ACTIVE
 from ....exchange.maintenance.restore_services import NOT_DONE, after_putting_back, put_back_each
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....formats.results import RestoredServices, ServiceChanges
 from ....formats.state_files import SavedService
 from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
@@ -91,11 +91,11 @@ def save_running(session: Session) -> bool:
     return True
 
 
-def stop(session: Session, timeout: float) -> dict[str, Any]:
+def stop(session: Session, timeout: float) -> ServiceChanges:
     """Save the running services of Exchange in the state file, and stop them. Idempotent.
 
     ``timeout``: seconds for each service except the directory. If a service cannot be stopped, all are started again,
-    and the error is raised. Returns ``changed``, ``before`` and ``after`` (service -> running or stopped).
+    and the error is raised.
     """
     check_alone(session)
     services = to_stop(session)
@@ -123,13 +123,12 @@ def stop(session: Session, timeout: float) -> dict[str, Any]:
     }
 
 
-def restore(session: Session, timeout: float) -> dict[str, Any]:
+def restore(session: Session, timeout: float) -> RestoredServices:
     """Start all services in the state file, then delete the state file. ``timeout``: seconds for each service.
     Idempotent.
 
     If an installer is running that stops and starts the services itself, its end is awaited first. If a service does
-    not start, the others are started all the same, the state file stays, and CommandFailed is raised. Returns
-    ``changed``, ``before``, ``after`` and ``gone`` (services that do not exist any more).
+    not start, the others are started all the same, the state file stays, and CommandFailed is raised.
     """
     wanted = read_saved_services(session)
     if wanted is None:

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
-from typing import Any, TypeGuard
+from typing import Any, TypedDict, TypeGuard
 
 from ....files.limits import parse_json
 from ....hosts.errors import Unreadable
@@ -23,6 +23,16 @@ Values = dict[str, dict[str, list[Any]]]
 _BELOW = "HKLM\\"
 _LONG = "HKEY_LOCAL_MACHINE\\"
 _SERVICES = r"SYSTEM\CurrentControlSet\Services"
+
+
+class ValueChange(TypedDict):
+    """A registry value that the optimizer has changed."""
+
+    key: str
+    name: str
+    before: object
+    after: object
+    """With ``before``: its data, or None if it does not exist."""
 
 
 def read(session: Session) -> Values:
@@ -87,9 +97,9 @@ def reg_text(values: Values) -> str:
     return "\r\n".join(lines) + "\r\n"
 
 
-def differences(before: Values, after: Mapping[str, Mapping[str, list[Any]]]) -> list[dict[str, Any]]:
-    """Return the changed values: ``key``, ``name``, ``before``, ``after`` (null: does not exist)."""
-    found: list[dict[str, Any]] = []
+def differences(before: Values, after: Mapping[str, Mapping[str, list[Any]]]) -> list[ValueChange]:
+    """Return the changed values."""
+    found: list[ValueChange] = []
     for key in sorted({*before, *after}):
         one, other = before.get(key, {}), after.get(key, {})
         for name in sorted({*one, *other}):
@@ -99,7 +109,7 @@ def differences(before: Values, after: Mapping[str, Mapping[str, list[Any]]]) ->
     return found
 
 
-def describe_changes(changes: list[dict[str, Any]]) -> str:
+def describe_changes(changes: list[ValueChange]) -> str:
     """Return changed values as text."""
     return ", ".join(
         f"{change['key'].removeprefix(_SERVICES).lstrip(chr(92))}: {change['name'] or '(default)'}"

@@ -18,6 +18,11 @@ from typing import Any
 from ....exchange.installer.installer import Installer
 from ....exchange.installer.outcome import has_update
 from ....exchange.servers.exchange_info import read_marks
+from ....formats.cluster import ClusterFacts
+from ....formats.cluster_node import NodeReport
+from ....formats.host import Exchange
+from ....formats.incoming import read_as
+from ....formats.results import GroupResult, ObjectState
 from ....formats.update import Update
 from ....hosts.computer import computer_name
 from ....hosts.errors import CommandFailed, HostError, Refused
@@ -38,7 +43,7 @@ _ANSWER = 300.0
 _KEPT = frozenset(kind.lower() for kind in operations.KEPT_TYPES)
 
 
-def group_of(cluster: Mapping[str, Any]) -> str | None:
+def group_of(cluster: ClusterFacts) -> str | None:
     """Return the group of Exchange 5.5 in a cluster (as ``ClusterState.to_dict``), or None if there is none.
 
     It is recognised by the service of one of its resources, not by a name.
@@ -46,7 +51,7 @@ def group_of(cluster: Mapping[str, Any]) -> str | None:
     for name, group in cluster["groups"].items():
         hold = group["hold"]
         if group["virtual_server"] and hold and cluster["resources"][hold["resource"]]["type"] == GENERIC:
-            return str(name)
+            return name
     return None
 
 
@@ -67,12 +72,8 @@ def read_when_ready(session: Session, timeout: float = _ANSWER) -> ClusterState:
     )
 
 
-def read_node(session: Session, update: Update) -> dict[str, Any]:
-    """Return the state of a node for an installation on another node. Nothing is changed.
-
-    The result has ``node`` (its computer name), ``installing`` (running installers), ``exchange`` (``product``,
-    ``service_pack``, ``build``, ``hotfixes``) and ``cluster`` (as ``ClusterState.to_dict``).
-    """
+def read_node(session: Session, update: Update) -> NodeReport:
+    """Return the state of a node for an installation on another node. Nothing is changed."""
     installer = Installer(update, session.place)
     installing = running_on(session, {*INSTALLERS, *installer.programs})
     if Job(session, installer.folder, installer.task).observe().phase == "running":
@@ -81,12 +82,17 @@ def read_node(session: Session, update: Update) -> dict[str, Any]:
     return {
         "node": computer_name(session),
         "installing": installing,
-        "exchange": {key: marks[key] for key in ("product", "service_pack", "build", "hotfixes")},
+        "exchange": {
+            "product": marks["product"],
+            "service_pack": marks["service_pack"],
+            "build": marks["build"],
+            "hotfixes": marks["hotfixes"],
+        },
         "cluster": read_cluster(session).to_dict(),
     }
 
 
-def check_may_install(session: Session, update: Update, peers: Sequence[Mapping[str, Any]]) -> None:
+def check_may_install(session: Session, update: Update, peers: Sequence[NodeReport]) -> None:
     """Raise Refused if an installer of Exchange 5.5 must not start on this node now. Outside a cluster it does nothing.
 
     ``peers``: current results of ``read_node`` on the other nodes.
@@ -110,14 +116,14 @@ def check_may_install(session: Session, update: Update, peers: Sequence[Mapping[
 
 
 def obstacles(
-    update: Update, here: str, own: Mapping[str, Any] | None, peers: Sequence[Mapping[str, Any]]
+    update: Update, here: str, own: ClusterFacts | None, peers: Sequence[NodeReport]
 ) -> list[tuple[str, str]]:
     """Return the reasons why the update must not be installed on the node ``here`` now, each with a remedy.
 
     ``own``: the cluster as this node sees it, or None while its Cluster service is stopped. ``peers``: results of
     ``read_node`` on the other nodes. A missing result is a reason as well.
     """
-    views = [own, *(peer.get("cluster") for peer in peers)]
+    views = [own, *(peer["cluster"] for peer in peers)]
     view = next((entry for entry in views if entry and entry["service"] == "running" and entry["nodes"]), None)
     if view is None:
         return [
@@ -126,7 +132,7 @@ def obstacles(
     group = group_of(view)
     if group is None:
         return [("the cluster has no Exchange 5.5 group", "Make sure that the host is a node of the correct cluster.")]
-    told = {str(peer["node"]).casefold(): peer for peer in peers}
+    told = {peer["node"].casefold(): peer for peer in peers}
     reasons = []
     for node in view["nodes"]:
         peer = told.get(node.casefold())
@@ -146,7 +152,7 @@ def obstacles(
 
 
 def _against_service_pack(
-    update: Update, view: Mapping[str, Any], group: str, mine: bool, told: Mapping[str, Mapping[str, Any]]
+    update: Update, view: ClusterFacts, group: str, mine: bool, told: Mapping[str, NodeReport]
 ) -> list[tuple[str, str]]:
     found = view["groups"][group]
     reasons = []
@@ -154,7 +160,11 @@ def _against_service_pack(
         what = f"{group} is {_words(found['state'])}" if found["state"] != "online" else ", ".join(idle)
         reasons.append((what, f"Bring {group} online on its current node, then rerun."))
     active = told.get(found["owner"].casefold())
-    if not mine and active is not None and not has_update(update, active["exchange"]):
+    if (
+        not mine
+        and active is not None
+        and not has_update(update, read_as(Exchange, active["exchange"], active["node"]))
+    ):
         reasons.append(
             (
                 f"{found['owner']}, which owns {group}, does not have it yet",
@@ -164,9 +174,7 @@ def _against_service_pack(
     return reasons
 
 
-def _against_hotfix(
-    view: Mapping[str, Any], group: str, mine: bool, own: Mapping[str, Any] | None
-) -> list[tuple[str, str]]:
+def _against_hotfix(view: ClusterFacts, group: str, mine: bool, own: ClusterFacts | None) -> list[tuple[str, str]]:
     if not mine or own is None:
         owner = view["groups"][group]["owner"]
         return [
@@ -181,7 +189,7 @@ def _against_hotfix(
     return reasons
 
 
-def _not_in(view: Mapping[str, Any], group: str, states: Iterable[str], exchange: bool | None = None) -> list[str]:
+def _not_in(view: ClusterFacts, group: str, states: Iterable[str], exchange: bool | None = None) -> list[str]:
     """Return the group's resources in other states. ``exchange``: only Exchange's own ones, or only all others."""
     return [
         f"{name} is {_words(entry['state'])}"
@@ -192,14 +200,12 @@ def _not_in(view: Mapping[str, Any], group: str, states: Iterable[str], exchange
     ]
 
 
-def restore_group(
-    session: Session, group: str, update: Update, first_owner: str | None, timeout: float
-) -> dict[str, Any]:
+def restore_group(session: Session, group: str, update: Update, first_owner: str | None, timeout: float) -> GroupResult:
     """Bring the group back online after a failed turn. ``timeout``: seconds for everything.
 
     After a service pack the group comes online on its current node, and is never moved. After a hotfix it is first
     moved to ``first_owner``, still offline. If that fails, it comes online on its current node, because a hotfix does
-    not upgrade the databases. Returns ``changed``, ``before``, ``after``, ``events`` and ``msg``.
+    not upgrade the databases.
     """
     started = session.clock.now()
     state = read_cluster(session, settle=timeout)
@@ -207,7 +213,7 @@ def restore_group(
     if name is None:
         raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
     found = state.groups[name]
-    before = {"owner": found.owner, "state": found.state}
+    before: ObjectState = {"owner": found.owner, "state": found.state}
     events: list[ServerEvent] = []
     if found.state == "online":
         # Setup may have brought the group online itself. The change record still needs the end of the outage.
@@ -226,7 +232,7 @@ def restore_group(
     except HostError as error:
         error.details["events"] = [*events, *error.details.get("events", [])]
         raise
-    after = {key: done["after"][key] for key in ("owner", "state")}
+    after: ObjectState = {"owner": done["after"]["owner"], "state": done["after"]["state"]}
     return _result(name, before, after, [*events, *done["events"]], changed=True)
 
 
@@ -244,8 +250,8 @@ def _go_home(session: Session, name: str, home: str, timeout: float) -> list[Ser
 
 
 def _result(
-    name: str, before: dict[str, Any], after: dict[str, Any], events: list[ServerEvent], *, changed: bool
-) -> dict[str, Any]:
+    name: str, before: ObjectState, after: ObjectState, events: list[ServerEvent], *, changed: bool
+) -> GroupResult:
     words = f"{name} is online on {after['owner']}."
     return {"changed": changed, "before": before, "after": after, "events": events, "msg": words}
 

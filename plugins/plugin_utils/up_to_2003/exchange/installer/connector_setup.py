@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Any
 
 from ....exchange.catalogue.load import fill, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING
@@ -21,6 +20,7 @@ from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
 from ....formats.host import Connector
+from ....formats.results import SetupOutcome
 from ....formats.state_files import SavedConnector
 from ....formats.update import Update
 from ....hosts.console.commands import Raw, check_name, command, quote
@@ -44,6 +44,14 @@ _UNMANNED = (
 )
 
 
+class ConnectorOutcome(SetupOutcome):
+    """How the upgrade of the connector has ended."""
+
+    restart_required: bool
+    before: Connector | None
+    after: Connector | None
+
+
 def upgrade(
     session: Session,
     updates: Sequence[Update],
@@ -62,7 +70,7 @@ def upgrade(
     hand: OperatorOptions | None = None,
     files: Session | None = None,
     timeout: float = 3600,
-) -> dict[str, Any]:
+) -> ConnectorOutcome:
     r"""Upgrade the connector, or resume an interrupted upgrade.
 
     ``method``: with ``command`` a job runs ``line`` (with {folder} for the setup's folder) as ``account``, and unpacks
@@ -72,8 +80,7 @@ def upgrade(
     ``package``: the service pack's file on the host. ``stated``: a signed statement allows the use of the setup's own
     maps. ``timeout``: seconds until WaitTimeout; the setup continues then.
 
-    Returns ``changed``, ``success``, ``problems``, ``exit_code``, ``restart_required``, ``before`` and ``after`` (as
-    ``read_connector``). Raises Refused if customised maps would be lost.
+    Raises Refused if customised maps would be lost.
     """
     limit = Limit(session, timeout)
     before = read_connector(session, updates, shipped, maps)
@@ -275,7 +282,7 @@ def _conclude(
     shipped: Sequence[str],
     maps: Mapping[str, str | None] | None,
     limit: Limit,
-) -> dict[str, Any]:
+) -> ConnectorOutcome:
     """Evaluate the setup: its exit code if there is one, the version, and whether the service runs as before."""
     session = once.session
     problems = once.problems(state, update["exit_codes"])
@@ -322,15 +329,15 @@ def _result(
     problems: list[dict[str, str]],
     exit_code: int | None,
     restart: bool,
-) -> dict[str, Any]:
+) -> ConnectorOutcome:
     return {
         "changed": changed,
         "success": not problems,
         "problems": problems,
         "exit_code": exit_code,
         "restart_required": restart,
-        "before": dict(before) if before else None,
-        "after": dict(after) if after else None,
+        "before": before,
+        "after": after,
     }
 
 

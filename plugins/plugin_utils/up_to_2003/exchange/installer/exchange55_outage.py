@@ -10,11 +10,12 @@ the outage are recorded, and the group is checked afterwards.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import Any
 
-from ....exchange.installer.install import install
+from ....exchange.installer.install import InstallOutcome, install
 from ....exchange.installer.virtual_server_troubles import explain_failures
+from ....formats.cluster_node import NodeReport
 from ....formats.update import Update
 from ....hosts.computer import computer_name
 from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
@@ -83,10 +84,10 @@ def install_on_node(
     session: Session,
     update: Update,
     *,
-    peers: Sequence[Mapping[str, Any]] = (),
+    peers: Sequence[NodeReport] = (),
     timeout: float = 7200,
     **options: Any,
-) -> dict[str, Any]:
+) -> InstallOutcome:
     """Run ``install.install``. If this node owns the group of Exchange 5.5, record its outage and wait for the end.
 
     ``peers``: current results of ``read_node`` on the other nodes of the cluster. The result, and the details of an

@@ -15,7 +15,7 @@ import re
 import string
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Protocol, TypedDict
 
 from ....exchange.directory.entries import has_service_pack
 from ....exchange.directory.ldap_errors import DirectoryError
@@ -25,6 +25,7 @@ from ....exchange.installer.setup_job import ENDED, Limit, SetupJob, check_accou
 from ....exchange.installer.virtual_server_troubles import Signs, attach, known_words, recent_events, recognise
 from ....exchange.servers.exchange_info import read_marks
 from ....formats.host import DirectoryServer
+from ....formats.results import ObjectState
 from ....formats.update import Update
 from ....hosts.computer import computer_name
 from ....hosts.console.commands import check_name
@@ -67,6 +68,17 @@ class ServerDirectory(Protocol):
         """Return the Exchange servers by name in upper case."""
 
 
+class UpgradeOutcome(TypedDict):
+    """How the upgrade of a virtual server has ended."""
+
+    changed: bool
+    before: DirectoryServer
+    after: DirectoryServer
+    exit_code: int | None
+    instructions: list[str]
+    """What an operator was asked to do."""
+
+
 def upgrade(
     session: Session,
     group: str,
@@ -79,13 +91,12 @@ def upgrade(
     password: str | None = None,
     hand: OperatorOptions | None = None,
     timeout: float = 3600,
-) -> dict[str, Any]:
+) -> UpgradeOutcome:
     """Upgrade the virtual server of a group on the node that owns it, and wait until the directory shows the new level.
 
     ``method``: with ``operator`` a person is called, as ``hand`` describes; with ``command`` that custom command line
     runs once as ``account``, with the placeholders {group}, {network_name} and {node}. ``timeout``: seconds. Raises
-    Refused if a precondition is not met (see ``unmet``). Returns ``changed``, ``before`` and ``after`` (the directory's
-    entry), ``exit_code`` and ``instructions``.
+    Refused if a precondition is not met (see ``unmet``).
     """
     if method not in ("command", "operator"):
         raise Refused(f"{method} is not a valid upgrade method", remedy="Use command or operator.")
@@ -114,7 +125,7 @@ def upgrade(
     if not network_name:
         raise Refused(f"{name} has no network name, so it is not a virtual server", remedy="Specify one that is.")
     before = directory.servers().get(network_name.upper())
-    if has_service_pack(update, before):
+    if before is not None and has_service_pack(update, before):
         return {"changed": False, "before": before, "after": before, "exit_code": None, "instructions": []}
     if before is None:
         raise Refused(
@@ -170,7 +181,7 @@ def verify(
     *,
     owner: str | None,
     timeout: float,
-) -> dict[str, Any]:
+) -> ObjectState:
     """Check that a virtual server is online on ``owner``, and after a service pack that the directory shows its level.
 
     ``timeout``: seconds to wait for the directory, as the change may have been made on another domain controller.
@@ -181,7 +192,7 @@ def verify(
     if name is None:
         raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
     found = state.groups[name]
-    seen: dict[str, Any] = {"owner": found.owner, "state": state_of(session, state, name)}
+    seen: ObjectState = {"owner": found.owner, "state": state_of(session, state, name)}
     if seen["state"] != "online" or (owner is not None and found.owner.casefold() != owner.casefold()):
         raise CommandFailed(
             f"{name} is {found.state} on {found.owner}, but must be online on {owner or 'one of its nodes'}",

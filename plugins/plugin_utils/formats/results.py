@@ -1,0 +1,113 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The parts of a result that many modules share. The keys of a single module are defined where its result is made."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, TypedDict
+
+from .host import OtherRun
+
+
+class Version(TypedDict, total=False):
+    """The level of Exchange on a server or a virtual server."""
+
+    service_pack: int | None
+    build: int | str | None
+
+
+class ObjectState(Version, total=False):
+    """The state of what a task changes, in the keywords of a step. ``rolling/data/steps.yml`` says which has which."""
+
+    # A server.
+    serving: bool
+    rotation: str
+    boot_time: str
+    services: Mapping[str, str]
+    """Service -> running or stopped."""
+    other: OtherRun | None
+    """The run that has locked it."""
+
+    # An update.
+    staged: bool
+    phase: str
+    """That of the installer's job."""
+    cleared: bool
+    hotfixes: list[str]
+    windows_service_pack: int | None
+    suite_service_pack: int | None
+    articles: list[str]
+    restarts: int
+    backup_due: str | None
+    """The service pack after which a backup is due."""
+    due: bool
+    """Whether a connector or an add-on needs its upgrade."""
+    saved: bool
+    optimized: bool
+    """With ``saved``: the progress of the Performance Optimizer."""
+
+    # A group of a cluster.
+    owner: str
+    state: str
+    version: Version
+
+
+class Result(TypedDict, total=False):
+    """The keys that any module may return. The base class adds the times and the step."""
+
+    changed: bool
+    failed: bool
+    msg: str
+    remedy: str
+    before: ObjectState
+    after: ObjectState
+    due: list[str]
+    """Follow-up tasks for the operator."""
+    warnings: list[str]
+
+
+class SetupOutcome(TypedDict):
+    """How a setup program has ended. A failure is an outcome, not an exception."""
+
+    changed: bool
+    success: bool
+    problems: list[dict[str, str]]
+    """Each with ``what`` and ``remedy``."""
+    exit_code: int | None
+    """None if no job has run it."""
+
+
+class SetupResult(Result, total=False):
+    """The result of a module that runs a setup program."""
+
+    method: str
+    """command or operator."""
+    exit_code: int | None
+    problems: list[dict[str, str]]
+    """Each with ``host``, ``what`` and ``remedy``."""
+    restart_required: bool | None
+    """None in check mode, if only the setup can tell."""
+
+
+class GroupResult(Result, total=False):
+    """The result of bringing a group of a cluster back online."""
+
+    events: list[dict[str, Any]]
+    """When it went offline and came online, for the change record."""
+
+
+class ServiceChanges(TypedDict):
+    """The services that were stopped or restored, each running or stopped."""
+
+    changed: bool
+    before: dict[str, str]
+    after: dict[str, str]
+
+
+class RestoredServices(ServiceChanges):
+    """The services that were restored from a state file."""
+
+    gone: list[str]
+    """Those that no longer exist."""
