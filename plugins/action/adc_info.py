@@ -24,10 +24,12 @@ class ActionModule(UpdateAction, HostAction):
         known = self.known_updates(options, options["updates"])
         updates = [known[key] for key in options["updates"]]
         shipped, maps = options["shipped_maps"], options["maps"] or {}
-        found = self.reach(session, lambda: read_connector(session, updates, shipped, maps), options["reach_timeout"])
-        result: dict[str, Any] = {"connector": found, "msg": _words(found)}
-        if found and found["due"] and options["leave"]:
-            result["due"] = [left_connector(session.host, found, known)]
+        connector = self.reach(
+            session, lambda: read_connector(session, updates, shipped, maps), options["reach_timeout"]
+        )
+        result: dict[str, Any] = {"connector": connector, "msg": _words(connector)}
+        if connector and connector["due"] and options["leave"]:
+            result["due"] = [left_connector(session.host, connector, known)]
         return result
 
 

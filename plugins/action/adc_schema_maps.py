@@ -100,8 +100,8 @@ class ActionModule(ControlAction):
         (policy, before), ours = _read_export(path)
         # Other jobs of AWX usually have the same user and the same folder.
         ours = ours and not awx_variable(load_extra_vars(self._loader), "job_id")
-        found = schema_maps.differences(before, schema_maps.read(Directory(**options["directory"]))[1])
-        if not found:
+        differences = schema_maps.differences(before, schema_maps.read(Directory(**options["directory"]))[1])
+        if not differences:
             words = "they were before the upgrade" if ours else f"in {path}, which someone else may have written"
             return {**result, "differences": [], "msg": f"The schema maps are as {words}."}
         way = f"To restore the earlier ones: ldapmodify -f {back}"
@@ -109,10 +109,10 @@ class ActionModule(ControlAction):
             way = f"Review {back} before you restore from it: someone else may have written it."
         text = (
             f"{options['host']}: the schema maps of Active Directory Connector differ from those before its "
-            f"upgrade: {schema_maps.describe_differences(found)}. Check whether the service pack changed them, or "
-            f"customized rules are missing. {way}"
+            f"upgrade: {schema_maps.describe_differences(differences)}. Check whether the service pack changed them,"
+            f" or customized rules are missing. {way}"
         )
-        return {**result, "differences": found, "due": [text], "msg": text}
+        return {**result, "differences": differences, "due": [text], "msg": text}
 
 
 def _read_export(path: Path) -> tuple[tuple[str, schema_maps.Maps], bool]:

@@ -48,8 +48,8 @@ class ActionModule(UpdateAction, OperatorAction):
 
     def observe(self, session: Session, options: dict[str, Any]) -> ObjectState:
         """Return whether the connector needs the upgrade."""
-        found = read_connector(session, self.named_updates(options), options["shipped_maps"], options["maps"] or {})
-        return {"due": bool(found and found["due"])}
+        connector = read_connector(session, self.named_updates(options), options["shipped_maps"], options["maps"] or {})
+        return {"due": bool(connector and connector["due"])}
 
     def preview(self, session: Session, options: dict[str, Any]) -> Result:
         """Return what an upgrade, or removing its files, would change."""
@@ -101,13 +101,13 @@ class ActionModule(UpdateAction, OperatorAction):
             timeout=options["timeout"],
         )
         problems = [{"host": session.host, **problem} for problem in result["problems"]]
-        found = result["after"]
+        connector = result["after"]
         shown: ConnectorResult = {
             "changed": result["changed"],
             "before": {"due": result["changed"]},
             "after": {"due": not result["success"]},
             "method": method,
-            "connector": found,
+            "connector": connector,
             "exit_code": result["exit_code"],
             "restart_required": result["restart_required"],
             "problems": problems,
@@ -119,13 +119,13 @@ class ActionModule(UpdateAction, OperatorAction):
                 f"{session.host}: Setup for Active Directory Connector requested a restart. Restart the server when "
                 "convenient."
             ]
-        version = found["version"] if found else None
-        return {**shown, "msg": f"Active Directory Connector is {version}." if found else "There is no connector."}
+        version = connector["version"] if connector else None
+        return {**shown, "msg": f"Active Directory Connector is {version}." if connector else "There is no connector."}
 
     def _package(self, session: Session, updates: list[Update]) -> str | None:
         """Return the path of the service pack's file on the host, or None if it is missing or the wrong one."""
-        found = read_connector(session, updates)
-        update = matching_service_pack(updates, found["version"] if found else None)
+        connector = read_connector(session, updates)
+        update = matching_service_pack(updates, connector["version"] if connector else None)
         if update is None:
             return None
         observed = package.observe(session, update, None, session.own(update["id"]))

@@ -25,5 +25,5 @@ class ActionModule(HostAction):
         if options["state"] == "present":
             changed = approved_plan.leave(session, pack(options["plan"]))
             return {"changed": changed, "msg": "The approved plan is on the host, for a run that continues it."}
-        found = approved_plan.read(session)
-        return {"packed": found, "msg": "There is an approved plan." if found else "There is no approved plan."}
+        stored = approved_plan.read(session)
+        return {"packed": stored, "msg": "There is an approved plan." if stored else "There is no approved plan."}

@@ -21,10 +21,10 @@ class ActionModule(ControlAction):
     def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
         """Read from the first server that responds."""
         with organization_shell(self._connection, options, display.vvv) as shell:
-            found = database_status.read(shell, options["only_on"])
-        away = [name for name, each in found.items() if each["mounted"] is False]
-        alone = [name for name, each in found.items() if len(each["copies"]) > 1 and len(each["healthy"]) < 2]
-        told = [f"{len(found)} databases"]
+            databases = database_status.read(shell, options["only_on"])
+        away = [name for name, each in databases.items() if each["mounted"] is False]
+        alone = [name for name, each in databases.items() if len(each["copies"]) > 1 and len(each["healthy"]) < 2]
+        told = [f"{len(databases)} databases"]
         told += [f"not mounted: {', '.join(away)}"] if away else []
         told += [f"down to one healthy copy: {', '.join(alone)}"] if alone else []
-        return {"copies": found, "msg": f"{'; '.join(told)}."}
+        return {"copies": databases, "msg": f"{'; '.join(told)}."}

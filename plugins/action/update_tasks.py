@@ -130,13 +130,13 @@ def _prepare(session: Session, update: Update, step: Step, details: Mapping[str,
 
 def _begin(session: Session, update: Update, step: Step) -> dict[str, Any]:
     """Have the tasks of an update run, unless an earlier run has finished them."""
-    found, boot = update_progress.observe(session, update), session.boot_time()
-    if found["state"] == FINISHED and found["articles"] == step["articles"]:
-        due = found["restart_pending"] or step.get("restart_due", False)
+    progress, boot = update_progress.observe(session, update), session.boot_time()
+    if progress["state"] == FINISHED and progress["articles"] == step["articles"]:
+        due = progress["restart_pending"] or step.get("restart_due", False)
         return {"restart_required": due, "boot_time": boot, "msg": f"The tasks of {update['id']} have already run."}
-    update_progress.save(session, update["id"], BEGUN, step["articles"], found["left_out"])
+    update_progress.save(session, update["id"], BEGUN, step["articles"], progress["left_out"])
     incomplete_recovery.reset_health_baseline(session)
-    resumed = found["articles"] if found["state"] == BEGUN else []
+    resumed = progress["articles"] if progress["state"] == BEGUN else []
     begun = {"file": update["tasks"], "step": step, "articles": [], "round": 1, "resumed": resumed, "boot_time": boot}
     return {"changed": True, "next": {**begun, "restarts": 0}}
 

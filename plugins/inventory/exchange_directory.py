@@ -269,19 +269,19 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
         """Return whether the variables of any group choose Kerberos: those of a server are not known yet."""
         folder, known = Path(path).absolute().parent, self._data.groups
         files = [each.name if each.is_dir() else each.stem for each in sorted(folder.glob("group_vars/[!.]*"))]
-        found: dict[str, dict[str, Any]] = {}
+        by_group: dict[str, dict[str, Any]] = {}
         for name in dict.fromkeys([*known, *files]):
             group = known.get(name) or Group(name)
-            found[name] = dict(group.get_vars())
+            by_group[name] = dict(group.get_vars())
             try:
-                found[name] |= get_vars_from_path(self.loader, str(folder), [group], "all")
+                by_group[name] |= get_vars_from_path(self.loader, str(folder), [group], "all")
             except AnsibleError:
                 # ansible-inventory --graph needs no password for a vault there. A playbook stops at the same file.
                 self.display.warning(
                     f"{self.NAME}: group_vars cannot be read, so a choice of Kerberos there is not seen."
                 )
-        usual, extra = found.pop("all") | found[ALL], load_extra_vars(cast("Any", self.loader))
-        return is_kerberos_chosen(*(partial(self._variable, usual | own | extra) for own in found.values()))
+        usual, extra = by_group.pop("all") | by_group[ALL], load_extra_vars(cast("Any", self.loader))
+        return is_kerberos_chosen(*(partial(self._variable, usual | own | extra) for own in by_group.values()))
 
     def _variable(self, variables: dict[str, Any], name: str) -> Any:
         """Return the value of a group's variable, or None if it is not set or depends on the host."""

@@ -61,7 +61,7 @@ def test_it_is_saved_and_what_setup_has_made_of_it_is_told(lab: Lab) -> None:
         assert configuration_backup.find_settings_lost_in_setup(session) == []
 
 
-def test_the_note_of_an_earlier_release(lab: Lab) -> None:
+def test_the_state_file_of_an_earlier_release(lab: Lab) -> None:
     """This release completes a cumulative update that the first release has started, and reads its note."""
     host = lab.world.hosts["ex1"]
     folder = rf"{EARLIER}\configuration\{BUILD}"

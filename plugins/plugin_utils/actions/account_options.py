@@ -63,14 +63,14 @@ def add_directory_reader(options: Mapping[str, Any], own: Account) -> dict[str, 
 
     Options without a controller stay as they are. Raises Refused for a user without a domain, because LDAP needs one.
     """
-    found = dict(options)
-    if not found.get("uri"):
-        return found
-    if not found.get("user") and own.user and not domain_of(own.user):
+    completed = dict(options)
+    if not completed.get("uri"):
+        return completed
+    if not completed.get("user") and own.user and not domain_of(own.user):
         raise Refused(
             f"the connection's account, {own.user}, has no domain, which the directory needs",
             remedy=f"{WITH_DOMAIN}, or specify another account for the directory (mailops_exchange_directory: user, "
             "password)",
         )
-    complete_account_options(found, READER, own)
-    return found
+    complete_account_options(completed, READER, own)
+    return completed

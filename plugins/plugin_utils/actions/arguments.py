@@ -41,14 +41,14 @@ def drop_empty_strings(spec: Mapping[str, OptionSpec], arguments: Mapping[str, A
     Before ansible-core 2.19, a template without a value (null) results in an empty string, which is no mapping, no
     number and none of the choices. An option that takes any text keeps it, because it can be meant.
     """
-    found = {}
+    kept = {}
     for name, value in arguments.items():
         rules = spec.get(name) or {}
         if rules.get("options") and isinstance(value, Mapping):
             value = drop_empty_strings(rules["options"], value)
         if value != "" or (rules.get("type", "str") == "str" and not rules.get("choices")):
-            found[name] = value
-    return found
+            kept[name] = value
+    return kept
 
 
 def validate_arguments(
@@ -161,12 +161,12 @@ def _strict(spec: Mapping[str, OptionSpec]) -> dict[str, Any]:
 
     It is a copy, because Ansible completes the defaults in place, and the next task needs them unchanged.
     """
-    found = {}
+    strict = {}
     for name, rules in spec.items():
         own: dict[str, Any] = copy.deepcopy({key: value for key, value in rules.items() if key != "options"})
         own |= {key: _TEXTS[own[key]] for key in ("type", "elements") if own.get(key) in _TEXTS}
-        found[name] = {**own, **({"options": _strict(rules["options"])} if "options" in rules else {})}
-    return found
+        strict[name] = {**own, **({"options": _strict(rules["options"])} if "options" in rules else {})}
+    return strict
 
 
 def _text(value: Any) -> str:

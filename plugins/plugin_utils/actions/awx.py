@@ -71,8 +71,8 @@ def window_of_workflow(extra: Mapping[str, Any]) -> dict[str, Any]:
 
 def _handed_on(extra: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the artifact of the playbook ``preflight``, which begins a workflow."""
-    found = extra.get("workflow_run") if awx_variable(extra, "job_id") else None
-    return found if isinstance(found, Mapping) else {}
+    handed_on = extra.get("workflow_run") if awx_variable(extra, "job_id") else None
+    return handed_on if isinstance(handed_on, Mapping) else {}
 
 
 def advice_for_awx(text: str) -> str:

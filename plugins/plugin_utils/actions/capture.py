@@ -43,17 +43,17 @@ class CaptureBuffer:
     # ---- called by the channels ------------------------------------------------------------------------------------
 
     def add_answer(self, channel: str, where: Any, question: Any, answer: Any) -> None:
-        """Add a response. One that cannot be written down is noted as lost, and does not stop the run."""
+        """Add a response. One that cannot be written down is marked as lost, and does not stop the run."""
         try:
-            found = list(self._entries(channel, where, question, answer))
+            entries = list(self._entries(channel, where, question, answer))
         except Exception as error:
-            found = [{"lost": f"{channel}: {type(error).__name__}"}]
-        for entry in found:
-            self._note(entry)
+            entries = [{"lost": f"{channel}: {type(error).__name__}"}]
+        for entry in entries:
+            self._append(entry)
 
     def keep_out(self, secrets: Sequence[str]) -> None:
         """Save texts that must not be in the capture."""
-        self._note({"secrets": list(secrets)})
+        self._append({"secrets": list(secrets)})
 
     @staticmethod
     def _entries(channel: str, where: Any, question: Any, answer: Any) -> Iterator[answer_entries.Entry]:
@@ -77,7 +77,7 @@ class CaptureBuffer:
             for entry in answer_entries.programs(where.host, where.encoding, where.token, question, answer):
                 yield entry | at
 
-    def _note(self, content: dict[str, Any]) -> None:
+    def _append(self, content: dict[str, Any]) -> None:
         line = json.dumps(content).encode() + b"\n"
         with suppress(OSError), self._alone():
             while line:

@@ -49,7 +49,7 @@ def _names_of(server: str) -> set[str]:
     return {server.lower(), server.lower().partition(".")[0]}
 
 
-def note_maintenance(session: Session, *own: str, entered: bool) -> None:
+def remember_maintenance(session: Session, *own: str, entered: bool) -> None:
     """Let the other tasks of this run ask a server last while it is in maintenance mode. ``own``: its names."""
     for name in own:
         (session.run_facts.remember if entered else session.run_facts.forget)(_IN_MAINTENANCE.format(name.lower()))

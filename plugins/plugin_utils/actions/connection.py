@@ -29,7 +29,7 @@ from ..settings.values import is_blank, read
 from .arguments import texts
 from .credential_hints import PASSWORDS
 from .lockout_guard import try_on_one_host_first, trying
-from .reachability import note_change
+from .reachability import remember_change
 from .results import hide
 
 display = Display()
@@ -135,7 +135,7 @@ class HostConnection(ConnectionBase):
         """Return the session for raw and for copied files. It may change the host: Ansible skips both in check mode."""
         if self._own is None:
             self._own = self.open_session(read_only=False)
-            self._own.before_change = partial(note_change, str(self.get_option("remote_addr")))
+            self._own.before_change = partial(remember_change, str(self.get_option("remote_addr")))
         return self._own
 
     def make_clock(self) -> Clock:

@@ -62,7 +62,7 @@ def hints(variables: Mapping[str, Any], host: str, user: str | None, password: s
 
     ``variables`` are not templated. ``user`` and ``password`` are the values that the connection got from them.
     """
-    found = []
+    sentences = []
     for name in (*USERS, *PASSWORDS):
         value = variables.get(name)
         if value in (None, ""):
@@ -72,8 +72,8 @@ def hints(variables: Mapping[str, Any], host: str, user: str | None, password: s
             value = arrived
         hint = _lost_in_ini(name, value, variables, host) or _misread(name, value, evaluated=value != arrived)
         if hint:
-            found.append(hint)
-    return found
+            sentences.append(hint)
+    return sentences
 
 
 def _misread(name: str, value: Any, *, evaluated: bool) -> str:
@@ -102,13 +102,13 @@ def _misread(name: str, value: Any, *, evaluated: bool) -> str:
 def _lost_in_ini(name: str, value: Any, variables: Mapping[str, Any], host: str) -> str:
     """Return what a line for this host in an INI inventory has that did not arrive."""
     for path, number, line in _host_lines(variables, host):
-        found = re.search(rf"(?<=\s){re.escape(name)}=(\S*)", line)
-        if not found or found[1][:1] in ("'", '"'):
+        written = re.search(rf"(?<=\s){re.escape(name)}=(\S*)", line)
+        if not written or written[1][:1] in ("'", '"'):
             continue
         with suppress(ValueError):
             arrived = next((each for each in shlex.split(line, comments=True) if each.startswith(f"{name}=")), "")
-            if arrived.partition("=")[2] == str(value) != found[1]:
-                lost = next((words for sign, words in _LOST if sign.search(found[1])), "")
+            if arrived.partition("=")[2] == str(value) != written[1]:
+                lost = next((words for sign, words in _LOST if sign.search(written[1])), "")
                 if lost:
                     where = f"{path.name}, line {number}"
                     return f"In {where}, {lost} of {name} is lost: put the value in single quotes ({name}='...')."

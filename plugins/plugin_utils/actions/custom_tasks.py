@@ -141,8 +141,8 @@ class CustomTasks:
                 reached = harm and self._is_reached(finding, use)
                 if harm and reached is not False:
                     what, remedy, certain = harm
-                    found = verdict.refusals if certain and reached else verdict.doubts
-                    found[f"In {use.place} ({finding.where}), {what}"] = remedy
+                    messages = verdict.refusals if certain and reached else verdict.doubts
+                    messages[f"In {use.place} ({finding.where}), {what}"] = remedy
         return verdict
 
     def _harm(self, finding: Finding, runs: Strategy | None, readings: list[Reading]) -> tuple[str, str, bool] | None:
@@ -176,8 +176,8 @@ class CustomTasks:
 
     def _is_reached(self, finding: Finding, use: Use) -> bool | None:
         """Return whether Ansible gets to a task in some run. None if its conditions do not show that."""
-        found = [self._is_true(each, use) for each in finding.conditions]
-        return False if False in found else None if None in found else True
+        truths = [self._is_true(each, use) for each in finding.conditions]
+        return False if False in truths else None if None in truths else True
 
     def _is_true(self, condition: Any, use: Use) -> bool | None:
         """Return whether a condition can be true. None if it depends on facts or on the variables of a role."""
@@ -205,8 +205,8 @@ class CustomTasks:
         plays = [task_files.read_play(self._loader, play, path) for play in written]
         updating = [
             str(play.get("strategy") or vars(constants)["DEFAULT_STRATEGY"])
-            for play, found in zip(written, plays, strict=True)
-            if any(start == "main" and _updates(role) for role, start in found.own_roles)
+            for play, reading in zip(written, plays, strict=True)
+            if any(start == "main" and _updates(role) for role, start in reading.own_roles)
         ]
         return _Playbook(plays, updating)
 

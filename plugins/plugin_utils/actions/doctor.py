@@ -101,24 +101,24 @@ def of_host(session: Session, *, reached: bool, steps: Mapping[str, Callable[[],
     yield from examine(session)
     for id_, step in steps.items():
         try:
-            found = step()
+            finding = step()
         except HostError as error:
-            found = of_error(id_, _TITLES.get(id_, id_.capitalize()), error)
-        if found is not None:
-            yield found
+            finding = of_error(id_, _TITLES.get(id_, id_.capitalize()), error)
+        if finding is not None:
+            yield finding
 
 
-def exchange(found: Exchange) -> Finding:
-    """Return which version of Exchange the host has. ``found``: from ``read_exchange``."""
-    if found["installed"] and parts(found["build"]):
-        return Finding("exchange", "Exchange", "ok", describe_version(found))
-    if not found["installed"]:
+def exchange(facts: Exchange) -> Finding:
+    """Return which version of Exchange the host has. ``facts``: from ``read_exchange``."""
+    if facts["installed"] and parts(facts["build"]):
+        return Finding("exchange", "Exchange", "ok", describe_version(facts))
+    if not facts["installed"]:
         remedy = "Remove the host from exchange_servers, unless Exchange is yet to be installed."
         return Finding("exchange", "Exchange", "warning", "Exchange is not installed", remedy)
-    pack = f"service pack {found['service_pack']}" if found["service_pack"] else "no service pack"
-    node = ", a cluster node" if found["clustered"] else ""
+    pack = f"service pack {facts['service_pack']}" if facts["service_pack"] else "no service pack"
+    node = ", a cluster node" if facts["clustered"] else ""
     return Finding(
-        "exchange", "Exchange", "ok", f"Exchange {str(found['product']).upper()}, {pack}, build {found['build']}{node}"
+        "exchange", "Exchange", "ok", f"Exchange {str(facts['product']).upper()}, {pack}, build {facts['build']}{node}"
     )
 
 
@@ -146,7 +146,7 @@ def disk(drives: Mapping[str, Mapping[str, Any]], least: int) -> Finding:
 
 
 def cmdlets(
-    found: Exchange, options: Mapping[str, Any], trace: Callable[[str], None], session: Session
+    facts: Exchange, options: Mapping[str, Any], trace: Callable[[str], None], session: Session
 ) -> Finding | None:
     """Check that Exchange's cmdlets work on the server and that the account may use them. None: the server has none.
 
@@ -154,18 +154,18 @@ def cmdlets(
     others. Remote PowerShell is tried in any case, because that leaves nothing on the server. The server's own shell is
     started only if ``mailops_exchange_cmdlets`` asks for it.
     """
-    if not parts(found["build"]) or found["role"] in (EDGE, TOOLS):
+    if not parts(facts["build"]) or facts["role"] in (EDGE, TOOLS):
         return None
     usual = specification("connection_doctor")["shell"]["options"]
     asked = {**{option: rules.get("default") for option, rules in usual.items()}, **options}
-    asked["servers"] = asked["servers"] or [shell_address(found, asked["transport"], {})]
-    chosen = _try_cmdlets(str(found["computer_name"]), asked, trace, session)
+    asked["servers"] = asked["servers"] or [shell_address(facts, asked["transport"], {})]
+    chosen = _try_cmdlets(str(facts["computer_name"]), asked, trace, session)
     if asked["cmdlets"] != LOCAL:
         # The server's own shell would not give the account a role that it lacks.
         if chosen.error is None or "mailops_exchange_cmdlets" in chosen.remedy:
             return chosen
         return replace(chosen, remedy=f"{sentence(chosen.remedy)} {_TRY_LOCAL}".strip())
-    if _try_cmdlets(str(found["computer_name"]), {**asked, "cmdlets": "remote"}, trace, session).result != "ok":
+    if _try_cmdlets(str(facts["computer_name"]), {**asked, "cmdlets": "remote"}, trace, session).result != "ok":
         return chosen
     if chosen.result == "ok":
         return replace(chosen, seen=f"{chosen.seen}; mailops_exchange_cmdlets: remote would work, too")
@@ -187,20 +187,20 @@ def _try_cmdlets(name: str, options: Mapping[str, Any], trace: Callable[[str], N
     return Finding(id_, title, "ok", f"{shell.server} responds, and the account can put servers into maintenance mode")
 
 
-def setup_job(session: Session, found: Exchange, trial: Callable[[], Mapping[str, Any] | None]) -> Finding:
+def setup_job(session: Session, facts: Exchange, trial: Callable[[], Mapping[str, Any] | None]) -> Finding:
     """Check that the setup account can work on the host, with a job that does nothing.
 
     ``trial`` starts that job and returns the result of ``exchange/installer/trial.py``, or None without an account and
     password.
     """
     title = _TITLES["setup_account"]
-    if found["role"] in (EDGE, TOOLS):
-        whose = "the connection's account" if found["role"] == EDGE else "a domain account"
+    if facts["role"] in (EDGE, TOOLS):
+        whose = "the connection's account" if facts["role"] == EDGE else "a domain account"
         seen = f"security updates run as SYSTEM here, cumulative updates as {whose}"
         return Finding("setup_account", title, "ok", seen)
     tried = trial()
     if tried is None:
-        today = parts(found["build"])
+        today = parts(facts["build"])
         rights = "a local administrator" + ("" if today else " and Exchange Full Administrator")
         remedy = f"Set mailops_exchange_setup_user and mailops_exchange_setup_password to {rights}."
         seen = "Setup runs as a scheduled task, which needs an account with a password, and none is set"
@@ -280,9 +280,9 @@ def copying(files: AbstractContextManager[Session]) -> Finding:
 
 def asked_by_each(options: Mapping[str, Any]) -> Directory:
     """Return a domain controller that is asked once for each host, but not with a wrong password for all of them."""
-    found = Directory(**options)
-    found.trying = by_controllers()
-    return found
+    reader = Directory(**options)
+    reader.trying = by_controllers()
+    return reader
 
 
 def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Finding:
@@ -319,12 +319,12 @@ def is_refusal(finding: Finding | None) -> bool:
     return isinstance(error, PasswordRefused) or getattr(error, "why", "") == NOT_LET_IN
 
 
-def without_consequences(found: Sequence[Finding], *, one_account: bool) -> list[Finding]:
+def without_consequences(findings: Sequence[Finding], *, one_account: bool) -> list[Finding]:
     """Return the findings with those as skipped that only follow from the failure of another step.
 
     ``one_account``: whether the account of the connection also reads the directory.
     """
-    failed = {each.id: each for each in found if each.result == "failed"}
+    failed = {each.id: each for each in findings if each.result == "failed"}
     causes = dict(_CAUSES)
     if one_account and is_refusal(failed.get("logon")) and is_refusal(failed.get("directory")):
         # A refusal says more than a logon that was left out because of it.
@@ -337,35 +337,35 @@ def without_consequences(found: Sequence[Finding], *, one_account: bool) -> list
         titles = [failed[id_].title for id_ in causes.get((finding.id, finding.result), ()) if id_ in failed]
         return Finding(finding.id, finding.title, "skipped", f"the check {titles[0]} has failed") if titles else finding
 
-    return [*map(judge, found)]
+    return [*map(judge, findings)]
 
 
-def _is_refused_by_host_alone(found: Sequence[Finding]) -> bool:
+def _is_refused_by_host_alone(findings: Sequence[Finding]) -> bool:
     """Return whether the host refuses the logon, although the directory can be read."""
-    by_id = {each.id: each for each in found}
+    by_id = {each.id: each for each in findings}
     return is_refusal(by_id.get("logon")) and "directory" in by_id and by_id["directory"].result == "ok"
 
 
-def without_ntlm(found: Sequence[Finding]) -> list[Finding]:
+def without_ntlm(findings: Sequence[Finding]) -> list[Finding]:
     """Return the findings, with a better explanation if the host refuses an NTLM logon that the domain accepts.
 
     The account that the host refuses has then read the directory, so name and password are right.
     """
-    if not _is_refused_by_host_alone(found):
-        return [*found]
+    if not _is_refused_by_host_alone(findings):
+        return [*findings]
     seen = "the host refuses the NTLM logon, but the domain accepts the same name and password, so they are correct"
     remedy = (
         f"Usually {WITHOUT_NTLM}. Otherwise, check the account's restrictions for this host (Log On To, silos, rights)."
     )
-    return [replace(each, seen=seen, remedy=remedy) if each.id == "logon" else each for each in found]
+    return [replace(each, seen=seen, remedy=remedy) if each.id == "logon" else each for each in findings]
 
 
-def without_local_account(found: Sequence[Finding], options: Mapping[str, Any], *names: str) -> list[Finding] | None:
+def without_local_account(findings: Sequence[Finding], options: Mapping[str, Any], *names: str) -> list[Finding] | None:
     """Return the findings with the right advice if an Edge Transport server has refused a domain account, else None.
 
     ``options``: those of the directory, which lists subscribed servers. ``names``: the host's name and address.
     """
-    if not _is_refused_by_host_alone(found):
+    if not _is_refused_by_host_alone(findings):
         return None
     try:
         servers = asked_by_each(options).servers().values()
@@ -380,7 +380,7 @@ def without_local_account(found: Sequence[Finding], options: Mapping[str, Any], 
         f"Give it a local account in its host_vars: ansible_user ({edge}\\Administrator), ansible_password from a"
         " vault, and mailops_exchange_transport: ntlm. Then run the playbooks with -k -J."
     )
-    return [replace(each, seen=seen, remedy=remedy) if each.id == "logon" else each for each in found]
+    return [replace(each, seen=seen, remedy=remedy) if each.id == "logon" else each for each in findings]
 
 
 def setup_logon(

@@ -55,16 +55,16 @@ def status(findings: Sequence[Finding]) -> str:
 
 def problems(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> list[str]:
     """Return the warnings and failures as lines. Servers with the same finding share it."""
-    found: dict[Finding, list[str]] = {}
+    hosts_of: dict[Finding, list[str]] = {}
     first: dict[Finding, Finding] = {}
     for host, findings in servers.items():
         for finding in findings:
             if finding.result in _ATTENTION:
                 same = first.setdefault(replace(finding, seen=_ENDPOINT.sub("", finding.seen)), finding)
-                found.setdefault(same, []).append(host)
+                hosts_of.setdefault(same, []).append(host)
     lines = []
-    for finding in sorted(found, key=lambda each: _ATTENTION.index(each.result)):
-        text = f"{finding.result:<{_RESULT}} {finding.title} ({summarise_names(found[finding])}): {finding.seen}"
+    for finding in sorted(hosts_of, key=lambda each: _ATTENTION.index(each.result)):
+        text = f"{finding.result:<{_RESULT}} {finding.title} ({summarise_names(hosts_of[finding])}): {finding.seen}"
         indent = " " * (_RESULT + 1)
         lines += [*wrap_keeping_names(text, width, subsequent_indent=indent), *_remedy(finding, width, indent)]
     return lines
@@ -73,7 +73,11 @@ def problems(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> li
 def report(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> list[str]:
     """Return the problems of all servers, and the result. A server without findings could not be checked."""
     results = Counter(each.result for findings in servers.values() for each in findings)
-    bad = [host for host, found in servers.items() if not found or any(each.result == "failed" for each in found)]
+    bad = [
+        host
+        for host, of_server in servers.items()
+        if not of_server or any(each.result == "failed" for each in of_server)
+    ]
     ready = f"{len(servers) - len(bad)} of {count(len(servers), 'server')} ready"
     counts = [f"{count(results['ok'], 'check')} passed"]
     counts += [f"{results['failed']} failed"] if results["failed"] else []

@@ -45,12 +45,12 @@ def control_file(path: str, setting: str) -> str:
 
 def with_authority(options: dict[str, Any]) -> dict[str, Any]:
     """Return an action's options with the full path of ``ca_file``, which can also be below ``directory``."""
-    found = dict(options)
-    if found.get("ca_file"):
-        found["ca_file"] = authorities(found["ca_file"], "ca_file")
-    if isinstance(found.get("directory"), dict):
-        found["directory"] = with_authority(found["directory"])
-    return found
+    completed = dict(options)
+    if completed.get("ca_file"):
+        completed["ca_file"] = authorities(completed["ca_file"], "ca_file")
+    if isinstance(completed.get("directory"), dict):
+        completed["directory"] = with_authority(completed["directory"])
+    return completed
 
 
 def authorities(path: str, setting: str) -> str:
@@ -59,21 +59,21 @@ def authorities(path: str, setting: str) -> str:
     A file in another format is copied into the temporary folder of this run. Raises Refused for a file without a
     certificate.
     """
-    found = Path(control_file(path, setting))
-    if found.is_dir():
-        return str(found)
+    file = Path(control_file(path, setting))
+    if file.is_dir():
+        return str(file)
     try:
-        data = limits.read(found)
+        data = limits.read(file)
     except OSError as error:
-        raise Refused(f"{setting} names {found}, which cannot be read: {error.strerror or error}") from None
+        raise Refused(f"{setting} names {file}, which cannot be read: {error.strerror or error}") from None
     pem = as_pem(data) or as_pem(decode(data).encode("utf-8", "replace"))
     if pem is None:
         raise Refused(
-            f"{setting} names {found}, which contains no certificate",
+            f"{setting} names {file}, which contains no certificate",
             remedy="Export the CA certificate, without its key, as X.509 (Base-64 or DER).",
         )
     if pem == data:
-        return str(found)
+        return str(file)
     copy = Path(vars(constants)["DEFAULT_LOCAL_TMP"]) / f"{sha256(pem).hexdigest()}.pem"
     if not copy.exists():
         # Hosts are processed in parallel: none may read half of the file.

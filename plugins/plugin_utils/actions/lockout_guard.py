@@ -42,14 +42,14 @@ _KEY = (
     else " ".join(str(hash(str(number))) for number in range(8)).encode()
 )
 """Secret that only the processes of this run share, because they are forks of ansible-playbook: Python chooses new
-hashes at each start. Without the secret, nobody can test passwords against the name of a note."""
+hashes at each start. Without the secret, nobody can test passwords against the name of such a file."""
 _LET_IN, _REFUSED, _BY_DOMAIN = "+", "-", "!"
-"""First character of the lines in a note. After it follows the host that accepted or refused the account."""
+"""First character of the lines in such a file, followed by the host that accepted or refused the account."""
 _PATIENCE, _PAUSE = 20.0, 0.02
 """Seconds after which twice as many hosts may try a password, in case one hangs during its logon; and between two
 checks."""
 _OWN = threading.local()
-"""Notes of the passwords that this thread is trying. An attempt can include another logon with the same account, which
+"""Files of the passwords that this thread is trying. An attempt can include another logon with the same account, which
 must not wait for the first one."""
 
 
@@ -83,7 +83,7 @@ class _Known:
         return " and ".join(dict.fromkeys(self.refused_by))
 
 
-class _Note:
+class _Attempts:
     """File with the results of the logons with one account and password, one line each.
 
     Only new lines are written, each in one piece. So many processes can write, and nobody reads half a line.
@@ -110,17 +110,17 @@ class _Note:
     def add(self, word: str) -> None:
         """Add the result of a logon. If it cannot be written, the run continues without it."""
         with suppress(OSError):
-            note = _open_private(self._path, os.O_APPEND)
+            handle = _open_private(self._path, os.O_APPEND)
             try:
-                os.write(note, f"{word}{self._host}\n".encode())
+                os.write(handle, f"{word}{self._host}\n".encode())
             finally:
-                os.close(note)
+                os.close(handle)
 
     @contextmanager
     def turn(self, enough: int, again: int = 2) -> Iterator[_Known]:
         """Wait until the password is known to be right or wrong, or this host may try it alone within the block."""
         begun, lock = time.monotonic(), None
-        own = vars(_OWN).setdefault("notes", [])
+        own = vars(_OWN).setdefault("files", [])
         try:
             while True:
                 known = self.read()
@@ -178,20 +178,20 @@ def try_on_one_host_first(
     refused by the domain itself, by ``enough`` hosts, which may have reasons of their own, or by this host ``again``
     times.
     """
-    note = _Note(run, user, password, host)
-    with note.turn(enough, again) as known:
+    attempts = _Attempts(run, user, password, host)
+    with attempts.turn(enough, again) as known:
         if known.is_wrong(enough, again):
             raise NotTried(user, where, known.names)
         try:
             yield
         except Exception as error:
             if is_wrong_password(error):
-                note.add(_BY_DOMAIN)
+                attempts.add(_BY_DOMAIN)
             elif isinstance(error, PasswordRefused):
-                note.add(_REFUSED)
+                attempts.add(_REFUSED)
             raise
         if not known.let_in or known.by_host:
-            note.add(_LET_IN)
+            attempts.add(_LET_IN)
 
 
 def trying(
@@ -203,7 +203,7 @@ def trying(
 
 def is_accepted(user: str, password: str, host: str) -> bool:
     """Return whether any server or the domain has accepted the password in this run."""
-    return _Note(folder(), user, password, host).read().let_in
+    return _Attempts(folder(), user, password, host).read().let_in
 
 
 def by_controllers() -> Callable[[str, str, str], AbstractContextManager[None]]:
@@ -217,8 +217,8 @@ def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], 
     If nothing was tried, ``left_out`` says why, and ``refused`` that another host has refused the password.
     ``exit_code`` shows whether the account was refused as such, and not only by this ``host``.
     """
-    note = _Note(folder(), account, password, host)
-    with note.turn(enough=1) as known:
+    attempts = _Attempts(folder(), account, password, host)
+    with attempts.turn(enough=1) as known:
         if known.is_wrong(enough=1):
             if known.by_host:
                 # The gates of the same run ask again, and have to stay closed.
@@ -226,10 +226,10 @@ def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], 
                 return {"name": account, "problem": problem, "remedy": _CORRECT, "exit_code": _WRONG}
             left_out = f"it was not tried here after {known.names} had refused its password"
             return {"name": account, "left_out": left_out, "refused": True}
-        found = attempt()
+        logon = attempt()
         if not known.let_in:
-            if not found["problem"]:
-                note.add(_LET_IN)
-            elif refuses_password(found["exit_code"]):
-                note.add(_REFUSED)
-        return found
+            if not logon["problem"]:
+                attempts.add(_LET_IN)
+            elif refuses_password(logon["exit_code"]):
+                attempts.add(_REFUSED)
+        return logon

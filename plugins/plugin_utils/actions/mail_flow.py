@@ -41,7 +41,7 @@ _INTERVAL = 5.0
 _READ = 20
 """Maximum of files that are read to find the test message among those that stay in the queue."""
 GOOD = ("delivered", "through", "taken")
-_LOOK = 10.0
+_SEARCH = 10.0
 """Seconds between two searches of the tracking logs. Most messages are delivered before the second one."""
 
 
@@ -80,10 +80,10 @@ def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequ
     ``host`` and ``address``: name and address of the host. ``queues``: server's name in capitals -> folders of its
     queues, according to the directory.
     """
-    found = session.ask(
+    answers = session.ask(
         values=[SETUP_KEY, _INTERNET_MAIL_KEY], services=[SERVICE, INTERNET_MAIL, DIRECTORY_55, TRANSPORT]
     )
-    services, registry = found.services, found.registry
+    services, registry = answers.services, answers.registry
     if TRANSPORT in services:
         return [Server(host, address, logs=True)]
     cluster = services.get(SERVICE)
@@ -162,7 +162,9 @@ def send_test_message(
 def _wait_for_delivery(session: Session, server: Server, trail: Trail, timeout: float) -> MailTest:
     """Wait until the tracking logs show what became of the message."""
     try:
-        result, why = session.wait(trail.end, what="the test message to be delivered", timeout=timeout, interval=_LOOK)
+        result, why = session.wait(
+            trail.end, what="the test message to be delivered", timeout=timeout, interval=_SEARCH
+        )
     except WaitTimeout:
         if trail.seen:
             return _row(server, "stuck", f"{duration(timeout)} after it was accepted, last seen on {trail.seen[-1]}")
@@ -204,7 +206,7 @@ def _wait_for_queue(
 
 def _queue_files(session: Session, server: Server) -> set[str] | None:
     """Return the files in a server's queue, or None if no folder is known or one of them cannot be read."""
-    found: set[str] = set()
+    files: set[str] = set()
     for folder in server.folders:
         try:
             names = session.file_names(folder)
@@ -212,8 +214,8 @@ def _queue_files(session: Session, server: Server) -> set[str] | None:
             return None
         if names is None:
             return None
-        found |= {rf"{folder}\{name}" for name in names}
-    return found if server.folders else None
+        files |= {rf"{folder}\{name}" for name in names}
+    return files if server.folders else None
 
 
 def _holds(session: Session, path: str, number: str) -> bool:

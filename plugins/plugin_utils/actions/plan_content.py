@@ -76,8 +76,8 @@ def _package(update: Update) -> str:
     if not kind_of(update).whole:
         if demanded and package["verify"] == "sha256":
             return str(demanded)
-        if found := next((each["sha256"] for each in of_control_node([update]).values()), None):
-            return str(found)
+        if computed := next((each["sha256"] for each in of_control_node([update]).values()), None):
+            return str(computed)
     # Nothing proves what is on a share, so its path counts.
     known = [path.casefold() if is_of_windows(path) else "", demanded, package["size"]]
     return sha256(known) if path or demanded else ""

@@ -4,8 +4,8 @@
 """Waiting for unreachable hosts, but only for those that a run has changed recently, because they may be starting.
 
 All state comes from the live servers. But an unreachable server cannot tell whether it is restarting or never existed,
-and waiting ten minutes for a misspelt name is no use. Therefore the control node notes when it began to change a host,
-next to the change record and in Ansible's own folder. The notes are empty files, and decide only how long to wait for
+and waiting ten minutes for a misspelt name is no use. Therefore the control node saves when it began to change a host,
+next to the change record and in Ansible's own folder. The marks are empty files, and decide only how long to wait for
 an unreachable host.
 """
 
@@ -69,12 +69,14 @@ def read_when_reachable(
             raise
 
     try:
-        found = session.wait(attempt, what="the host to respond", timeout=seconds, tolerate=(NotAnswering, Unreachable))
+        answer = session.wait(
+            attempt, what="the host to respond", timeout=seconds, tolerate=(NotAnswering, Unreachable)
+        )
     except WaitTimeout:
         if last:
             raise last[0] from None
         raise
-    result, problem = found
+    result, problem = answer
     if problem is not None:
         raise problem
     return cast("T", result)
@@ -102,24 +104,24 @@ def _first_reading(session: Session, read: Callable[[], T]) -> T:
     return read()
 
 
-def note_change(address: str) -> None:
-    """Note that a host is about to be changed. If the note cannot be written, the run continues without it."""
+def remember_change(address: str) -> None:
+    """Mark a host as about to be changed. If the mark cannot be written, the run continues without it."""
     for folder in _folders():
-        note = folder / name_of(address)
+        mark = folder / name_of(address)
         with suppress(OSError):
-            noted = _is_new(note)
+            marked = _is_new(mark)
             folder.mkdir(parents=True, exist_ok=True)
             if folder.is_symlink():
                 # Other users can write next to the change record. Do not delete anything in their folders.
                 continue
-            handle = os.open(note, os.O_WRONLY | os.O_CREAT | os.O_NOFOLLOW | os.O_NONBLOCK, 0o666)
+            handle = os.open(mark, os.O_WRONLY | os.O_CREAT | os.O_NOFOLLOW | os.O_NONBLOCK, 0o666)
             try:
                 os.utime(handle)
             finally:
                 os.close(handle)
             # Clean up once for each host of a run, and not for each of its steps.
-            for old in [] if noted else folder.iterdir():
-                if _is_note(old) and not _is_new(old):
+            for old in [] if marked else folder.iterdir():
+                if _is_mark(old) and not _is_new(old):
                     old.unlink(missing_ok=True)
 
 
@@ -147,10 +149,10 @@ def name_of(address: str) -> str:
     return re.sub(r"[^\w.:%-]", "_", address.casefold())
 
 
-def _is_note(path: Path) -> bool:
-    """Return whether a file is one that ``note_change`` makes: empty, and named after a host."""
-    found = path.lstat()
-    return stat.S_ISREG(found.st_mode) and not found.st_size and path.name == name_of(path.name)
+def _is_mark(path: Path) -> bool:
+    """Return whether a file is one that ``remember_change`` makes: empty, and named after a host."""
+    status = path.lstat()
+    return stat.S_ISREG(status.st_mode) and not status.st_size and path.name == name_of(path.name)
 
 
 def _is_new(path: Path) -> bool:

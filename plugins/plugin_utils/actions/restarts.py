@@ -6,7 +6,7 @@
 They can happen at any time until the end of the run, and make the running task fail. Then the run waits for the host
 and repeats the task. Each task reads the state before it acts, so only what the restart has undone is done again.
 
-Therefore the control node notes each start of Windows since a run has restarted the host, one line for each. If no run
+Therefore the control node saves each start of Windows since a run has restarted the host, one line for each. If no run
 has restarted a host recently, losing it is a failure like any other.
 """
 
@@ -35,13 +35,13 @@ _ORDERED = ("User32", 1074)
 _PAUSE = 10.0
 
 
-def note_restart(address: str, boot_time: str) -> None:
-    """Note when Windows started after a restart by the run. If that cannot be written, the run continues without it."""
+def remember_restart(address: str, boot_time: str) -> None:
+    """Save when Windows started after a restart by the run. If that cannot be written, the run continues without it."""
     _write(address, [boot_time])
 
 
 def forget_restart(address: str) -> None:
-    """Remove the note, so that no task waits for this host again."""
+    """Remove the file, so that no task waits for this host again."""
     with suppress(OSError):
         _path(address).unlink(missing_ok=True)
 
@@ -96,10 +96,10 @@ def wait_after_restart(session: Session, address: str) -> bool:
 def starts_in(result: Mapping[str, Any]) -> Iterator[tuple[float, bool]]:
     """Yield each start of Windows that the result of a task has, in epoch seconds, and whether the task caused it."""
     for key in ("exchange", "", "before", "after"):
-        found = result.get(key) if key else result
-        if isinstance(found, Mapping) and found.get("boot_time"):
+        part = result.get(key) if key else result
+        if isinstance(part, Mapping) and part.get("boot_time"):
             with suppress(Unreadable, ValueError):
-                yield boot_epoch(str(found["boot_time"])), key == "after"
+                yield boot_epoch(str(part["boot_time"])), key == "after"
 
 
 def _boot_time(session: Session) -> str:
@@ -133,8 +133,8 @@ def _starts(address: str) -> list[str]:
     path = _path(address)
     with suppress(OSError, UnicodeDecodeError, Unreadable):
         if abs(time.time() - path.stat().st_mtime) < _SOON:
-            found = limits.read(path).decode().split()
-            return [each for each in found if boot_epoch(each)]
+            words = limits.read(path).decode().split()
+            return [each for each in words if boot_epoch(each)]
     return []
 
 

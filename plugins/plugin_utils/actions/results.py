@@ -131,15 +131,15 @@ def after_repetition(result: Mapping[str, Any], step: Step | None) -> dict[str, 
 
     That attempt may have found the work done. Then the planned ``step`` tells what was before.
     """
-    found = {**result, "changed": True}
+    repeated = {**result, "changed": True}
     before, after = result.get("before"), result.get("after")
     if isinstance(before, Mapping) and isinstance(after, Mapping) and not result.get("failed"):
         was, will = (step or {}).get("before") or {}, (step or {}).get("after") or {}
         done = [key for key in was if was[key] != will.get(key) and key in before and before[key] == after.get(key)]
-        found["before"] = {**before, **{key: was[key] for key in done}}
+        repeated["before"] = {**before, **{key: was[key] for key in done}}
     if not result.get("changed") and not result.get("failed"):
-        found["msg"] = f"{result.get('msg') or ''} An interrupted attempt of this task had made the change.".lstrip()
-    return found
+        repeated["msg"] = f"{result.get('msg') or ''} An interrupted attempt of this task had made the change.".lstrip()
+    return repeated
 
 
 def predict_step(step: Step) -> dict[str, Any]:

@@ -31,15 +31,17 @@ def apply_setting_defaults(
     task or from the settings, so that a password is never sent to a host that it was not meant for.
     """
     named = {_OF_ONE.sub("", setting) for option, setting in stand_ins.items() if arguments.get(option) is not None}
-    found: dict[str, Any] = {}
+    defaults: dict[str, Any] = {}
     mistakes: dict[Mistake, None] = {}
     for option, setting in stand_ins.items():
         if _OF_ONE.sub("", setting) not in named:
             value, wrong = _meaning(setting, variables, templar)
             mistakes |= dict.fromkeys(wrong)
             if value not in (None, [], {}):
-                found[option] = value
-    return found, [{"what": ": ".join(filter(None, (each.what, each.why))), "remedy": each.remedy} for each in mistakes]
+                defaults[option] = value
+    return defaults, [
+        {"what": ": ".join(filter(None, (each.what, each.why))), "remedy": each.remedy} for each in mistakes
+    ]
 
 
 def _meaning(setting: str, variables: Mapping[str, Any], templar: Any) -> tuple[Any, list[Mistake]]:

@@ -51,9 +51,9 @@ class Variables:
                 if (setting := setting_of(name)) and setting.name.removeprefix(PREFIX) in only:
                     yield resolve_variable(templar, name, value)
             elif name in CREDENTIALS:
-                found = resolve_variable(templar, name, value, needed=True)
-                if found.unreadable:
-                    yield found
+                resolved = resolve_variable(templar, name, value, needed=True)
+                if resolved.unreadable:
+                    yield resolved
             elif is_collection_variable(name):
                 yield resolve_variable(templar, name, value)
 
@@ -62,8 +62,8 @@ class Variables:
         return {host: self._of_host(host) for host in hosts}
 
     def _of_host(self, host: str) -> Mapping[str, Any]:
-        found: Mapping[str, Any] = self._task_vars["hostvars"].raw_get(host)
-        return found
+        variables: Mapping[str, Any] = self._task_vars["hostvars"].raw_get(host)
+        return variables
 
 
 def broken_credential(extra: Mapping[str, Any]) -> str:
@@ -75,9 +75,9 @@ def broken_credential(extra: Mapping[str, Any]) -> str:
     for name, value in extra.items():
         # A template that is only a name shows nothing else, and the inventory may define that variable.
         if name in CREDENTIALS and not _is_a_name(value):
-            found = resolve_variable(templar, name, value, needed=True)
-            if found.unreadable:
-                return f"{name}, given with -e, {found.unreadable}. {found.remedy or AS_IT_STANDS.format(name)}"
+            resolved = resolve_variable(templar, name, value, needed=True)
+            if resolved.unreadable:
+                return f"{name}, given with -e, {resolved.unreadable}. {resolved.remedy or AS_IT_STANDS.format(name)}"
     return ""
 
 
@@ -91,10 +91,10 @@ def resolve_variable(
     """
     place, setting = place_of(value) or place_of(name), setting or setting_of(name)
     try:
-        found = _resolve_templates(templar.template(value))
+        resolved = _resolve_templates(templar.template(value))
         is_list = isinstance(value, Sequence) and not isinstance(value, str | bytes)
         items = tuple(place_of(item) for item in value) if is_list else ()
-        return Given(str(name), restore_original_text(setting, found) if setting else found, place, items=items)
+        return Given(str(name), restore_original_text(setting, resolved) if setting else resolved, place, items=items)
     except AnsibleUndefinedVariable:
         # The value is only the name of another variable, such as a secret in a vault that is loaded only where it is
         # needed.

@@ -126,9 +126,9 @@ def load(loader: Any, file: str | Path) -> Any:
     return loader.load_from_file(str(file), cache="none") or []
 
 
-def is_task_list(found: Any) -> bool:
+def is_task_list(content: Any) -> bool:
     """Return whether the content of a file is a list of mappings."""
-    return isinstance(found, list) and all(isinstance(each, Mapping) for each in found)
+    return isinstance(content, list) and all(isinstance(each, Mapping) for each in content)
 
 
 def is_own(path: Path) -> bool:
@@ -248,10 +248,10 @@ class _Walk:
             Path(os.path.normpath(self._loader.path_dwim_relative(str(each), inner, name, is_role=True)))
             for each in ([*around, role] if static else [role, *around])
         )
-        found = [each for each in places if each.is_file()]
-        if of_site := next((each for each in found if not is_own(each)), None):
+        existing = [each for each in places if each.is_file()]
+        if of_site := next((each for each in existing if not is_own(each)), None):
             self.file(of_site, scope, where)
-        elif not found:
+        elif not existing:
             self._add(Kind.UNREAD, f"{name} does not exist", where, scope)
         return None
 

@@ -60,11 +60,11 @@ def store_unmasked_result(
     if not name:
         return result
     known = sorted({*_secrets(variables, templar)}, key=len, reverse=True)
-    found = {**hide(result, known), "_ansible_delegated_vars": {"ansible_delegated_host": delegated}}
+    stored = {**hide(result, known), "_ansible_delegated_vars": {"ansible_delegated_host": delegated}}
     with suppress(OSError):
         handle = os.open(_file(name), os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         with os.fdopen(handle, "w", encoding="utf-8") as file:
-            json.dump(found, file)
+            json.dump(stored, file)
         return {**result, KEY: name}
     return result
 
@@ -75,12 +75,12 @@ def load_unmasked_result(data: Mapping[str, Any], *, last: bool = False) -> Mapp
     if not isinstance(name, str) or not name or set(name) - set(_LETTERS):
         return data
     with suppress(OSError, ValueError):
-        found = json.loads(_file(name).read_text(encoding="utf-8"))
+        stored = json.loads(_file(name).read_text(encoding="utf-8"))
         if last:
             _file(name).unlink()
         # Keywords of the task also decide whether it has failed or changed something.
         said = {key: value for key, value in data.items() if isinstance(value, bool)}
-        return {key: value for key, value in {**data, **found, **said}.items() if key != KEY}
+        return {key: value for key, value in {**data, **stored, **said}.items() if key != KEY}
     return data
 
 
@@ -124,8 +124,8 @@ def _secrets(variables: Mapping[str, Any], templar: Any) -> Iterator[str]:
     for name, value in variables.items():
         if names_secret(str(name)):
             with suppress(AnsibleError):
-                found = templar.template(value)
-                if isinstance(found, str) and len(found) >= _SHORTEST:
-                    yield str(found)
+                resolved = templar.template(value)
+                if isinstance(resolved, str) and len(resolved) >= _SHORTEST:
+                    yield str(resolved)
         elif isinstance(value, Mapping) and str(name).startswith(PREFIX):
             yield from _secrets(value, templar)

@@ -59,11 +59,11 @@ class UpdateAction(ControlAction):
         files = [self._site_catalogue(path) for path in options["catalogue"]]
         known = catalogue.load(files, folders())
         meant = {key: update_keys(key, known) for key in keys}
-        away = [key for found in meant.values() for key in found if names_no_file(known[key])]
+        away = [key for meant_keys in meant.values() for key in meant_keys if names_no_file(known[key])]
         if away:
             # Load it again to raise the error that names the folders searched.
             catalogue.load(files, folders(), away)
-        newest = {one for key, found in meant.items() if is_newest(key) for one in found}
+        newest = {one for key, meant_keys in meant.items() if is_newest(key) for one in meant_keys}
         known |= {key: {**known[key], security.OR_NEWER: True} for key in newest}
         if options.get("update"):
             options["update"] = meant.get(options["update"], [options["update"]])[0]

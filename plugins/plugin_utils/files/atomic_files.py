@@ -41,7 +41,7 @@ def read(path: Path, limit: limits.Limit = limits.RECORD) -> tuple[bytes, bool]:
     """
     with limits.open_file(path, limit, links=False) as file:
         # Check the open file, because its name may belong to another one by now.
-        found = os.fstat(file.fileno())
+        status = os.fstat(file.fileno())
         # Where each user has a group of their own, files are often writable for that group.
-        others = stat.S_IWOTH if found.st_gid == os.getegid() else stat.S_IWOTH | stat.S_IWGRP
-        return limits.read_all(file, limit), found.st_uid in (os.geteuid(), 0) and not found.st_mode & others
+        others = stat.S_IWOTH if status.st_gid == os.getegid() else stat.S_IWOTH | stat.S_IWGRP
+        return limits.read_all(file, limit), status.st_uid in (os.geteuid(), 0) and not status.st_mode & others

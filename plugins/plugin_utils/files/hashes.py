@@ -25,11 +25,11 @@ def read_hash(text: str, wanted: tuple[int, ...] = (64,), file: str = "") -> str
     lines = text.splitlines()
     named = [line for line in lines if file and file.casefold() in line.casefold()]
     # certutil writes the file's name in one line, and the hash in the next.
-    found = _hashes(named, wanted) or _hashes(lines, wanted)
-    if len(found) == 1:
-        return found[0]
-    if found:
-        raise ValueError(f"it contains {len(found)} hashes, but none with the name {file or 'of the file'}")
+    hashes = _hashes(named, wanted) or _hashes(lines, wanted)
+    if len(hashes) == 1:
+        return hashes[0]
+    if hashes:
+        raise ValueError(f"it contains {len(hashes)} hashes, but none with the name {file or 'of the file'}")
     expected = " or ".join(f"{number} hexadecimal digits ({NAMES[number]})" for number in wanted)
     if not re.fullmatch("[0-9A-Fa-f]+", digits):
         raise ValueError(f"{expected} are expected")

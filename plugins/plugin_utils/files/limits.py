@@ -63,10 +63,10 @@ def open_file(path: str | Path, limit: Limit, *, links: bool = True) -> Buffered
             raise OSError(errno.ELOOP, "it is a link, where a file is expected", str(path)) from None
         raise
     try:
-        found = os.fstat(file.fileno())
-        if not stat.S_ISREG(found.st_mode) and str(path) != os.devnull:
+        status = os.fstat(file.fileno())
+        if not stat.S_ISREG(status.st_mode) and str(path) != os.devnull:
             raise OSError(errno.EINVAL, "it is a pipe or a device, where a file is expected", str(path))
-        limit.check(found.st_size, path)
+        limit.check(status.st_size, path)
     except OSError:
         file.close()
         raise
@@ -94,13 +94,13 @@ def parse_json(text: str) -> Any:
     if sum(map(text.count, "[{,:")) > JSON_PARTS:
         raise ValueError(f"it has more than {JSON_PARTS:,} keys and values, the limit for JSON")
     try:
-        found = json.loads(text)
+        content = json.loads(text)
     except RecursionError:
         raise ValueError(f"it is {TOO_DEEP}") from None
-    level = [found]
+    level = [content]
     for unused in range(DEPTH + 1):
         parts = (each.values() if isinstance(each, dict) else each for each in level if isinstance(each, dict | list))
         level = [part for each in parts for part in each]
     if level:
         raise ValueError(f"it is {TOO_DEEP}")
-    return found
+    return content

@@ -52,8 +52,8 @@ def open_medium(path: str | Path) -> Iterator[dict[str, File]]:
             image = pycdlib.PyCdlib()
             with _as_damaged():
                 image.open_fp(file)
-                found = {each.path.lower(): each for each in _of_image(image)}
-            yield found
+                files = {each.path.lower(): each for each in _of_image(image)}
+            yield files
         return
     root = place if place.is_dir() else place.parent
     yield {

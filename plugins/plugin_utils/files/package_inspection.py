@@ -53,7 +53,7 @@ def examine(path: Path, memory: str = "") -> PackageInfo:
     A forged cache entry is of no use to anybody, because a package must have the cached hash when it is copied to a
     server.
     """
-    return _cached_info([path], memory, _look_at, "one copy of it")
+    return _cached_info([path], memory, _inspect_file, "one copy of it")
 
 
 def examine_medium(path: Path, memory: str = "") -> PackageInfo | None:
@@ -64,8 +64,8 @@ def examine_medium(path: Path, memory: str = "") -> PackageInfo | None:
     the Setup.exe of an unpacked one.
     """
     files = [path] if path.suffix.lower() == IMAGE else [path, *_below(path.parent, PROOF)]
-    found = _cached_info(files, memory, _look_into, "Setup.exe with its hash, and ExSetup.exe")
-    return found if found.sha256 else None
+    info = _cached_info(files, memory, _inspect_medium, "Setup.exe with its hash, and ExSetup.exe")
+    return info if info.sha256 else None
 
 
 def open_to_all(medium: Path) -> Path | None:
@@ -89,35 +89,35 @@ def open_to_all(medium: Path) -> Path | None:
 
 def _below(folder: Path, path: str) -> list[Path]:
     """Return the file whose path in lower case is ``path``, or an empty list if there is none. Raises OSError."""
-    found = [folder]
+    matches = [folder]
     for part in path.split("/"):
-        found = [each for above in found if above.is_dir() for each in above.iterdir() if each.name.lower() == part]
-    return found
+        matches = [each for above in matches if above.is_dir() for each in above.iterdir() if each.name.lower() == part]
+    return matches
 
 
 def _cached_info(
-    files: Sequence[Path], memory: str, look: Callable[[Path, str], PackageInfo], looked_at: str
+    files: Sequence[Path], memory: str, inspect: Callable[[Path, str], PackageInfo], inspected: str
 ) -> PackageInfo:
     """Return the cached result for the first of ``files``, or inspect it. The result depends on all of them."""
     # ctime is part of the key, because no user can set it back.
     states = [(state.st_size, state.st_mtime_ns, state.st_ctime_ns) for state in (each.stat() for each in files)]
     # So is the scope of the inspection: a release that checks more ignores the entries of earlier ones.
-    known_as = f"{files[0].absolute()}\n{states}\n{looked_at}"
+    known_as = f"{files[0].absolute()}\n{states}\n{inspected}"
     key = sha256(known_as.encode("utf-8", "replace")).hexdigest()
-    note = Path(memory) / f"{key}.json" if memory else None
-    if note is not None:
+    cached = Path(memory) / f"{key}.json" if memory else None
+    if cached is not None:
         with suppress(OSError, ValueError, TypeError, KeyError):
-            known = limits.parse_json(limits.read(note, limits.RECORD).decode())
+            known = limits.parse_json(limits.read(cached, limits.RECORD).decode())
             return PackageInfo(**{**known, "labels": tuple(known["labels"])})
-    found = look(files[0], memory)
-    if note is not None:
+    info = inspect(files[0], memory)
+    if cached is not None:
         with suppress(OSError):
-            note.parent.mkdir(parents=True, exist_ok=True)
-            atomic_files.write(note, json.dumps(asdict(found)))
-    return found
+            cached.parent.mkdir(parents=True, exist_ok=True)
+            atomic_files.write(cached, json.dumps(asdict(info)))
+    return info
 
 
-def _look_at(path: Path, memory: str) -> PackageInfo:
+def _inspect_file(path: Path, memory: str) -> PackageInfo:
     try:
         with limits.open_file(path, limits.PACKAGE) as source:
             if source.read(len(cabinets.IMAGE)) == cabinets.IMAGE:
@@ -126,7 +126,7 @@ def _look_at(path: Path, memory: str) -> PackageInfo:
             size = source.seek(0, os.SEEK_END)
             limits.SIGNED.check(size, path)
             source.seek(0)
-            return _look(source, size, path, memory)
+            return _inspect(source, size, path, memory)
     except OSError as error:
         if error.errno != errno.EFBIG:
             raise
@@ -134,23 +134,23 @@ def _look_at(path: Path, memory: str) -> PackageInfo:
         return PackageInfo("", f"cannot be read: {error.strerror}", ())
 
 
-def _look_into(path: Path, memory: str) -> PackageInfo:
+def _inspect_medium(path: Path, memory: str) -> PackageInfo:
     from . import media
 
     with media.open_medium(path) as files:
         if not {PROOF, SETUP} <= files.keys():
             return PackageInfo("", "", ())
-        found = {}
+        info = {}
         for name, place in (("Setup.exe", SETUP), ("ExSetup.exe", PROOF)):
             program = (path if path.suffix.lower() == IMAGE else path.parent) / name
             limits.PROGRAM.check(files[place].size, program)
             with files[place].open() as source:
-                found[name] = _look(source, files[place].size, program, memory)
-    reasons = [f"{name} that {each.unsound}" for name, each in found.items() if each.unsound]
-    return replace(found["ExSetup.exe"], sha256=found["Setup.exe"].sha256, unsound=reasons[0] if reasons else "")
+                info[name] = _inspect(source, files[place].size, program, memory)
+    reasons = [f"{name} that {each.unsound}" for name, each in info.items() if each.unsound]
+    return replace(info["ExSetup.exe"], sha256=info["Setup.exe"].sha256, unsound=reasons[0] if reasons else "")
 
 
-def _look(source: BinaryIO, size: int, path: Path, memory: str) -> PackageInfo:
+def _inspect(source: BinaryIO, size: int, path: Path, memory: str) -> PackageInfo:
     """Inspect a private copy of the first ``size`` bytes of an open file."""
     # Their libraries are only needed if there is a folder with packages.
     from .file_metadata import labels

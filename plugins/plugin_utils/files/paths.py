@@ -52,10 +52,10 @@ def find(path: str, setting: str, folders: Folders) -> str:
         )
     # As Ansible does it: Path.expanduser fails for an unknown user.
     given = os.path.expanduser(os.path.expandvars(given))  # noqa: PTH111
-    found = _first(given, folders)
-    if found is None:
+    existing = _first(given, folders)
+    if existing is None:
         raise Refused(f"{setting} names {given}, which {_nowhere(given, folders)}", remedy=_REMEDY)
-    return str(found)
+    return str(existing)
 
 
 _REMEDY = "Put the file there, or specify its full path on the machine that runs ansible-playbook."

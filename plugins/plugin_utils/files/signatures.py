@@ -118,10 +118,10 @@ def _by_form(path: str | Path, program: Read, cabinet: Read, package: Read) -> b
 
 def _of_cabinet(path: str | Path) -> bytes:
     """Return the signature at the end of a cabinet. A few bytes may follow it; they are ignored."""
-    found = cabinets.read(path)
+    cabinet = cabinets.read(path)
     with Path(path).open("rb") as file:
-        file.seek(found.begin)
-        return file.read(min(found.size, _LARGEST + 1))
+        file.seek(cabinet.begin)
+        return file.read(min(cabinet.size, _LARGEST + 1))
 
 
 def _of_program(path: str | Path) -> bytes:
@@ -189,12 +189,12 @@ def _wrong(path: str | Path, signed: Any) -> str:
 
 def _parts(data: bytes) -> list[bytes]:
     """Return the elements within one of ASN.1."""
-    content, found = _content(data), list[bytes]()
+    content, parts = _content(data), list[bytes]()
     while content:
         size = parser.peek(content)
-        found.append(content[:size])
+        parts.append(content[:size])
         content = content[size:]
-    return found
+    return parts
 
 
 def _content(data: bytes) -> bytes:
@@ -344,8 +344,8 @@ def _is_issued_by(certificate: Any, authority: Any, weak: tuple[str, ...]) -> bo
 
 
 def _common_name(name: Any) -> str:
-    found = name.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
-    return str(found[0].value) if found else ""
+    attributes = name.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
+    return str(attributes[0].value) if attributes else ""
 
 
 @cache

@@ -34,10 +34,10 @@ _END_OF_DOS = "\x1a"
 def read_text(path: str | Path) -> str:
     """Return the text of a file. Raises OSError, and Refused with the line if its code page is unknown."""
     text = decode(limits.read(path))
-    found = UNKNOWN.search(text)
-    if found:
-        line = text.count("\n", 0, found.start()) + 1
-        raise Refused(f"{path}, line {line}: {unknown(found[0])}", remedy=SAVE_AS_UTF8)
+    match = UNKNOWN.search(text)
+    if match:
+        line = text.count("\n", 0, match.start()) + 1
+        raise Refused(f"{path}, line {line}: {unknown(match[0])}", remedy=SAVE_AS_UTF8)
     return text
 
 

@@ -83,19 +83,19 @@ def parse(text: str) -> Content:
 
 def _whatever_tabs_mean(text: str) -> Content:
     """Parse a text with tabs for each possible width. Raises YamlMistake if the results differ."""
-    found: list[Content] = []
+    readings: list[Content] = []
     problems: list[YamlMistake] = []
     for width in _WIDTHS:
         try:
-            found.append(_parse(_with_blanks(text, width)))
+            readings.append(_parse(_with_blanks(text, width)))
         except YamlMistake as error:
             problems.append(error)
-    if not found:
+    if not readings:
         raise problems[0]
-    if any(other.data != found[0].data for other in found):
+    if any(other.data != readings[0].data for other in readings):
         line = next(number for number, each in enumerate(text.split("\n"), 1) if re.match(r"\s*\t", each))
         raise YamlMistake(line, "", "this line is indented with a tab, whose depth is ambiguous: use spaces")
-    return found[0]
+    return readings[0]
 
 
 def _with_blanks(text: str, width: int) -> str:
@@ -106,10 +106,10 @@ def _with_blanks(text: str, width: int) -> str:
     if not re.search(f"[\t{_NO_BREAK}]", text):
         return text
 
-    def blank(found: re.Match[str]) -> str:
-        if found[0][0] in "\"'" or (not width and "\t" in found[0]):
-            return found[0]
-        return " " * len(found[0])
+    def blank(match: re.Match[str]) -> str:
+        if match[0][0] in "\"'" or (not width and "\t" in match[0]):
+            return match[0]
+        return " " * len(match[0])
 
     lines = []
     for line in text.split("\n"):

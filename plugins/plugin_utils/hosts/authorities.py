@@ -58,8 +58,8 @@ def _chain(secured: ssl.SSLSocket) -> list[bytes]:
     for source in (secured, getattr(secured, "_sslobj", None)):
         with contextlib.suppress(AttributeError):
             chain = chain or source.get_unverified_chain()  # type: ignore[union-attr]
-    found = [each if isinstance(each, bytes) else each.public_bytes(2) for each in chain or ()]
-    return found or [own]
+    certificates = [each if isinstance(each, bytes) else each.public_bytes(2) for each in chain or ()]
+    return certificates or [own]
 
 
 def _authority(certificate: bytes, *, alone: bool) -> Authority:

@@ -59,8 +59,8 @@ def refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] |
 
     ``trust``: name of the setting with the trusted authorities.
     """
-    found = next((each for each in _causes(error) if isinstance(each, ssl.SSLCertVerificationError)), None)
-    code = found.verify_code if found else None
+    cause = next((each for each in _causes(error) if isinstance(each, ssl.SSLCertVerificationError)), None)
+    code = cause.verify_code if cause else None
     if code == _EXPIRED:
         return "has expired", "renew the certificate on the server"
     if code == _NOT_YET:
@@ -76,8 +76,8 @@ def refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] |
         return "was issued by an untrusted CA", f"specify the CA certificate file in {trust}"
     if code in _WEAK:
         return "has a key or signature that is too weak", "have it reissued with SHA-256 and 2048 bits"
-    if found:
-        return f"is not accepted: {found.verify_message}", f"check the certificate, and the CAs in {trust}"
+    if cause:
+        return f"is not accepted: {cause.verify_message}", f"check the certificate, and the CAs in {trust}"
     return None
 
 

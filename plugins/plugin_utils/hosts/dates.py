@@ -21,20 +21,20 @@ def epoch(text: str) -> float | None:
 
     An example is ``20261122101500.500000+060``, with the offset in minutes.
     """
-    found = _CIM.search(text)
-    if not found:
+    match = _CIM.search(text)
+    if not match:
         return None
     try:
-        local = datetime.strptime(found[1], "%Y%m%d%H%M%S").replace(tzinfo=UTC)
+        local = datetime.strptime(match[1], "%Y%m%d%H%M%S").replace(tzinfo=UTC)
     except ValueError:
         return None
-    return (local - timedelta(minutes=int(found[3]))).timestamp() + int(found[2]) / 1e6
+    return (local - timedelta(minutes=int(match[3]))).timestamp() + int(match[2]) / 1e6
 
 
 def moment(value: str) -> float | None:
     """Return the epoch seconds of an ISO date (``2026-11-22T10:15:00.5Z``) or a CIM date, or None for other texts."""
     try:
-        found = datetime.fromisoformat(value.strip())
+        parsed = datetime.fromisoformat(value.strip())
     except ValueError:
         return epoch(value)
-    return (found if found.tzinfo else found.replace(tzinfo=UTC)).timestamp()
+    return (parsed if parsed.tzinfo else parsed.replace(tzinfo=UTC)).timestamp()

@@ -63,12 +63,12 @@ def resolve(address: str) -> tuple[Finding, list[str]]:
     """Return whether the control node can resolve a name, and its addresses."""
     title = "Name"
     try:
-        found = socket.getaddrinfo(address, None, type=socket.SOCK_STREAM)
+        resolved = socket.getaddrinfo(address, None, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError) as error:
         text = getattr(error, "strerror", None) or str(error)
         remedy = "Set ansible_host to the host's address, or correct the name or the control node's DNS."
         return Finding("name", title, "failed", f"{format_address(address)} does not resolve: {text}", remedy), []
-    addresses = list(dict.fromkeys(str(entry[4][0]) for entry in found))
+    addresses = list(dict.fromkeys(str(entry[4][0]) for entry in resolved))
     itself = addresses == [address] or is_ipv6(address)
     seen = f"{format_address(address)} is {'an address' if itself else ', '.join(map(format_address, addresses))}"
     return Finding("name", title, "ok", seen), addresses

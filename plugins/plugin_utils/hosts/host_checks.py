@@ -82,9 +82,9 @@ def rights(session: Session) -> Finding:
 
 def windows(session: Session) -> Finding:
     """Return the version of Windows."""
-    found = session.registry_key(_WINDOWS)
-    parts = [found.value("ProductName"), found.value("CSDVersion"), found["CurrentVersion"]]
-    number = found.value("CurrentBuildNumber")
+    key = session.registry_key(_WINDOWS)
+    parts = [key.value("ProductName"), key.value("CSDVersion"), key["CurrentVersion"]]
+    number = key.value("CurrentBuildNumber")
     return Finding("windows", "Windows", "ok", ", ".join(filter(None, [*parts, f"build {number}" if number else ""])))
 
 

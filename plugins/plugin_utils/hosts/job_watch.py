@@ -51,7 +51,7 @@ class JobWatch:
         self._wmi_stopped, self._full_at = stopped, full_at
         return True
 
-    def note_full_check(self) -> None:
+    def remember_full_check(self) -> None:
         """Record a full check. On Server 2003 and earlier every check is one."""
         if not self._session.is_legacy:
             self._full_at = self._session.clock.now() + FULL

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""The folder ``C:\mailops`` of earlier releases, in which every local account can create files.
 
-A run that was started there is finished: its notes are followed, and its running jobs are awaited. A file only counts
+A run that was started there is finished: its state files are followed, its running jobs awaited. A file only counts
 if nobody but administrators can have written it, and nothing from there is ever executed. New files go to the folder
 that is protected from others (``Session.place``). When nothing is left to be finished, the old folder is moved away.
 """
@@ -25,9 +25,9 @@ _STARTED, _ENDED, _REPORTED = "started.txt", "exit.txt", "reported.txt"
 _MANY = 50
 """More jobs than runs ever leave. Then somebody else has created them, and checking each would take long."""
 _HINT = "configuration.json"
-"""A note that is not needed to finish anything."""
+"""A state file that is not needed to finish anything."""
 _DUE = "backup-due.json"
-"""A note that only says that a backup is due. It counts even if others can change it, because an unnecessary backup
+"""A state file on a due backup. It counts even if others can change it, because an unnecessary backup
 does no harm."""
 _WMI = "Winmgmt"
 AWAY = "earlier-"
@@ -103,7 +103,7 @@ class LegacyFolder:
         return doubted if all(each in self._open for each in doubted) else []
 
     def _follows(self, path: str) -> bool:
-        """Return whether an existing note counts."""
+        """Return whether an existing state file counts."""
         return self.believes(path) or (_file(path) == _DUE and bool(self._changeable(path)))
 
     def believes_job(self, path: str) -> bool:
@@ -133,19 +133,19 @@ class LegacyFolder:
     def _doubt(self, path: str, *, folder: bool = False) -> str:
         """Return why a file or folder may be the work of others, or empty if it cannot."""
         if path not in self._doubts:
-            self._doubts[path] = self._looked_at(path, folder=folder)
+            self._doubts[path] = self._find_doubt(path, folder=folder)
             if self._doubts[path]:
                 self._session.progress(f"{path} is not trusted: {self._doubts[path]}")
         return self._doubts[path]
 
-    def _looked_at(self, path: str, *, folder: bool) -> str:
+    def _find_doubt(self, path: str, *, folder: bool) -> str:
         try:
             if folder and self._session.is_link(path):
                 return "it is a link to another folder"
             rights = self._session.rights(path)
         except Unreadable as error:
-            found = self._session.services([_WMI]).get(_WMI)
-            if found is None or found.state != "running":
+            service = self._session.services([_WMI]).get(_WMI)
+            if service is None or service.state != "running":
                 raise
             return f"Windows does not report its owner ({error.message})"
         if rights.owner.sid in rights.trusted:

@@ -25,6 +25,6 @@ def new_lines(session: Session, path: str, before: int, phrases: Sequence[str]) 
 def since(session: Session, path: str, before: int, phrases: Sequence[str]) -> tuple[bool, list[str]]:
     """Return whether the number of lines is no longer ``before``, and the new lines that contain a phrase."""
     total, matches = session.search_lines(path, phrases)
-    # With fewer lines than before, the log was started anew.
+    # With fewer lines than before, the log was started over.
     first = before if total >= before else 0
     return total != before, [text for number, text in matches if number > first]

@@ -32,7 +32,7 @@ class LostContact:
         self._next = REPORTED
 
     def end(self) -> None:
-        """Note that the host has responded."""
+        """Remember that the host has responded."""
         self._refused, self._since, self._next = [], None, REPORTED
 
     def add(self, error: Exception) -> None:

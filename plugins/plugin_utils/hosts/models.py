@@ -69,8 +69,8 @@ class RegistryReading:
 
     def tree(self, name: str) -> dict[str, Key] | None:
         """Return a requested key with all keys below it: relative key ("" for itself) -> its values."""
-        found = self.trees.get(name)
-        return None if found is None else keys_of(name, self.host, found)
+        keys = self.trees.get(name)
+        return None if keys is None else keys_of(name, self.host, keys)
 
 
 @dataclass(frozen=True)

@@ -28,9 +28,9 @@ def running_on(session: Session, programs: Iterable[str]) -> list[str]:
     Any user can start a program that is called setup.exe, and the run would wait for it.
     """
     processes = session.processes()
-    found = running((image for image, _process in processes), programs)
+    names = running((image for image, _process in processes), programs)
     return [
         name
-        for name in found
+        for name in names
         if any(image == name and not session.is_users_process(process) for image, process in processes)
     ]

@@ -44,12 +44,12 @@ def read_controllers(domain: str) -> set[str]:
 
 def _read_services(record: str, domain: str) -> set[str]:
     try:
-        found = dns.resolver.resolve(record.format(domain), "SRV", lifetime=_PATIENCE)
+        records = dns.resolver.resolve(record.format(domain), "SRV", lifetime=_PATIENCE)
     except NameError:
         return set()  # The library is not installed.
     except dns.exception.DNSException:
         return set()
-    return {each.target.to_text(omit_final_dot=True).lower() for each in found}
+    return {each.target.to_text(omit_final_dot=True).lower() for each in records}
 
 
 def _is_configured(name: str) -> bool:

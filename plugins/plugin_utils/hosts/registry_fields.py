@@ -35,20 +35,20 @@ def fields() -> dict[str, dict[str, str]]:
 @cache
 def _by_length() -> dict[int, list[tuple[list[str], Fields]]]:
     """Return the keys of the table as lists of parts, by their length. This speeds up thousands of look-ups."""
-    found: dict[int, list[tuple[list[str], Fields]]] = {}
+    by_length: dict[int, list[tuple[list[str], Fields]]] = {}
     for name, values in fields().items():
         parts = name.casefold().split("\\")
-        found.setdefault(len(parts), []).append((parts, values))
-    return found
+        by_length.setdefault(len(parts), []).append((parts, values))
+    return by_length
 
 
 @lru_cache(maxsize=4096)
 def fields_of(key: str) -> Fields:
     """Return the values that are read from a key, or none if it is not in the table."""
     wanted = key.casefold().replace("hkey_local_machine", "hklm", 1).split("\\")
-    for parts, found in _by_length().get(len(wanted), []):
+    for parts, fields in _by_length().get(len(wanted), []):
         if all(each in (_ANY, own) for each, own in zip(parts, wanted, strict=True)):
-            return found
+            return fields
     return {}
 
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 r"""The folder in which runs keep their files: ``mailops`` in the folder of Windows, on every version of Windows.
 
-Notes in it are followed, and its command files and packages are run by an administrator. Therefore nobody else may
+Its state files are followed, and its command files and packages run by an administrator. Therefore nobody else may
 write to it: neither directly, nor to folders created in it, nor through a link. Users cannot create or rename folders
 in the folder of Windows. On ``C:`` they can, and on Windows 2000 they can even rename a folder that is closed to them.
 
@@ -137,7 +137,7 @@ def prove(session: Session, path: str) -> None:
     if session.run_facts.knows(what) or session.run_facts.knows(closed_folder_key(session, path)):
         return
     try:
-        found = session.folder(path)
+        folder = session.folder(path)
     except Unreadable as error:
         # For example while Exchange's setup has stopped WMI. By default, users without rights can neither do that nor
         # write there.
@@ -146,21 +146,21 @@ def prove(session: Session, path: str) -> None:
         else:
             session.trace(f"the permissions of {path} cannot be checked now: {error.message}")
         return
-    if found is None:
+    if folder is None:
         return
-    if found.is_link:
+    if folder.is_link:
         raise Refused(
             f"{path} on {session.host} is a link to another folder, which others may be able to write to. Nothing "
             "there is read or run",
             remedy=f'Remove the link on the server; its target is not affected: rmdir "{path}"',
         )
-    if found.rights is None:
+    if folder.rights is None:
         warn_no_file_rights(session, path)
-    elif why := found.rights.doubt(folder=True, adding=True):
+    elif why := folder.rights.doubt(folder=True, adding=True):
         raise Refused(
             f"{path} on {session.host} is not restricted to administrators: {why}. Nothing there is read or run",
-            remedy=_explain_refusal(path, found.rights),
+            remedy=_explain_refusal(path, folder.rights),
         )
     session.run_facts.remember(what)
-    if found.rights is not None and found.rights.is_closed:
+    if folder.rights is not None and folder.rights.is_closed:
         session.run_facts.remember(closed_folder_key(session, path))

@@ -64,19 +64,19 @@ def connect(name: str, port: int, timeout: float) -> EndingSocket:
 def with_end(connection: socket.socket) -> EndingSocket:
     """Return a connection as one on which each response ends. The given object can no longer be used."""
     timeout = connection.gettimeout()
-    found = EndingSocket(fileno=connection.detach())
-    found.settimeout(timeout)
-    found.expect_response()
-    return found
+    limited = EndingSocket(fileno=connection.detach())
+    limited.settimeout(timeout)
+    limited.expect_response()
+    return limited
 
 
 def reachable_address(name: str, port: int, timeout: float) -> str:
     """Return the address of a name that accepts a connection first, or the name if it has only one, or none accepts."""
     try:
-        found = socket.getaddrinfo(name, port, type=socket.SOCK_STREAM)
+        addresses = socket.getaddrinfo(name, port, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError):
         return name
-    if len(found) < 2:
+    if len(addresses) < 2:
         return name
     return next((address for address, problem in knock(name, port, timeout) if not problem), name)
 

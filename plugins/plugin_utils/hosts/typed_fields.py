@@ -52,8 +52,8 @@ class NotKnown(Unreadable):
 def table(file: Path) -> dict[str, dict[str, str]]:
     """Return a table of fields: source -> field -> kind."""
     with file.open(encoding="utf-8") as opened:
-        found = yaml.load(opened, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    return {source: rows or {} for source, rows in found.items()}
+        sources = yaml.load(opened, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
+    return {source: rows or {} for source, rows in sources.items()}
 
 
 def _text(value: Any) -> Any:
@@ -105,9 +105,9 @@ class Answer(Mapping[str, Any]):
     kinds: ClassVar[Mapping[str, Kind]] = KINDS
     error: ClassVar[type[NotKnown]] = NotKnown
 
-    def __init__(self, source: str, told_by: str, found: Mapping[str, Any], fields: Fields) -> None:
+    def __init__(self, source: str, told_by: str, values: Mapping[str, Any], fields: Fields) -> None:
         """Create the object without checking its fields."""
-        self._source, self._told_by, self._found, self._fields = source, told_by, found, fields
+        self._source, self._told_by, self._found, self._fields = source, told_by, values, fields
 
     def __getitem__(self, name: str) -> Any:
         """Return a field. Raises NotKnown."""
@@ -132,15 +132,15 @@ class Answer(Mapping[str, Any]):
     def value(self, name: str, default: Any = None) -> Any:
         """Return a field on which nothing depends, or ``default`` if it is unknown or null."""
         try:
-            found = self[name]
+            known = self[name]
         except NotKnown:
             return default
-        return default if found is None else found
+        return default if known is None else known
 
     def known_fields(self) -> dict[str, Any]:
         """Return the known fields."""
-        found = {name: self.value(name) for name in self}
-        return {name: value for name, value in found.items() if value is not None}
+        values = {name: self.value(name) for name in self}
+        return {name: value for name, value in values.items() if value is not None}
 
     @property
     def about(self) -> str:
@@ -187,13 +187,13 @@ def _describe_value(value: Any) -> str:
 
 def readable(answers: Iterable[A], read: Callable[[A], T]) -> list[T]:
     """Return the results of ``read``, without objects that lack a field. Raises NotKnown if all of them do."""
-    found: list[T] = []
+    results: list[T] = []
     lacks: NotKnown | None = None
     for each in answers:
         try:
-            found.append(read(each))
+            results.append(read(each))
         except NotKnown as error:
             lacks = error
-    if lacks is not None and not found:
+    if lacks is not None and not results:
         raise lacks
-    return found
+    return results

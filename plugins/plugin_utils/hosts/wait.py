@@ -97,13 +97,13 @@ def wait_for(
     while True:
         asked += 1
         try:
-            found = probe()
+            answer = probe()
             last = None
         except tolerate as error:
-            found, last = None, error
+            answer, last = None, error
             failed(error)
-        if found is not None:
-            return found
+        if answer is not None:
+            return answer
         now = clock.now()
         if now >= deadline and asked > 1 and time.monotonic() - begun >= clock.floor:
             detail = f" (last response: {last})" if last is not None else ""

@@ -51,8 +51,8 @@ def fields() -> dict[str, dict[str, str]]:
 
 
 def _date(value: Any) -> Any:
-    found = moment(value) if isinstance(value, str) else None
-    return UNFIT if found is None else found
+    parsed = moment(value) if isinstance(value, str) else None
+    return UNFIT if parsed is None else parsed
 
 
 class Row(Answer):
@@ -60,9 +60,9 @@ class Row(Answer):
 
     kinds: ClassVar[Mapping[str, Kind]] = {**KINDS, "date": ("a date", _date)}
 
-    def __init__(self, class_: str, host: str, found: Mapping[str, Any]) -> None:
+    def __init__(self, class_: str, host: str, values: Mapping[str, Any]) -> None:
         """Create the row without checking its fields."""
-        super().__init__(class_, f"{class_}, WMI of {host}", found, fields()[class_])
+        super().__init__(class_, f"{class_}, WMI of {host}", values, fields()[class_])
 
     @property
     def about(self) -> str:
@@ -81,12 +81,12 @@ def _remedy(what: str) -> str:
     )
 
 
-def rows(class_: str, host: str, found: Iterable[Mapping[str, Any]]) -> list[Row]:
+def rows(class_: str, host: str, instances: Iterable[Mapping[str, Any]]) -> list[Row]:
     """Return the instances of a class, without those that lack the identifying field.
 
     Raises NotKnown if all of them lack it, because then the response has an unknown form.
     """
-    told = [Row(class_, host, each) for each in found]
+    told = [Row(class_, host, each) for each in instances]
     known = [each for each in told if each.has_name]
     if told and not known:
         key = next(iter(fields()[class_]))
@@ -110,14 +110,14 @@ def service_of(row: Row) -> Service:
 
 def services_of(rows: Iterable[Row]) -> tuple[dict[str, Service], list[str]]:
     """Return the services by their names, and the names of services in an unknown state, which also exist."""
-    found: dict[str, Service] = {}
+    services: dict[str, Service] = {}
     odd = []
     for row in rows:
         try:
-            found[row["Name"]] = service_of(row)
+            services[row["Name"]] = service_of(row)
         except NotKnown:
             odd.append(row["Name"])
-    return found, odd
+    return services, odd
 
 
 def event_of(row: Row) -> Event:

@@ -50,16 +50,16 @@ def _schedule_rule(written: str) -> str:
     """
     if written.startswith("DTSTART"):
         return written
-    found = read_start(written)
-    if not isinstance(found, Recurring) or found.weekday is None:
+    rule = read_start(written)
+    if not isinstance(rule, Recurring) or rule.weekday is None:
         raise InvalidDate("it has no day of the week")
-    if not isinstance(found.zone, ZoneInfo) and found.zone != UTC:
+    if not isinstance(rule.zone, ZoneInfo) and rule.zone != UTC:
         raise InvalidDate("it has no name of a time zone")
-    start = f"20260101T{found.clock:%H%M%S}"
-    first = _EARLIEST_PATCH_TUESDAY + ((found.weekday - _RULE_DAYS.index("TU")) % 7 or 7)
+    start = f"20260101T{rule.clock:%H%M%S}"
+    first = _EARLIEST_PATCH_TUESDAY + ((rule.weekday - _RULE_DAYS.index("TU")) % 7 or 7)
     return (
-        f"DTSTART{f':{start}Z' if found.zone == UTC else f';TZID={found.zone}:{start}'} RRULE:FREQ=MONTHLY;INTERVAL=1;"
-        f"BYDAY={_RULE_DAYS[found.weekday]};BYMONTHDAY={','.join(map(str, range(first, first + 7)))}"
+        f"DTSTART{f':{start}Z' if rule.zone == UTC else f';TZID={rule.zone}:{start}'} RRULE:FREQ=MONTHLY;INTERVAL=1;"
+        f"BYDAY={_RULE_DAYS[rule.weekday]};BYMONTHDAY={','.join(map(str, range(first, first + 7)))}"
     )
 
 

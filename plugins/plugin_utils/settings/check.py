@@ -92,16 +92,16 @@ def is_given(name: str, variables: Iterable[Given]) -> bool:
 Meaning = Callable[[Mapping[str, Any]], Iterable[tuple[str, Mistake]]]
 
 
-def check(found: Mapping[str, Iterable[Given]], meaning: Meaning = lambda values: ()) -> list[dict[str, str]]:
+def check(written: Mapping[str, Iterable[Given]], meaning: Meaning = lambda values: ()) -> list[dict[str, str]]:
     """Return ``host``, ``what`` and ``remedy`` of each mistake. A mistake of several hosts is returned once.
 
-    ``found``: the variables of each host. ``meaning``: finds mistakes in combinations of valid values. It gets those of
-    a host by the names of their settings, and returns each mistake with the name of a setting. In a list of mappings,
-    None replaces invalid ones. ``host`` is empty if a mistake concerns several hosts.
+    ``written``: the variables of each host. ``meaning``: finds mistakes in combinations of valid values. It gets those
+    of a host by the names of their settings, and returns each mistake with the name of a setting. In a list of
+    mappings, None replaces invalid ones. ``host`` is empty if a mistake concerns several hosts.
     """
     having: dict[tuple[Mistake, str], dict[str, None]] = {}
     read_before: dict[tuple[str, str], tuple[Any, list[Mistake]]] = {}
-    for host, variables in found.items():
+    for host, variables in written.items():
         values: dict[str, Any] = {}
         places: dict[str, Given] = {}
         for given in variables:
@@ -121,7 +121,7 @@ def check(found: Mapping[str, Iterable[Given]], meaning: Meaning = lambda values
         for name, mistake in meaning(values):
             place = places[name].written_at(mistake.what) if name in places else ""
             having.setdefault((mistake, place), {})[host] = None
-    return [_problem(mistake, place, list(hosts), len(found)) for (mistake, place), hosts in having.items()]
+    return [_problem(mistake, place, list(hosts), len(written)) for (mistake, place), hosts in having.items()]
 
 
 def _read(given: Given) -> tuple[Any, list[Mistake]]:

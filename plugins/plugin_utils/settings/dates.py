@@ -88,12 +88,12 @@ def read(written: Any) -> Moment:
     Dates without quotes, which YAML has already converted, are accepted, too. Raises InvalidDate.
     """
     text, named = split_zone_name(written.isoformat() if isinstance(written, date) else str(written))
-    found = _WRITTEN.fullmatch(text)
-    numbers = [int(each) for each in re.findall(r"\d\d?", found["time"] or "")] if found else []
+    match = _WRITTEN.fullmatch(text)
+    numbers = [int(each) for each in re.findall(r"\d\d?", match["time"] or "")] if match else []
     # Only seconds have a fraction: 22.5 and 22:30.5 have no certain meaning.
-    if found is None or (found["fraction"] and len(numbers) < 3):
+    if match is None or (match["fraction"] and len(numbers) < 3):
         raise InvalidDate("")
-    year, month, day = _day(found)
+    year, month, day = _day(match)
     hour, minute, second = [*numbers, 0, 0, 0][:3]
     if not 1 <= month <= 12:
         raise InvalidDate(f"there is no month {month}")
@@ -104,7 +104,7 @@ def read(written: Any) -> Moment:
     midnight = hour == 24 and minute == second == 0
     if (hour > 23 and not midnight) or minute > 59 or second > 59:
         raise InvalidDate("that time does not exist")
-    at = datetime(year, month, day, 0 if midnight else hour, minute, second, tzinfo=read_offset(found))
+    at = datetime(year, month, day, 0 if midnight else hour, minute, second, tzinfo=read_offset(match))
     at += timedelta(days=midnight)
     return Moment(_in_zone(at, named) if named else at, whole_day=not numbers)
 
@@ -138,15 +138,15 @@ def with_zone(written: Any) -> str:
     return str(moment) if moment.has_zone else f"{moment} {moment.at.astimezone().tzname()}"
 
 
-def _day(found: re.Match[str]) -> tuple[int, int, int]:
+def _day(match: re.Match[str]) -> tuple[int, int, int]:
     """Return year, month and day, which are not checked yet."""
-    year = int(found["year"])
-    if found["month_and_day"]:
-        return year, *divmod(int(found["month_and_day"]), 100)
-    if not found["week"]:
-        return year, int(found["month"]), int(found["day"])
+    year = int(match["year"])
+    if match["month_and_day"]:
+        return year, *divmod(int(match["month_and_day"]), 100)
+    if not match["week"]:
+        return year, int(match["month"]), int(match["day"])
     try:
-        day = date.fromisocalendar(year, int(found["week"]), int(found["weekday"]))
+        day = date.fromisocalendar(year, int(match["week"]), int(match["weekday"]))
     except ValueError:
         raise InvalidDate("that week or weekday does not exist") from None
     return day.year, day.month, day.day
@@ -165,17 +165,17 @@ def _find_zone(name: str) -> ZoneInfo:
 
 def _in_zone(at: datetime, zone: tzinfo) -> datetime:
     """Return a time in a named zone. Raises InvalidDate if its own offset contradicts that."""
-    found = at.astimezone(zone) if at.tzinfo else at.replace(tzinfo=zone)
-    if at.tzinfo and found.utcoffset() != at.utcoffset():
-        raise InvalidDate(f"{zone} has the offset {found:%z} at that time")
-    return found
+    local = at.astimezone(zone) if at.tzinfo else at.replace(tzinfo=zone)
+    if at.tzinfo and local.utcoffset() != at.utcoffset():
+        raise InvalidDate(f"{zone} has the offset {local:%z} at that time")
+    return local
 
 
-def read_offset(found: re.Match[str]) -> timezone | None:
+def read_offset(match: re.Match[str]) -> timezone | None:
     """Return the time zone that the pattern ``ZONE`` has matched, if any. Raises InvalidDate."""
-    text = found["offset"]
+    text = match["offset"]
     if not text:
-        return UTC if found["utc"] else None
+        return UTC if match["utc"] else None
     minutes = int(text[3:].lstrip(":") or 0)
     offset = timedelta(hours=int(text[1:3]), minutes=minutes) * (-1 if text[0] == "-" else 1)
     if minutes > 59 or not _WESTMOST <= offset <= _EASTMOST:

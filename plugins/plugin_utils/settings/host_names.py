@@ -85,5 +85,5 @@ def _may_be_in_a_name(character: str) -> bool:
 
 def for_person(text: object, longest: int = _SHOWN) -> str:
     """Return a text from the directory as part of a line: no control characters, and parentheses for braces."""
-    found = re.sub(r"\s+", " ", printable.line(str(text or ""))).strip().translate(_BRACES)
-    return found if len(found) <= longest else f"{found[: longest - 3]}..."
+    shown = re.sub(r"\s+", " ", printable.line(str(text or ""))).strip().translate(_BRACES)
+    return shown if len(shown) <= longest else f"{shown[: longest - 3]}..."

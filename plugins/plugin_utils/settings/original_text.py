@@ -60,8 +60,8 @@ def _candidates(name: str, value: Any) -> Iterator[str]:
 def _is_read_as(text: str, value: Any) -> bool:
     """Return whether YAML converts a text to exactly this value."""
     with suppress(yaml.YAMLError, ValueError):
-        found = yaml.safe_load(text) if text.strip() else text
-        return isinstance(value, type(found)) and str(found) == str(value)
+        parsed = yaml.safe_load(text) if text.strip() else text
+        return isinstance(value, type(parsed)) and str(parsed) == str(value)
     return False
 
 

@@ -103,12 +103,12 @@ def find_gaps(servers: Mapping[str, Iterable[Given]]) -> Iterator[Gap]:
 
 def _distinct_values(path: str, given: Mapping[str, Mapping[str, Given]]) -> dict[str, Any]:
     """Return each value that is given for a setting or its key, by the first server that has it."""
-    found: dict[str, Any] = {}
+    distinct: dict[str, Any] = {}
     for host, own in given.items():
         value = _value_at(path, own) if path.partition(".")[0] in own else None
-        if not is_blank(value) and value not in found.values():
-            found[host] = value
-    return found
+        if not is_blank(value) and value not in distinct.values():
+            distinct[host] = value
+    return distinct
 
 
 def _value_at(path: str, variables: Mapping[str, Given]) -> Any:

@@ -29,8 +29,8 @@ _ADDRESS = re.compile(r"[\d.]+|.*:.*")
 
 def computer_of(name: object) -> str | None:
     """Return the computer name in a host name, in capitals, or None for an IP address and a malformed name."""
-    found = dns_name(name)
-    return found.partition(".")[0][:_NETBIOS].upper() if found and not _ADDRESS.fullmatch(found) else None
+    dns = dns_name(name)
+    return dns.partition(".")[0][:_NETBIOS].upper() if dns and not _ADDRESS.fullmatch(dns) else None
 
 
 def suffix_of(name: object) -> str:

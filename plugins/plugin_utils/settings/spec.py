@@ -53,9 +53,9 @@ def options_of(role: str) -> dict[str, Setting]:
 
 
 def _options(given: Mapping[str, Any], above: str) -> dict[str, Setting]:
-    found = {}
+    options = {}
     for name, rules in given.items():
         path = f"{above}.{name}" if above else name
         inner = _options(rules.get("options", {}), path)
-        found[name] = Setting(**{**rules, "name": path, "choices": tuple(rules.get("choices", ())), "options": inner})
-    return found
+        options[name] = Setting(**{**rules, "name": path, "choices": tuple(rules.get("choices", ())), "options": inner})
+    return options

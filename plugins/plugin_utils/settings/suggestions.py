@@ -17,8 +17,8 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
 
     Capitals, separators and the order of words count little.
     """
-    likeness, found = max(((_likeness(name, each), each) for each in known), default=(0.0, ""))
-    return found if likeness >= _ENOUGH else None
+    likeness, best = max(((_likeness(name, each), each) for each in known), default=(0.0, ""))
+    return best if likeness >= _ENOUGH else None
 
 
 def did_you_mean(name: str | None) -> str:

@@ -31,22 +31,22 @@ def update_keys(written: str, known: Mapping[str, Update]) -> list[str]:
     """
     plain = _plain(written)
     releases = {key: str(entry["release"]) for key, entry in known.items() if entry.get("release")}
-    found = [key for key, release in releases.items() if _plain(release) == plain]
+    keys = [key for key, release in releases.items() if _plain(release) == plain]
     if is_newest(written):
         # Packages that are newer than the catalogue have no release.
-        found = newest([entry for entry in known.values() if kind_of(entry).one_of_many])
+        keys = newest([entry for entry in known.values() if kind_of(entry).one_of_many])
         if plain == FOLDER:
-            return _packaged_updates(known, found)
-    elif not found and (is_release(written) or _LIKE_A_RELEASE.match(plain)):
+            return _packaged_updates(known, keys)
+    elif not keys and (is_release(written) or _LIKE_A_RELEASE.match(plain)):
         names = sorted(set(releases.values()))
         near = nearest(written, _of_its_month(written, [*names, NEWEST]))
         remedy = f"{did_you_mean(near)}The latest are {', '.join(names[-3:])}; a catalogue file can add others"
         raise Refused(f"the catalogue has no update {written}", remedy=remedy)
-    found = found or [update_key(written, known)]
-    for entry in (known[key] for key in found):
+    keys = keys or [update_key(written, known)]
+    for entry in (known[key] for key in keys):
         if entry.get("instead"):
             raise Refused(f"{written} was withdrawn: {entry['why']}", remedy=f"Name {entry['instead']}")
-    return found
+    return keys
 
 
 def _packaged_updates(known: Mapping[str, Update], last: Iterable[str]) -> list[str]:
@@ -82,12 +82,12 @@ def update_key(written: str, known: Mapping[str, Update]) -> str:
     """Return the key of an update in the catalogue ``known``. Raises Refused if it is unknown or ambiguous."""
     if written in known:
         return written
-    found = [key for key in known if _plain(key) == _plain(written)]
-    found = found or [key for key, entry in known.items() if means(written, key, entry.get("kb"))]
-    if len(found) == 1:
-        return found[0]
-    if found:
-        remedy = f"Use the key of one of them: {_list(found)}"
+    keys = [key for key in known if _plain(key) == _plain(written)]
+    keys = keys or [key for key, entry in known.items() if means(written, key, entry.get("kb"))]
+    if len(keys) == 1:
+        return keys[0]
+    if keys:
+        remedy = f"Use the key of one of them: {_list(keys)}"
         raise Refused(f"{written} is the KB article of several updates", remedy=remedy)
     like = nearest(written, _of_its_month(written, known))
     if like is None and _plain(written)[:1] in ("k", "q"):

@@ -87,10 +87,10 @@ def read(setting: Setting, value: Any, name: str = "") -> tuple[Any, list[Mistak
     setting in mistakes.
     """
     mistakes: list[Mistake] = []
-    found = _read(setting, name or setting.name, value, mistakes)
-    if found is None:
-        found = {"list": [], "dict": {}}.get(setting.type) if setting.default is None else setting.default
-    return found, mistakes
+    meant = _read(setting, name or setting.name, value, mistakes)
+    if meant is None:
+        meant = {"list": [], "dict": {}}.get(setting.type) if setting.default is None else setting.default
+    return meant, mistakes
 
 
 def _read(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) -> Any:
@@ -102,8 +102,8 @@ def _read(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) -> 
             return _list(setting, place, value, mistakes)
         if setting.type == "dict":
             return _mapping(setting, place, value, mistakes)
-        found = _SCALARS.get(setting.type, _text)(setting, value)
-        return _FORMS[setting.name].read(found) if setting.name in _FORMS and found is not None else found
+        meant = _SCALARS.get(setting.type, _text)(setting, value)
+        return _FORMS[setting.name].read(meant) if setting.name in _FORMS and meant is not None else meant
     except _Wrong as error:
         shown = "of another form" if setting.secret else _format_value(value)
         remedy = (
@@ -216,8 +216,8 @@ def _list(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) -> 
     elif isinstance(items, Mapping) or not isinstance(items, Sequence):
         items = [items]
     each = replace(setting, type=setting.elements or "raw", elements="")
-    found = [_read(each, f"{place}[{index}]", item, mistakes) for index, item in enumerate(items)]
-    return [item for item in found if item is not None] or None
+    meant = [_read(each, f"{place}[{index}]", item, mistakes) for index, item in enumerate(items)]
+    return [item for item in meant if item is not None] or None
 
 
 def _mapping(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) -> dict[str, Any] | None:
@@ -225,7 +225,7 @@ def _mapping(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) 
     given = _from_text(value) if isinstance(value, str) else value
     if not isinstance(given, Mapping):
         raise _Wrong
-    known, found, before = setting.options, {}, len(mistakes)
+    known, meant, before = setting.options, {}, len(mistakes)
     remedy = f"{place} must be {describe_expected_value(setting)}."
     for key, inner in given.items():
         name = str(key)
@@ -235,11 +235,11 @@ def _mapping(setting: Setting, place: str, value: Any, mistakes: list[Mistake]) 
         rules = known.get(name) or Setting(f"{setting.name}.{name}", "raw")
         means = _read(rules, f"{place}.{name}", inner, mistakes)
         if means is not None:
-            found[name] = means
-    if found and len(mistakes) == before:
-        missing = [name for name, rules in known.items() if rules.required and name not in found]
+            meant[name] = means
+    if meant and len(mistakes) == before:
+        missing = [name for name, rules in known.items() if rules.required and name not in meant]
         mistakes += [Mistake(f"{place}.{name} is missing", remedy) for name in missing]
-    return found or None
+    return meant or None
 
 
 def _from_text(text: str) -> Any:

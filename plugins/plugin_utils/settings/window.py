@@ -103,40 +103,40 @@ class Window:
 
 def read_start(written: str) -> Moment | Recurring:
     """Return the start of a window. Raises InvalidDate."""
-    found = read_end(written)
-    if isinstance(found, Length):
+    moment = read_end(written)
+    if isinstance(moment, Length):
         raise InvalidDate("only the end can be a length")
-    return found
+    return moment
 
 
 def read_end(written: str) -> _Time:
     """Return the end of a window. Raises InvalidDate."""
     text, named = dates.split_zone_name(written)
-    found = _LENGTH.fullmatch(text) or _RECURRING.fullmatch(text)
-    if not found:
+    match = _LENGTH.fullmatch(text) or _RECURRING.fullmatch(text)
+    if not match:
         dates.window(written)
         return dates.read(written)
-    offset = dates.read_offset(found)
+    offset = dates.read_offset(match)
     if named and offset:
         raise InvalidDate("it has two time zones")
-    if found.re is _LENGTH:
-        minutes = int(found["hours"] or 0) * 60 + int(found["minutes"] or 0)
+    if match.re is _LENGTH:
+        minutes = int(match["hours"] or 0) * 60 + int(match["minutes"] or 0)
         if not minutes:
             raise InvalidDate("it has no hours or minutes")
         return Length(minutes, named or offset)
-    if found["offset"] and found["offset"].startswith("-"):
+    if match["offset"] and match["offset"].startswith("-"):
         raise InvalidDate("that looks like a span; west of Greenwich, use a name such as America/New_York")
-    if found["day"] and found["day"] not in _WEEKDAYS:
-        raise InvalidDate(f"{found['day'].capitalize()} is no English day of the week")
-    at = dates.read(f"2000-01-01 {found['clock']}").at  # 24:00 is on the 2nd.
-    weekday = (_WEEKDAYS[found["day"]] + at.day - 1) % 7 if found["day"] else None
+    if match["day"] and match["day"] not in _WEEKDAYS:
+        raise InvalidDate(f"{match['day'].capitalize()} is no English day of the week")
+    at = dates.read(f"2000-01-01 {match['clock']}").at  # 24:00 is on the 2nd.
+    weekday = (_WEEKDAYS[match["day"]] + at.day - 1) % 7 if match["day"] else None
     return Recurring(at.time(), weekday, named or offset)
 
 
 def is_ambiguous(written: str) -> bool:
     """Return whether an end of the window has a date on which its time exists twice."""
-    found = read_end(written)
-    return isinstance(found, Moment) and found.is_ambiguous()
+    end = read_end(written)
+    return isinstance(end, Moment) and end.is_ambiguous()
 
 
 def resolve(start: str | None, stop: str | None, now: float) -> Window:

@@ -268,7 +268,7 @@ def test_all_servers_at_once_with_a_wrong_password(
     """Ansible's workers share the results of their logons."""
     with five() as lab:
         for host in lab.world.hosts.values() if "starting" in wrong else ():
-            reachability.note_change(host.address)
+            reachability.remember_change(host.address)
         shell = {**cmdlets(lab)["mailops_exchange_shell"], "password": WRONG}
         arguments = {
             "ansible.builtin.raw": "ver",

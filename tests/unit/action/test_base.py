@@ -106,7 +106,7 @@ def test_diff_only_when_asked() -> None:
     assert result["diff"] == {"before": result["before"], "after": result["after"]}
 
 
-def test_check_mode_looks_and_sends_no_change() -> None:
+def test_check_mode_reads_and_sends_no_change() -> None:
     session = standing_on("N1")
     result = run(Move, {"node": "N2"}, session, check=True)
     assert result["changed"] is True
@@ -174,7 +174,7 @@ def test_lost_after_a_change_is_a_failure_that_says_so() -> None:
 
 
 @pytest.mark.parametrize("stands_on", ["N1", "N2"])
-def test_lost_once_the_action_looks_again_and_goes_on(stands_on: str) -> None:
+def test_lost_once_the_action_reads_again_and_goes_on(stands_on: str) -> None:
     moves: list[str] = []
 
     def answer(line: str) -> Output:

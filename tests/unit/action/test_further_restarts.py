@@ -81,7 +81,7 @@ def test_a_host_that_no_run_has_restarted_is_not_waited_for() -> None:
 
 
 def test_a_further_restart_is_waited_for_and_reported_once() -> None:
-    restarts.note_restart("ex1", FIRST)
+    restarts.remember_restart("ex1", FIRST)
     assert not came_back(Host(FIRST)), "what has failed has failed for another reason"
     host = Host(None, None, SECOND)
     assert came_back(host) and "again on its own" in host.said[0]
@@ -90,12 +90,12 @@ def test_a_further_restart_is_waited_for_and_reported_once() -> None:
 
 
 def test_a_server_that_is_about_to_restart_is_waited_for() -> None:
-    restarts.note_restart("ex1", FIRST)
+    restarts.remember_restart("ex1", FIRST)
     assert came_back(Host(FIRST, FIRST, None, SECOND, going_down=2))
 
 
 def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
-    restarts.note_restart("ex1", FIRST)
+    restarts.remember_restart("ex1", FIRST)
     with pytest.raises(Unreachable):
         came_back(Host(None))
     host = Host(None)
@@ -103,7 +103,7 @@ def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
 
 
 def test_restarts_without_an_end_are_not_followed_for_ever() -> None:
-    restarts.note_restart("ex1", FIRST)
+    restarts.remember_restart("ex1", FIRST)
     for hour in range(11, 11 + restarts.MOST):
         assert came_back(Host(f"20261122{hour}0000.000000+000"))
     with pytest.raises(WaitTimeout, match="on its own") as caught:
@@ -113,6 +113,6 @@ def test_restarts_without_an_end_are_not_followed_for_ever() -> None:
 
 @pytest.mark.parametrize("text", ["", "x\n", "\x00"])
 def test_a_malformed_state_file_is_ignored(folder: Path, text: str) -> None:
-    restarts.note_restart("ex1", FIRST)
+    restarts.remember_restart("ex1", FIRST)
     (folder / "restarted-hosts" / "ex1").write_text(text, encoding="utf-8")
     assert not came_back(Host(None))

@@ -49,7 +49,7 @@ def still(facts: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("name", ["mbx1", "n1"])
-def test_the_look_says_what_the_single_readings_say(name: str) -> None:
+def test_the_facts_say_what_the_single_readings_say(name: str) -> None:
     world = world_of(CLUSTER)
     one, many = LabSession(world, name), LabSession(world, name)
     found = look(one, lookback=192, settle=60)
@@ -193,7 +193,7 @@ def test_an_unknown_update_is_reported_before_anything_is_read() -> None:
     assert found["failed"] and "exchange2003-sp9" in found["msg"] and session.lines == []
 
 
-def test_exchange_5_5_is_looked_at_over_its_own_channel(tmp_path: Path) -> None:
+def test_exchange_5_5_is_read_over_its_own_channel(tmp_path: Path) -> None:
     known = catalogue.load()
     wanted = Wanted(
         known=known, keys=["exchange55-sp4"], updates={"exchange55-sp4": known["exchange55-sp4"]}, lookback=9

@@ -65,7 +65,7 @@ def install(world: Any) -> None:
     world.hosts["mbx1"].service_pack = 2
 
 
-def test_nothing_is_noted(session: LabSession) -> None:
+def test_nothing_is_saved(session: LabSession) -> None:
     result = act(session, "due")
     assert (result["backup"], result["changed"], "due" in result) == (None, False, False)
 
@@ -135,7 +135,7 @@ def test_what_was_begun_and_did_not_come_leaves_the_earlier_one_due(world: Any, 
     assert (found["due"], found["update"], found["noted"]) == (True, "exchange2003-sp1", True)
 
 
-def test_it_is_not_noted_where_the_service_pack_did_not_come(session: LabSession) -> None:
+def test_it_is_not_saved_where_the_service_pack_did_not_come(session: LabSession) -> None:
     result = act(session, "noted", update=SP2)
     assert (result["changed"], result["after"]) == (False, {"backup_due": None})
     assert not session.changes
@@ -211,7 +211,7 @@ def test_a_log_that_cannot_be_read_proves_nothing(world: Any, session: LabSessio
         '{"update": "x", "databases": [], "begun_at": 1}',
     ],
 )
-def test_another_file_is_no_note(session: LabSession, text: str) -> None:
+def test_another_file_is_no_state_file(session: LabSession, text: str) -> None:
     session.make_dir("C:\\WINDOWS\\mailops\\roll")
     session.write_text(path_of(session, backups_due.STATE_FILE), [text])
     with pytest.raises(Unreadable):

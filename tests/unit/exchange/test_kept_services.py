@@ -56,7 +56,7 @@ def test_what_the_run_has_stopped_rests_until_it_is_put_back() -> None:
         assert (agent.state, agent.start_type) == ("running", "auto")
 
 
-def test_notes_of_earlier_setups_keep_nobody_from_the_next_one(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_state_files_of_earlier_setups_keep_nobody_from_the_next_one(monkeypatch: pytest.MonkeyPatch) -> None:
     """Any account may have made such a file, with a name that no command line accepts, or may keep one open."""
     names = ["ServiceStartupMode.xml", "ServiceState%.xml", "ServiceState-held.xml", "ExchangeSetup.log"]
     with server() as (host, session, told):

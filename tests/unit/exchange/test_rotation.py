@@ -249,7 +249,7 @@ def test_joining_while_draining_takes_users_again() -> None:
     assert state(host) == "converged"
 
 
-def test_check_mode_looks_and_sends_nothing() -> None:
+def test_check_mode_reads_and_sends_nothing() -> None:
     host = session()
     host.read_only = True
     with pytest.raises(ReadOnlyViolation):

@@ -18,6 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
     OTHER_SERVICES,
     SERVICES,
     read_record,
+    removal_of,
+    select_entries,
     write_entries,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
@@ -94,3 +96,21 @@ def test_a_record_that_this_release_does_not_understand_stops_the_run(text: str)
     files.write(rf"{FOLDER}\server.json", text.encode())
     with pytest.raises(Unreadable, match=r"server\.json on mbx1"):
         read_record(session)
+
+
+def test_an_entry_of_a_newer_release_is_neither_selected_nor_lost() -> None:
+    session, files = begun()
+    entries = {GROUP: {"dag": "DAG1"}, MISSING: {"services": ["W3SVC"]}, "newer": {"since": 1}}
+    files.write(rf"{FOLDER}\server.json", json.dumps({"format": 2, **entries}).encode())
+    selected = select_entries(session, read_record(session), {GROUP, SERVICES})
+    assert selected == {GROUP: {"dag": "DAG1"}}
+    write_entries(session, removal_of(selected))
+    assert read_record(session) == {MISSING: {"services": ["W3SVC"]}, "newer": {"since": 1}}
+
+
+def test_an_entry_is_not_completed_when_it_is_read() -> None:
+    """A run writes it back, and a missing ``indexed`` means that every index was complete."""
+    session, files = begun()
+    entry = {"member": {"group": "DAG1", "policy": "Unrestricted"}, "mounted": None}
+    files.write(rf"{FOLDER}\server.json", json.dumps({"format": 2, MAINTENANCE: entry}).encode())
+    assert read_record(session) == {MAINTENANCE: entry}

@@ -12,7 +12,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
 
-def test_who_only_looks_leaves_it_as_it_is() -> None:
+def test_who_only_reads_leaves_it_as_it_is() -> None:
     world = world_of(CLUSTER)
     ill = {"at": 0.0, "found": {"web": {"owa": ""}}}
     save_health_baseline(LabSession(world, "n1"), ill)

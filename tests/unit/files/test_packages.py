@@ -210,7 +210,7 @@ def test_an_image_with_endless_folders_is_refused(folder: Path, monkeypatch: pyt
 
 
 def test_a_damaged_image_gets_a_message(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(package_inspection, "_look", lambda *unused: package_inspection.PackageInfo("0", "", ()))
+    monkeypatch.setattr(package_inspection, "_inspect", lambda *unused: package_inspection.PackageInfo("0", "", ()))
     medium(BUILD, folder / "cu.iso")
     data, messages = (folder / "cu.iso").read_bytes(), set()
     # These cuts are within the descriptors and folders, where the library has errors that are not its own.

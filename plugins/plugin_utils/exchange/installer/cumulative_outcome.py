@@ -45,7 +45,7 @@ def judge_setup(
         what = f"Setup ended with exit code {exit_code_text(exit_code)}, but its log shows no failure"
         problems = [_problem(what, _AGAIN)]
     if not problems and not there:
-        what = f"Setup reports success, but the server shows build {after.get('build')} instead of"
+        what = f"Setup reports success, but the server shows build {after['build']} instead of"
         remedy = f"Read {PATH}, and check that package.path points to Setup.exe on the new installation media."
         problems = [_problem(f"{what} {update['result']['build']}", remedy)]
     return Outcome(success=not problems, restart_required=not problems, problems=problems)

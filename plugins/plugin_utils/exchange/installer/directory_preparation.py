@@ -10,8 +10,7 @@ it does what is missing [V, Microsoft's document on preparing Active Directory].
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import TypedDict
 
 from ...formats.directory import Preparation
@@ -155,13 +154,13 @@ def _by_job(
                 "remedy": "Check that the setup account can read the installation media (package.path), then rerun.",
             }
         ]
-    found = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": PATH}]
+    troubles = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": PATH}]
     return [
         {
             "what": f"{each['explanation']} ({each['evidence']})",
             "remedy": " ".join(filter(None, [each.get("remedy", "Read its log."), way_on(run)])),
         }
-        for each in found
+        for each in troubles
     ]
 
 
@@ -211,12 +210,12 @@ def _wait_for_all(session: Session, update: Update, read_directory: ReadDirector
     behind: dict[str, str] = {}
 
     def is_replicated() -> bool | None:
-        found = late(update, read_directory())
-        if found and found != behind:
-            session.progress(f"waiting for replication to {', '.join(found)}")
+        lagging = late(update, read_directory())
+        if lagging and lagging != behind:
+            session.progress(f"waiting for replication to {', '.join(lagging)}")
         behind.clear()
-        behind.update(found)
-        return None if found else True
+        behind.update(lagging)
+        return None if lagging else True
 
     what = f"every domain controller to show that Active Directory is prepared for {update['title']}"
     try:

@@ -313,7 +313,7 @@ def _conclude(
     except WaitTimeout as error:
         error.remedy = _still_running(session, installer)
         if installer.returns_early:
-            # Its job has ended, so the next run starts anew once the program has ended.
+            # Its job has ended, so the next run starts over once the program has ended.
             once.report("not ended in time")
         raise
     written, lines = once.job.log_since(phrases(installer))
@@ -326,8 +326,8 @@ def _conclude(
         later = superseded_by(installer.update, state.exit_code, after)
         superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later))
         outcome = Outcome(True, False) if later else outcome
-    if found := installer_processes.store_problems(installer.update, after):
-        outcome = Outcome(False, outcome.restart_required, [*outcome.problems, *found])
+    if of_store := installer_processes.store_problems(installer.update, after):
+        outcome = Outcome(False, outcome.restart_required, [*outcome.problems, *of_store])
     save_files_in_use(session, installer, lines, outcome.success)
     if not outcome.success and state.exit_code and installer.kind.one_of_many:
         causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, since)
@@ -388,7 +388,7 @@ def _still_running(session: Session, installer: Installer) -> str:
 def _installation(installer: Installer, state: JobState, *, there: bool) -> Installation:
     """Return the state of the job, see ``observe``. ``there``: whether the update is on the host.
 
-    If it is not, no restart is due for it, whatever the exit code says, because the next attempt starts anew.
+    If it is not, no restart is due for it, whatever the exit code says, because the next attempt starts over.
     """
     # A job that has finished without an exit code has succeeded (``finished_if_logged``).
     lost = {"success": True, "restart": True}

@@ -42,14 +42,14 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
         require_legacy([installer.update]).check_may_install(session, installer.update, peers)
     else:
         services = session.services(SERVICES)
-        found = services.get(SERVICE)
+        service = services.get(SERVICE)
         # A member of an availability group is drained instead, and its installer stops the service itself. With only
         # the management tools, a cluster contains nothing of Exchange.
-        held = found is not None and found.state != "stopped" and REPLICATION not in services
-        if found is not None and held and not has_tools_alone(session):
+        held = service is not None and service.state != "stopped" and REPLICATION not in services
+        if service is not None and held and not has_tools_alone(session):
             raise Refused(
                 f"{installer.key} was not installed: the Cluster service of this node is "
-                f"{found.state}{_owned_groups_message(session)}",
+                f"{service.state}{_owned_groups_message(session)}",
                 remedy="Move the groups to another node and stop the Cluster service first.",
             )
     modern = installer.kind.by_build or is_msu(installer.update)

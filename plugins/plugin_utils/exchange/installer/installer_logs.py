@@ -89,8 +89,8 @@ class HandLog:
     def since(self) -> tuple[bool, list[str]]:
         """Return whether one of the logs was written since the start, and its lines that show the result."""
         phrases, counted = relevant_phrases(self._update), zip(self._paths, self._before, strict=True)
-        found = [logs.since(self._session, path, before, phrases) for path, before in counted]
-        return any(written for written, unused in found), [line for unused, lines in found for line in lines]
+        parts = [logs.since(self._session, path, before, phrases) for path, before in counted]
+        return any(written for written, unused in parts), [line for unused, lines in parts for line in lines]
 
 
 def in_use_path(installer: Installer) -> str:

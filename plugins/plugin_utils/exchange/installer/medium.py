@@ -154,9 +154,9 @@ def _is_about(saved: Sequence[str], path: str | None) -> bool:
 def _check_version(session: Session, update: Update, program: str, path: str) -> None:
     version = session.file_version(program) or ""
     if parts(version)[:3] != parts(update["result"]["build"])[:3]:
-        found = f"version {version}" if version else "no readable version"
+        shown = f"version {version}" if version else "no readable version"
         raise CommandFailed(
-            f"the installation media at {path} has {found}, but {update['title']} is {update['result']['build']}",
+            f"the installation media at {path} has {shown}, but {update['title']} is {update['result']['build']}",
             remedy="Extract the correct media there, or correct package.path.",
         )
 
@@ -177,12 +177,12 @@ def _send(session: Session, files: Session, path: str, folder: str) -> str:
     copy, state_file = f"{folder}\\{_COPY}", f"{folder}\\{STATE_FILE}"
     files.progress(f"copying the installation media {path}, which takes a while")
     try:
-        with media.open_medium(path) as found:
-            if SETUP not in found:
+        with media.open_medium(path) as medium_files:
+            if SETUP not in medium_files:
                 raise CommandFailed(
                     f"{path} has no Setup.exe", remedy="Specify the installation media of a cumulative update."
                 )
-            wanted = medium_hashes.hash_medium(found.values())
+            wanted = medium_hashes.hash_medium(medium_files.values())
             saved = (session.read_text(state_file) or "").splitlines()
             there: medium_hashes.Hashes = {}
             if _is_about(saved, path) and saved[1:2] == [_BEGUN]:
@@ -190,7 +190,7 @@ def _send(session: Session, files: Session, path: str, folder: str) -> str:
             else:
                 _remove(session, copy)
                 session.write_text(state_file, [path, _BEGUN])
-            places = {each.path.replace("/", "\\"): each for each in found.values()}
+            places = {each.path.replace("/", "\\"): each for each in medium_files.values()}
             missing = {
                 name: each for name, each in places.items() if there.get(name.lower(), "") != wanted.get(name.lower())
             }
@@ -228,7 +228,7 @@ def _is_copied(session: Session, update: Update, path: str | None) -> bool:
 def _copy(session: Session, share: OpenedShare, path: str, folder: str, timeout: float) -> str:
     """Copy the whole medium, and return one hash for all its programs.
 
-    The copy always starts anew: an interrupted file has a later date than the original, so xcopy would skip it.
+    The copy always starts over: an interrupted file has a later date than the original, so xcopy would skip it.
     """
     origin, copy = path.rpartition("\\")[0], f"{folder}\\{_COPY}"
     session.progress(f"copying the installation media from {origin}, which takes a while")
@@ -243,8 +243,8 @@ def _copy(session: Session, share: OpenedShare, path: str, folder: str, timeout:
 
 def _check_hash(session: Session, update: Update, path: str) -> None:
     wanted = update["package"]["sha256"]
-    if wanted and (found := session.file_hash(path, "sha256")) != wanted.lower():
+    if wanted and (digest := session.file_hash(path, "sha256")) != wanted.lower():
         raise CommandFailed(
-            f"{path} has the SHA-256 {found}, but the catalogue says {wanted.lower()}",
+            f"{path} has the SHA-256 {digest}, but the catalogue says {wanted.lower()}",
             remedy="Do not use this media. Download it again, or correct package.sha256.",
         )

@@ -37,15 +37,15 @@ Hashes = Mapping[str, str]
 
 def hash_medium(files: Iterable[File]) -> dict[str, str]:
     """Return the hashes of a medium on the control node."""
-    found = {}
+    hashes = {}
     for each in files:
         if each.path.lower().rpartition(".")[2] in _KINDS:
             made = sha256()
             with each.open() as file:
                 while piece := file.read(_PIECE):
                     made.update(piece)
-            found[_name(each.path)] = made.hexdigest()
-    return found
+            hashes[_name(each.path)] = made.hexdigest()
+    return hashes
 
 
 def hash_folder(session: Session, folder: str) -> dict[str, str]:
@@ -57,12 +57,12 @@ def hash_folder(session: Session, folder: str) -> dict[str, str]:
         f"for /f \"delims=\" %i in ('dir /s /b /a-d {patterns} 2^>nul') do"
         f' @(echo {token}%i& certutil -hashfile "%i" SHA256)'
     )
-    found = {}
+    hashes = {}
     for part in session.run(line, changes=False, timeout=_TIMEOUT).stdout.split(token)[1:]:
         path, _separator, said = part.partition("\n")
         # A file without a readable hash exists all the same.
-        found[_name(path.strip()[len(folder) + 1 :])] = console.file_hash(said, "sha256") or ""
-    return found
+        hashes[_name(path.strip()[len(folder) + 1 :])] = console.file_hash(said, "sha256") or ""
+    return hashes
 
 
 def check(session: Session, folder: str, there: Hashes, wanted: Hashes, origin: str) -> None:

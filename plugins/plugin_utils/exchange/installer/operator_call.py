@@ -177,8 +177,8 @@ def wait_for_operator(
     def read_status() -> T | None:
         nonlocal shown, answered
         try:
-            found = seen()
-            if found is None:
+            proof = seen()
+            if proof is None:
                 _raise_if_reported_failed(session, desk, call, failed)
             answered = session.clock.now()
         except GONE as error:
@@ -193,13 +193,13 @@ def wait_for_operator(
         except tolerate:
             _raise_if_reported_failed(session, desk, call, failed)
             raise
-        if found is None and session.clock.now() - shown >= REMIND and limit.rest > 60:
+        if proof is None and session.clock.now() - shown >= REMIND and limit.rest > 60:
             shown = session.clock.now()
             desk.show(words(call, format_deadline(limit, shown), places), again=True)
-        return found
+        return proof
 
     try:
-        found = session.wait(
+        proof = session.wait(
             read_status,
             what=f"an operator to {call.task}",
             timeout=limit.rest,
@@ -207,7 +207,7 @@ def wait_for_operator(
         )
         if programs:
             _wait_for_programs(session, programs, limit)
-        return found
+        return proof
     except WaitTimeout as error:
         error.remedy = call.remedy
         raise
@@ -264,12 +264,12 @@ def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
 
 def _raise_if_reported_failed(session: Session, desk: OperatorTerminal, call: Call, files: Sequence[str]) -> None:
     """Raise CommandFailed if an operator has reported a failure, in one of the files or at the terminal."""
-    found = desk.word()
-    if found is None:
-        found = next(iter(_read(session, files).values()), None)
-    if found is None:
+    report = desk.word()
+    if report is None:
+        report = next(iter(_read(session, files).values()), None)
+    if report is None:
         return
-    text = " ".join(found.split())[:300]
+    text = " ".join(report.split())[:300]
     raise CommandFailed(
         f"the operator at {call.computer} could not {call.task}{f': {text}' if text else ', and gave no reason'}",
         output=text,

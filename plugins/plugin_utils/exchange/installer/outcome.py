@@ -154,8 +154,8 @@ def restart_follows(update: Update, asked: bool) -> bool:
 def files_in_use(update: Update, lines: Iterable[str]) -> list[str]:
     """Return the files that were in use according to the installer's log, each once."""
     phrase = update["log"]["in_use"]
-    found = [_file_of(line.strip(), phrase) for line in lines if phrase and _has(line, [phrase])]
-    return list(dict.fromkeys(found))
+    names = [_file_of(line.strip(), phrase) for line in lines if phrase and _has(line, [phrase])]
+    return list(dict.fromkeys(names))
 
 
 def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
@@ -228,10 +228,10 @@ def _expected_level(update: Update) -> str:
 def _actual_level(update: Update, exchange: Exchange) -> str:
     kind = kind_of(update)
     if kind.by_build:
-        return f"build {exchange.get('build')}"
+        return f"build {exchange['build']}"
     if kind.told_by == "hotfix":
         return ", ".join(exchange["hotfixes"]) or "no hotfix"
-    return f"service pack {exchange.get('service_pack')} (build {exchange.get('build')})"
+    return f"service pack {exchange['service_pack']} (build {exchange['build']})"
 
 
 def _problem(what: str, remedy: str) -> dict[str, str]:

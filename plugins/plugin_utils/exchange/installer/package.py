@@ -105,10 +105,10 @@ def prove(
     mail is interrupted. The proof is None if there is nothing to keep, or if the host can quickly compute the hash
     itself at the start.
     """
-    found = observe(session, update, source, folder)
-    stamp = session.file_stamp(str(found["path"])) if found["staged"] and found["sha256"] else None
-    proof: PackageProof = {"path": found["path"], "sha256": found["sha256"], "stamp": stamp}
-    return found, proof if stamp else None
+    staged = observe(session, update, source, folder)
+    stamp = session.file_stamp(str(staged["path"])) if staged["staged"] and staged["sha256"] else None
+    proof: PackageProof = {"path": staged["path"], "sha256": staged["sha256"], "stamp": stamp}
+    return staged, proof if stamp else None
 
 
 def prove_again(session: Session, update: Update, folder: str, proof: PackageProof | None, path: str) -> None:

@@ -42,7 +42,7 @@ def shared_here(
     """
     names = {_short(session.host), registry.key(NAME_KEY).value("ComputerName", "").casefold()}
     shares = {name.casefold(): lines for name, lines in registry.key(SHARES_KEY).known_fields().items()}
-    found: Files = {}
+    files: Files = {}
     for update in updates:
         origin = source_path(update, None) or ""
         parts = origin[2:].split("\\") if origin.startswith("\\\\") else []
@@ -54,34 +54,34 @@ def shared_here(
         path = "\\".join([folder.rstrip("\\"), *parts[2:]])
         size, wanted = session.file_size(path), update["package"]
         whole = hashes and size is not None and wanted["size"] in (None, size) and wanted["verify"] == "sha256"
-        found[origin.casefold()] = {"size": size, "sha256": session.file_hash(path, "sha256") if whole else None}
-    return found
+        files[origin.casefold()] = {"size": size, "sha256": session.file_hash(path, "sha256") if whole else None}
+    return files
 
 
 def of_control_node(updates: Iterable[Update]) -> Files:
     """Return the packages on the control node. For a medium, ``open`` is a file that any user can change."""
-    found: Files = {}
+    files: Files = {}
     for update in updates:
         origin = source_path(update, None) or ""
         if not origin.startswith("/"):
             continue
-        found[origin.casefold()] = {"size": None, "sha256": None}
+        files[origin.casefold()] = {"size": None, "sha256": None}
         if kind_of(update).whole:
             # Its version is proved after it was copied. A given size is that of its Setup.exe.
             if Path(origin).exists():
-                found[origin.casefold()]["size"] = update["package"]["size"] or Path(origin).stat().st_size
+                files[origin.casefold()]["size"] = update["package"]["size"] or Path(origin).stat().st_size
                 if is_open := open_to_all(Path(origin)):
-                    found[origin.casefold()]["open"] = str(is_open)
+                    files[origin.casefold()]["open"] = str(is_open)
             continue
         try:
             with limits.open_file(origin, limits.PACKAGE) as file:
                 digest = hashlib.file_digest(file, "sha256").hexdigest()
-                found[origin.casefold()] = {"size": file.tell(), "sha256": digest}
+                files[origin.casefold()] = {"size": file.tell(), "sha256": digest}
         except FileNotFoundError:
             continue
         except OSError as error:
-            found[origin.casefold()] |= {"problem": error.strerror, "remedy": "Correct the file, or package.path."}
-    return found
+            files[origin.casefold()] |= {"problem": error.strerror, "remedy": "Correct the file, or package.path."}
+    return files
 
 
 def _short(name: str) -> str:

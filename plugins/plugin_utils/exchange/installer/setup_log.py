@@ -116,22 +116,22 @@ def read_setup_log(lines: Iterable[str]) -> SetupRun | None:
                 _read_aside(run, text)
         elif told := _ASIDE.search(line):
             _add(run.aside, told[1].rstrip('". '))
-    for found in (run.rules, run.required, run.errors, run.warnings, run.evaluated, run.aside, run.unable):
+    for collected in (run.rules, run.required, run.errors, run.warnings, run.evaluated, run.aside, run.unable):
         # Setup repeats many lines.
-        found[:] = dict.fromkeys(found)
+        collected[:] = dict.fromkeys(collected)
     return run if run.last else None
 
 
 def _last_run(lines: Iterable[str]) -> list[str]:
-    found: list[str] = []
+    last: list[str] = []
     for each in lines:
         line = each.replace("\0", "").rstrip("\r\n")
         for mark in _MARKS:
             line = line.removeprefix(mark)
         if _begins(line):
-            found = []
-        found.append(line)
-    return found
+            last = []
+        last.append(line)
+    return last
 
 
 def _begins(text: str) -> bool:

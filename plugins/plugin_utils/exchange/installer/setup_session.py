@@ -72,9 +72,9 @@ class SetupSession:
         """Look for the programs of the setup until they have been seen once."""
         if not self.matters or self._seen:
             return
-        found = self._session.desktops() or []
-        names = running((image for image, unused in found), self._programs)
-        self._seen = {number for image, number in found if image in names}
+        desktops = self._session.desktops() or []
+        names = running((image for image, unused in desktops), self._programs)
+        self._seen = {number for image, number in desktops if image in names}
 
     @property
     def asks_for_restart(self) -> bool:

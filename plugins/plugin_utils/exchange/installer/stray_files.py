@@ -39,10 +39,10 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
         session.make_dir(folder)
         line = command("copy", Raw("/y"), Raw("/b"), quote(package), quote(f"{folder}\\{name}"))
         session.change(line, f"copying {package} to {folder}", timeout=_COPYING)
-    for found in find_stray_files(session.file_names(folder) or [], name):
-        session.delete(f"{folder}\\{found}")
+    for stray in find_stray_files(session.file_names(folder) or [], name):
+        session.delete(f"{folder}\\{stray}")
         session.progress(
-            f"{folder}\\{found} was removed: it does not belong to this run, and the package could load it"
+            f"{folder}\\{stray} was removed: it does not belong to this run, and the package could load it"
         )
     return f"{folder}\\{name}"
 

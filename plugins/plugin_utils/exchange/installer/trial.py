@@ -32,7 +32,7 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
     whole = [each for each in updates if kind_of(each).whole and not each["package"].get("copy")]
     media = [str(source_path(each, None) or "") for each in whole]
     file = next(filter(SHARE.match, media), None)
-    found: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
+    result: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
     try:
         trial = session.starter(session.place, _TASK).log_on(to_down_level_name(session, account), password, file)
     except (ReadOnlyViolation, Unreachable):
@@ -43,8 +43,8 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
             "remedy": error.remedy,
             "exit_code": error.details.get("exit_code"),
         }
-        return {**found, "administrator": None, "sees": None, **told}
-    return {**found, "administrator": trial.administrator, "sees": trial.sees}
+        return {**result, "administrator": None, "sees": None, **told}
+    return {**result, "administrator": trial.administrator, "sees": trial.sees}
 
 
 def shared_files(session: Session, updates: Iterable[Update], user: str | None, password: str | None) -> Files:
@@ -53,7 +53,7 @@ def shared_files(session: Session, updates: Iterable[Update], user: str | None, 
     If a host's files are proved by reading them back, no hash is computed on the share, but only from the copy. Raises
     ReadOnlyViolation if the share needs a connection in a session that may change nothing.
     """
-    found: Files = {}
+    files: Files = {}
     for update in updates:
         path = source_path(update, None) or ""
         if not SHARE.match(path):
@@ -66,8 +66,8 @@ def shared_files(session: Session, updates: Iterable[Update], user: str | None, 
             said = " ".join(str(error.details.get("output") or "").split())
             problem = f"{error.message}{f': {said[:200]}' if said else ''}"
             seen = {"size": None, "sha256": None, "problem": problem, "remedy": error.remedy}
-        found[path.casefold()] = seen
-    return found
+        files[path.casefold()] = seen
+    return files
 
 
 def _read_shared(session: Session, wanted: Package, path: str, user: str | None, password: str | None) -> SourceFile:

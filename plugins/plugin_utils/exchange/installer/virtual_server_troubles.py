@@ -155,14 +155,14 @@ def _evidence(sign: _Sign, signs: Signs) -> list[str]:
         # The installer's log shows this, see ``of_file``.
         return []
     if "event" in sign:
-        found = [
+        events = [
             event
             for event in signs.events
             if event.id in sign["event"]
             and event.source.casefold() == sign["source"].casefold()
             and words in " ".join([event.text, *event.strings]).casefold()
         ]
-        return [f"event {event.id} of {event.source}: {' '.join(event.text.split())[:300]}" for event in found]
+        return [f"event {event.id} of {event.source}: {' '.join(event.text.split())[:300]}" for event in events]
     if "timeout" in sign:
         return [f"timed out: {signs.timeout}"] if signs.timeout == sign["timeout"] else []
     if "code" in sign:

@@ -58,7 +58,7 @@ def find_causes(events: Sequence[Event]) -> tuple[list[str], str]:
     errors = [event for event in events if event.id in _ERRORS and event.id not in _WELL]
     told = [" ".join(event.text.split()).partition(" -- ")[2] for event in errors]
     places = [_PATH.search("\n".join((*event.strings, event.text))) for event in events if event.id == _FAILED]
-    return list(dict.fromkeys(filter(None, told)))[:_LAST][::-1], next((found[0] for found in places if found), "")
+    return list(dict.fromkeys(filter(None, told)))[:_LAST][::-1], next((match[0] for match in places if match), "")
 
 
 def installed_at(session: Session, update: Update, since: float) -> float | None:

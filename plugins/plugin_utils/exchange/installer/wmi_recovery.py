@@ -112,5 +112,5 @@ def _started_updates(session: Session) -> list[str]:
 
 
 def _runs(session: Session) -> bool:
-    found = session.services([_WMI]).get(_WMI)
-    return found is not None and found.state in ACTIVE
+    service = session.services([_WMI]).get(_WMI)
+    return service is not None and service.state in ACTIVE

@@ -45,33 +45,33 @@ class Components:
 
     def read(self) -> States:
         """Return the requested states of each component. Raises Unreadable if an important one is unknown."""
-        found: States = {}
+        states: States = {}
         for each in self.shell.read("Get-ServerComponentState", Identity=self.name):
             try:
                 # The server's own registry takes precedence. A request that is only in the directory counts, too.
                 asked = {**(values.requesters(each.value("RemoteStates")) or {}), **requesters(each)}
                 self._check(each, asked)
-                found[each["Component"]] = asked
+                states[each["Component"]] = asked
             except Unreadable:
                 if each["Component"] in (*SAVED_COMPONENTS, *OF_SETUP):
                     raise
-        if missing := [component for component in EVERYWHERE if component not in found]:
+        if missing := [component for component in EVERYWHERE if component not in states]:
             raise NotKnown(
                 f"Get-ServerComponentState returns nothing for {' and '.join(missing)} on {self.name}",
                 remedy=f"run Get-ServerComponentState {quote(self.name)} in the Exchange Management Shell",
             )
-        return found
+        return states
 
     @staticmethod
-    def _check(found: Answer, asked: Mapping[str, str]) -> None:
+    def _check(row: Answer, asked: Mapping[str, str]) -> None:
         """Raise NotKnown if a component is not active although no requester is known, because then some are missing.
 
         If the whole server is offline, that is the reason for all other components.
         """
-        own = found["Component"] == WIDE or not found.value("ServerWideOfflineIsOffline")
-        if own and found["State"] != ACTIVE and not any(state != ACTIVE for state in asked.values()):
+        own = row["Component"] == WIDE or not row.value("ServerWideOfflineIsOffline")
+        if own and row["State"] != ACTIVE and not any(state != ACTIVE for state in asked.values()):
             raise NotKnown(
-                f"{found['Component']} is {found['State']}, and the requester of that state is unknown",
+                f"{row['Component']} is {row['State']}, and the requester of that state is unknown",
                 remedy="run Get-ServerComponentState in the Exchange Management Shell",
             )
 
@@ -107,7 +107,7 @@ def requests_against_service(shell: ExchangeShell, name: str) -> list[tuple[str,
     The list is empty for a server that is in service.
     """
     states = Components(shell, name).read()
-    found = [(component, who) for component, asked in states.items() for who in asked if asked[who] != ACTIVE]
-    if not any(component in EVERYWHERE for component, unused in found):
+    requests = [(component, who) for component, asked in states.items() for who in asked if asked[who] != ACTIVE]
+    if not any(component in EVERYWHERE for component, unused in requests):
         return []
-    return [(component, who) for component, who in found if component in EVERYWHERE or who == REQUESTER]
+    return [(component, who) for component, who in requests if component in EVERYWHERE or who == REQUESTER]

@@ -69,16 +69,16 @@ def parse(session: Session, text: str | None) -> Backup | None:
     file becomes part of a command line.
     """
     try:
-        found = parse_json(session, STATE_FILE, text)
+        saved = parse_json(session, STATE_FILE, text)
     except Unreadable:
         return None
-    if found is None or not {"update", "told"} <= set(found):
+    if saved is None or not {"update", "told"} <= set(saved):
         return None
-    build = str(found.get("build") or str(found.get("folder")).rpartition("\\")[2])
+    build = str(saved.get("build") or str(saved.get("folder")).rpartition("\\")[2])
     if not _BUILD.fullmatch(build):
         return None
-    place = session.place if "build" in found else ROOT
-    return {"update": str(found["update"]), "build": build, "told": bool(found["told"]), "place": place}
+    place = session.place if "build" in saved else ROOT
+    return {"update": str(saved["update"]), "build": build, "told": bool(saved["told"]), "place": place}
 
 
 def _write(session: Session, update: str, build: str, *, told: bool) -> None:
@@ -144,12 +144,12 @@ def _changes(session: Session, folder: str, root: str) -> dict[str, list[str] | 
     """
     names = _differing(session, folder, root)
     texts = session.read_texts([f"{place}\\{name}" for place in (folder, root) for name in names])
-    found = {
+    changes = {
         name: changed_settings(decode_file(session, old), decode_file(session, new))
         for name, old, new in zip(names, texts, texts[len(names) :], strict=False)
         if old is not None and new is not None
     }
-    return {name: settings for name, settings in found.items() if settings != []}
+    return {name: settings for name, settings in changes.items() if settings != []}
 
 
 def _differing(session: Session, folder: str, root: str) -> list[str]:
@@ -162,8 +162,8 @@ def _differing(session: Session, folder: str, root: str) -> list[str]:
             f'for %I in ({names}) do @if exist "{folder}\\%~I"'
             f' (fc /b "{folder}\\%~I" "{root}\\%~I" >nul 2>nul || echo %~I)'
         )
-    found = [line.strip() for output in session.run_all(lines) for line in output.stdout.split("\n")]
-    return [name for name in found if name]
+    printed = [line.strip() for output in session.run_all(lines) for line in output.stdout.split("\n")]
+    return [name for name in printed if name]
 
 
 def decode_file(session: Session, text: str) -> str:

@@ -39,10 +39,10 @@ def _read(text: str) -> Settings | None:
         root = ET.fromstring(text.strip())
     except ET.ParseError:
         return None
-    found: defaultdict[str, list[str]] = defaultdict(list)
+    values_of: defaultdict[str, list[str]] = defaultdict(list)
     for name, value in _settings(root, ""):
-        found[name].append(_BUILD.sub("", value.strip()))
-    return {name: sorted(values) for name, values in found.items()}
+        values_of[name].append(_BUILD.sub("", value.strip()))
+    return {name: sorted(values) for name, values in values_of.items()}
 
 
 def _settings(element: ET.Element, above: str) -> Iterator[tuple[str, str]]:

@@ -108,7 +108,7 @@ class Membership:
         site = plain["members"][self.name]["site"]
         self.others = [
             str(each["fqdn"])
-            for member, each in sorted(plain["members"].items(), key=lambda found: found[1]["site"] != site)
+            for member, each in sorted(plain["members"].items(), key=lambda pair: pair[1]["site"] != site)
             if each["up"] and not each["held"] and member not in (self.name, *self.at_once)
         ]
         self._there = {name for name, each in plain["members"].items() if each["up"] and name != self.name}
@@ -288,8 +288,8 @@ class Membership:
         active = [str(each["DatabaseName"]) for each in rows if each["ActiveCopy"] and each["Status"] != "Dismounted"]
         if not active:
             return []
-        found = self.shell.read("Get-MailboxDatabase", Server=self.name)
-        replicated = {str(each["Name"]) for each in found if each["ReplicationType"] == "Remote"}
+        databases = self.shell.read("Get-MailboxDatabase", Server=self.name)
+        replicated = {str(each["Name"]) for each in databases if each["ReplicationType"] == "Remote"}
         return [name for name in active if name in replicated]
 
     # ---- back in service ---------------------------------------------------------------------------------------
@@ -394,13 +394,13 @@ class Membership:
     def _troubles(self, saved: SavedMember) -> tuple[dict[str, str], dict[str, str]]:
         """Return problems that may end by themselves, and permanent ones, each with its repair command if known."""
         checks = self.shell.read("Test-ReplicationHealth", Identity=self.name)
-        found = {
+        passing = {
             f"{each['Check']}: {each['Error'] or 'failed'}": ""
             for each in checks
             if each["Check"] in _OWN_CHECKS and not _has_passed(each)
         }
         lost: dict[str, str] = {}
-        if not found:
+        if not passing:
             excused, lagged, indexed = (
                 each or () for each in (saved.get("not_ready"), saved.get("lagged"), saved.get("indexed"))
             )
@@ -418,8 +418,8 @@ class Membership:
                 else:
                     # While the copy still lacks logs, its index is not the problem.
                     waits = copy_not_ready_reason(row, lagged=name in lagged, indexed=False)
-                    found[said] = "" if waits else repair_index_command(row)
-        return found, lost
+                    passing[said] = "" if waits else repair_index_command(row)
+        return passing, lost
 
     # ---- parts -------------------------------------------------------------------------------------------------
 

@@ -92,12 +92,12 @@ def _read_once(shell: ExchangeShell, names: Sequence[str], dead: Sequence[str]) 
 def _named_groups(shell: ExchangeShell, names: Sequence[str]) -> dict[str, Answer]:
     """Return these groups with their status, or all. Raises Refused for an unknown name."""
     wanted = {name.casefold() for name in names}
-    found: list[Answer] = []
+    rows: list[Answer] = []
     if len(names) == 1:
         # If the name is wrong, the list of all groups shows that.
         with suppress(CmdletFailed):
-            found = shell.read("Get-DatabaseAvailabilityGroup", Identity=names[0], Status=True)
-    groups = {str(each["Name"]): each for each in found or shell.read("Get-DatabaseAvailabilityGroup", Status=True)}
+            rows = shell.read("Get-DatabaseAvailabilityGroup", Identity=names[0], Status=True)
+    groups = {str(each["Name"]): each for each in rows or shell.read("Get-DatabaseAvailabilityGroup", Status=True)}
     known = {name.casefold() for name in groups}
     if missing := [name for name in names if name.casefold() not in known]:
         raise Refused(
@@ -143,13 +143,13 @@ def active_copies(rows: Iterable[Answer]) -> dict[str, tuple[str, bool | None]]:
 
     None instead of the latter means that it is unknown, for example because the active copy is not among ``rows``.
     """
-    found: dict[str, tuple[str, bool | None]] = {}
+    places: dict[str, tuple[str, bool | None]] = {}
     for row in rows:
         name, here = str(row["DatabaseName"]), short(row["MailboxServer"])
         active = short(row["ActiveDatabaseCopy"]) or (here if row["ActiveCopy"] else "")
-        mounted = _MOUNTED.get(row["Status"]) if active == here else found.get(name, ("", None))[1]
-        found[name] = (active, mounted)
-    return found
+        mounted = _MOUNTED.get(row["Status"]) if active == here else places.get(name, ("", None))[1]
+        places[name] = (active, mounted)
+    return places
 
 
 def rebalancing_interval(group: Answer) -> float | None:
@@ -180,14 +180,14 @@ def requesters(state: Answer) -> dict[str, str]:
 
 
 def _group(
-    found: Answer, servers: Mapping[str, Answer], places: Mapping[str, Answer], held: Mapping[str, Mapping[str, str]]
+    group: Answer, servers: Mapping[str, Answer], places: Mapping[str, Answer], held: Mapping[str, Mapping[str, str]]
 ) -> DagFacts:
-    running = {short(name) for name in found["OperationalServers"]}
-    paused = {short(name) for name in found["ServersInMaintenance"] or []}
+    running = {short(name) for name in group["OperationalServers"]}
+    paused = {short(name) for name in group["ServersInMaintenance"] or []}
     members: dict[str, MemberFacts] = {}
-    for name in sorted(short(each) for each in found["Servers"]):
+    for name in sorted(short(each) for each in group["Servers"]):
         if name not in servers:
-            raise NotKnown(f"{name} is a member of {found['Name']}, but Get-MailboxServer does not list it")
+            raise NotKnown(f"{name} is a member of {group['Name']}, but Get-MailboxServer does not list it")
         server, place, kept = servers[name], places.get(name), held[name]
         # The list may mean paused nodes, or members in maintenance [U]. The latter show by their components.
         node = "down" if name not in running else "paused" if name in paused and not kept else "up"
@@ -203,13 +203,13 @@ def _group(
             "max_preferred": server["MaximumPreferredActiveDatabases"],
             "held": kept,
         }
-    witness = _WITNESS.get(str(found.value("WitnessShareInUse")))
+    witness = _WITNESS.get(str(group.value("WitnessShareInUse")))
     return {
         "members": members,
-        "manager": short(found["PrimaryActiveManager"]) or None,
-        "witness": short(found["WitnessServer"]) or None,
+        "manager": short(group["PrimaryActiveManager"]) or None,
+        "witness": short(group["WitnessServer"]) or None,
         "witness_works": witness,
-        "moves_home_every": rebalancing_interval(found),
+        "moves_home_every": rebalancing_interval(group),
         "databases": {},
     }
 

@@ -88,13 +88,13 @@ class Moves:
         return True
 
     def _find_active(self, rows: Rows, database: str) -> tuple[str, bool | None]:
-        found = {name.casefold(): state for name, state in active_copies(rows).items()}
-        if database.casefold() not in found:
+        active = {name.casefold(): state for name, state in active_copies(rows).items()}
+        if database.casefold() not in active:
             raise Refused(
                 f"there is no database {database} with copies",
                 remedy="correct the name: Get-MailboxDatabase lists the databases",
             )
-        return found[database.casefold()]
+        return active[database.casefold()]
 
     def _read(self, database: str) -> Rows:
         """Read the copies of one database again."""

@@ -23,7 +23,7 @@ def read(shell: ExchangeShell, holders: Collection[str]) -> dict[str, dict[str, 
     recovery = {each["Name"] for each in shell.read("Get-MailboxDatabase") if each.value("Recovery")}
     rows = [row for row in dags.copies(shell) if row["DatabaseName"] not in recovery]
     wanted = {short(name) for name in holders}
-    found: dict[str, dict[str, Any]] = {}
+    databases: dict[str, dict[str, Any]] = {}
     for name, (active, mounted) in dags.active_copies(rows).items():
         own = {
             short(row["MailboxServer"]): copy_not_ready_reason(row) is None
@@ -32,5 +32,5 @@ def read(shell: ExchangeShell, holders: Collection[str]) -> dict[str, dict[str, 
         }
         if not wanted or wanted & {*own}:
             healthy = [server for server, well in own.items() if well]
-            found[name] = {"active": active or None, "mounted": mounted, "copies": [*own], "healthy": healthy}
-    return found
+            databases[name] = {"active": active or None, "mounted": mounted, "copies": [*own], "healthy": healthy}
+    return databases

@@ -62,10 +62,10 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
     """
     table = load_data("services_today.yml")
     kept = service_snapshot.ServiceSnapshot(session)
-    if not kept.is_over or not (found := wrongly_disabled_services(_all(session))):
+    if not kept.is_over or not (disabled := wrongly_disabled_services(_all(session))):
         return kept
     if busy := _installers(session):
-        if found.keys() <= set(table["unnoticed"]):
+        if disabled.keys() <= set(table["unnoticed"]):
             return kept
         raise Refused(
             f"{', '.join(busy)} is running on {session.host}, and keeps its services disabled until it ends",
@@ -74,7 +74,7 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
     # Written to the server, so that the next run can continue if this one is interrupted.
     running_too = {name: "running" for name in table["running"]}
     state_file: service_snapshot.SavedServices = {
-        name: {"start_type": was, "state": running_too.get(name, _STATES[was])} for name, was in found.items()
+        name: {"start_type": was, "state": running_too.get(name, _STATES[was])} for name, was in disabled.items()
     }
     write_entries(session, {SERVICES: {**state_file, **(kept.state_file or {})}})
     return service_snapshot.ServiceSnapshot(session)
@@ -94,12 +94,12 @@ def _all(session: Session) -> dict[str, Service]:
 def _installers(session: Session) -> list[str]:
     """Return the programs that are installing something on the host now."""
     images = [image for image, unused in session.processes()]
-    found = running(images, _INSTALLERS)
+    installers = running(images, _INSTALLERS)
     if running(images, [_WINDOWS_INSTALLER]) and (
         session.registry_key(_IN_PROGRESS).there or any(map(_ASKED.search, session.command_lines(_WINDOWS_INSTALLER)))
     ):
-        found.append(_WINDOWS_INSTALLER)
-    return found
+        installers.append(_WINDOWS_INSTALLER)
+    return installers
 
 
 def start(session: Session, wrong: DeferredErrors) -> tuple[service_snapshot.ServiceSnapshot, bool]:

@@ -148,8 +148,10 @@ class EdgeMaintenance:
 
     def _queue_length(self) -> int | None:
         """Return how many messages are waiting, or None while transport does not report it."""
-        found = self.session.counters(_QUEUES, "_total")
-        return None if found is None or _LENGTHS[0] not in found else sum(found.get(name, 0) for name in _LENGTHS)
+        counters = self.session.counters(_QUEUES, "_total")
+        return (
+            None if counters is None or _LENGTHS[0] not in counters else sum(counters.get(name, 0) for name in _LENGTHS)
+        )
 
     def _empty(self) -> int | None:
         """Wait until the queues are empty. Return how many messages remain at the timeout, or None if unknown.

@@ -79,8 +79,8 @@ class IncompleteRecovery:
         Disabled services are left out: by now only an administrator can have disabled them.
         """
         others = [name for name in names if name not in self.services]
-        found = session.services(others) if others else {}
-        down = [name for name, each in found.items() if each.state != "running" and each.start_type != "disabled"]
+        services = session.services(others) if others else {}
+        down = [name for name, each in services.items() if each.state != "running" and each.start_type != "disabled"]
         return replace(self, services=(*self.services, *down))
 
     def save(
@@ -135,13 +135,13 @@ def observe(session: Session, *, member: bool = False) -> Unrecovered | None:
     ``no_mail``: whether users have no mail because of that. The databases of a ``member`` of an availability group are
     active on other members.
     """
-    found = read_current(session)
-    if not found:
+    missing = read_current(session)
+    if not missing:
         return None
     return {
-        "services": list(found.services),
-        "databases": list(found.databases),
-        "before": found.before,
-        "member": found.member,
-        "no_mail": found.stops_mail and not member,
+        "services": list(missing.services),
+        "databases": list(missing.databases),
+        "before": missing.before,
+        "member": missing.member,
+        "no_mail": missing.stops_mail and not member,
     }

@@ -202,30 +202,32 @@ def restore(session: Session, timeout: float) -> RestoredServices:
     if state_file is None:
         return {"changed": False, "before": {}, "after": {}, "gone": []}
     names = sorted(state_file, key=lambda name: state_file[name]["order"], reverse=True)
-    found = session.services(names)
+    services = session.services(names)
     put_back_each(
         session,
-        [name for name in names if name in found],
-        lambda name: _restore_one(session, found[name], state_file[name], timeout),
+        [name for name in names if name in services],
+        lambda name: _restore_one(session, services[name], state_file[name], timeout),
         f"{entry_path(session, OTHER_SERVICES)} has the previous state",
         state_file,
     )
     write_entries(session, {OTHER_SERVICES: None})
-    gone = [name for name in names if name not in found]
+    gone = [name for name in names if name not in services]
     for name in gone:
         session.progress(f"the service {name} no longer exists and is skipped")
-    before = {name: "running" if found[name].state in ACTIVE else "stopped" for name in names if name in found}
-    after = {name: "running" if state_file[name]["state"] in ACTIVE else "stopped" for name in names if name in found}
+    before = {name: "running" if services[name].state in ACTIVE else "stopped" for name in names if name in services}
+    after = {
+        name: "running" if state_file[name]["state"] in ACTIVE else "stopped" for name in names if name in services
+    }
     return {"changed": True, "before": before, "after": after, "gone": gone}
 
 
-def _restore_one(session: Session, found: Service, saved: SavedService, timeout: float) -> None:
+def _restore_one(session: Session, service: Service, saved: SavedService, timeout: float) -> None:
     """Restore start type and state of one service from the state file."""
-    name, start_type = found.name, saved["start_type"]
-    starts = saved["state"] in ACTIVE and found.state != "running"
+    name, start_type = service.name, saved["start_type"]
+    starts = saved["state"] in ACTIVE and service.state != "running"
     # A disabled service cannot be started, but one that was disabled after its start may be running.
     first = "manual" if starts and start_type == "disabled" else start_type
-    if found.start_type != first:
+    if service.start_type != first:
         session.set_start_type(name, saved_start_type(saved) if first == start_type else "manual")
     if starts:
         session.progress(f"starting {name} again")
@@ -250,10 +252,10 @@ def _to_stop(
         name: {"display_name": service.display_name or "", "state": service.state, "start_type": service.start_type}
         for name, service in services.items()
     }
-    found = {name: entry.copy() for name, entry in find(table).items()}
+    interfering = {name: entry.copy() for name, entry in find(table).items()}
     names = {name.casefold(): name for name in services}
     order: dict[str, InterferingService] = {}
-    held = dict.fromkeys(_launch_protected(session, list(found)) if _SINCE_2012 in services else (), _REFUSALS[5])
+    held = dict.fromkeys(_launch_protected(session, list(interfering)) if _SINCE_2012 in services else (), _REFUSALS[5])
 
     def stop_order(name: str, entry: InterferingService, above: tuple[str, ...]) -> dict[str, InterferingService]:
         """Return a service after those that stop with it, or {} if it must keep running, for the reason in ``held``."""
@@ -268,7 +270,7 @@ def _to_stop(
         for other in dependents:
             if other not in services or services[other].state not in ACTIVE or other in (*above, *order, *stopping):
                 continue
-            more = found.get(other) or _dependent(services[other], name)
+            more = interfering.get(other) or _dependent(services[other], name)
             below = {} if protected(other) or other in held else stop_order(other, more, (*above, other))
             if not below:
                 held[name] = f"{other} depends on it"
@@ -276,14 +278,14 @@ def _to_stop(
             stopping |= below
         return {**stopping, name: entry}
 
-    for name, entry in found.items():
+    for name, entry in interfering.items():
         if name not in order and name not in held:
             order |= stop_order(name, entry, (name,))
     untold = [name for name, entry in order.items() if entry["start_type"] is None]
     # Over RPC a list of all services has no start types, so the few missing ones are read individually.
     for name, service in session.services(untold).items() if untold else ():
         order[name]["start_type"] = service.start_type
-    return order, {name: why for name, why in held.items() if name in found}
+    return order, {name: why for name, why in held.items() if name in interfering}
 
 
 def _launch_protected(session: Session, names: Sequence[str]) -> list[str]:

@@ -85,14 +85,16 @@ class Maintenance(MaintenanceBase):
         fresh = state_file is None or served
         if fresh:
             self._check(states)
-        found = self.member.check(copies_left, dead) if self.member else None
-        if fresh and found is None:
+        saved_member = self.member.check(copies_left, dead) if self.member else None
+        if fresh and saved_member is None:
             self._check_alone()
         if state_file is None or fresh:
-            if found and (earlier := (state_file or {}).get("member")):
+            if saved_member and (earlier := (state_file or {}).get("member")):
                 # The previous maintenance may have left the node paused and its databases blocked.
-                found["paused"] = found["paused"] and bool(earlier.get("paused"))
-                found["policy"] = earlier["policy"] if found["policy"] == BLOCKED else found["policy"]
+                saved_member["paused"] = saved_member["paused"] and bool(earlier.get("paused"))
+                saved_member["policy"] = (
+                    earlier["policy"] if saved_member["policy"] == BLOCKED else saved_member["policy"]
+                )
             mounted, saving = (
                 standalone_databases.databases_before_maintenance(self.shell, self.name)
                 if self.mailbox_server
@@ -108,7 +110,7 @@ class Maintenance(MaintenanceBase):
                 "name": self.name,
                 "components": components,
                 "transport": ran,
-                "member": found,
+                "member": saved_member,
                 "mounted": mounted,
                 "saving": saving,
                 "since": self.session.host_time(),

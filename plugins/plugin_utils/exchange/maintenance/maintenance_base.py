@@ -85,11 +85,11 @@ class MaintenanceBase:
     @cached_property
     def member(self) -> Membership | None:
         """The server as a member of its database availability group, or None for a single server."""
-        found = self.mailbox_server
-        group = found["DatabaseAvailabilityGroup"] if found else None
-        if found is None or not group:
+        server = self.mailbox_server
+        group = server["DatabaseAvailabilityGroup"] if server else None
+        if server is None or not group:
             return None
-        policy = found["DatabaseCopyAutoActivationPolicy"]
+        policy = server["DatabaseCopyAutoActivationPolicy"]
         return Membership(self.session, self.shell, self.name, group, policy, self.timeout)
 
     def commands_without_file(self, components: Iterable[str]) -> str:

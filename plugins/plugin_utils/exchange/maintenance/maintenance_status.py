@@ -41,15 +41,15 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, 
     lines = end_maintenance_commands(name, state_file, services=stopped) if state_file else []
     service = IN if judged.ended else OUT if state_file is not None and not state_file.get("apart") else UNKNOWN
     lines = lines if not judged.ended or stopped or (state_file or {}).get("member") else []
-    found: dict[str, Any] = {"service": service, "by_hand": lines, "databases": {}, "problem": ""}
+    status: dict[str, Any] = {"service": service, "by_hand": lines, "databases": {}, "problem": ""}
     if shell is None:
-        return found
+        return status
     try:
         asked = components.requests_against_service(shell, name)
         if asked and not lines:
             member = MaintenanceBase(session, shell, name, 0).member is not None
             lines = end_maintenance_commands(name, requests=asked, member=member)
-        found |= {"service": OUT if asked else IN, "by_hand": lines, "databases": mount_states(shell, name)}
+        status |= {"service": OUT if asked else IN, "by_hand": lines, "databases": mount_states(shell, name)}
     except HostError as error:
-        found["problem"] = f"Exchange could not be queried: {error.message}"
-    return found
+        status["problem"] = f"Exchange could not be queried: {error.message}"
+    return status

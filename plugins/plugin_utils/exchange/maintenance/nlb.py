@@ -246,13 +246,13 @@ def _data() -> dict[str, Any]:
 def _interfaces(session: Session) -> tuple[Interface, ...]:
     """Return the keys with a cluster's address. Others prove nothing, because Windows itself installs the driver."""
     tree = session.registry_read(trees=[PARAMETERS]).tree(PARAMETERS) or {}
-    found = []
+    interfaces = []
     for relative, values in sorted(tree.items()):
         address = values.value(ADDRESS)
         if address not in (None, "0.0.0.0"):
             key = f"{PARAMETERS}\\{relative}" if relative else PARAMETERS
-            found.append(Interface(key, address, values.value(MODE)))
-    return tuple(found)
+            interfaces.append(Interface(key, address, values.value(MODE)))
+    return tuple(interfaces)
 
 
 def _state(session: Session, interfaces: Sequence[Interface]) -> tuple[str, str]:
@@ -318,15 +318,15 @@ def combined_state(states: Sequence[str]) -> str:
 
 
 def _require_nlb(session: Session) -> Balancing:
-    found = read(session)
-    if not found.present:
+    balancing = read(session)
+    if not balancing.present:
         raise Refused(
             f"Network Load Balancing is not set up on {session.host}",
             remedy="A pool behind another load balancer needs custom tasks: mailops_exchange_rotation: hook.",
         )
-    if found.rotation == UNKNOWN:
+    if balancing.rotation == UNKNOWN:
         raise Unreadable(f"the state of {session.host} in its load-balancing cluster cannot be read", remedy=_REMEDY)
-    return found
+    return balancing
 
 
 def _wait_for(session: Session, balancing: Balancing, wanted: str, what: str, timeout: float) -> None:
@@ -353,11 +353,11 @@ def _set_mode(session: Session, key: str, mode: int | None) -> None:
 
 
 def _read_state_file(session: Session) -> dict[str, int | None] | None:
-    found = read_entry(session, ROTATION)
-    if found is None:
+    saved = read_entry(session, ROTATION)
+    if saved is None:
         return None
     try:
-        modes = found["interfaces"]
+        modes = saved["interfaces"]
         if not all(isinstance(key, str) and (mode is None or isinstance(mode, int)) for key, mode in modes.items()):
             raise ValueError("no numbers")
     except (ValueError, TypeError, KeyError, AttributeError) as error:

@@ -85,8 +85,8 @@ def forget_setups(session: Session) -> None:
     deleted = [f"{command('del', '/f', '/q', quote(files))} >nul 2>nul" for files in _OF_SETUP]
     left = [f"{command('dir', '/b', '/a-d', quote(files))} 2>nul" for files in _OF_SETUP]
     line = " & ".join([*deleted, *left, "exit 0"])
-    found = session.surely(lambda: session.run(line, changes=True)).stdout.split("\n")
-    if stays := [name.strip() for name in found if name.strip()]:
+    printed = session.surely(lambda: session.run(line, changes=True)).stdout.split("\n")
+    if stays := [name.strip() for name in printed if name.strip()]:
         session.progress(
             f"continuing, although these state files from an earlier installation cannot be deleted: {', '.join(stays)}"
         )
@@ -204,8 +204,8 @@ class ServiceSnapshot:
 
     def down(self, only: Container[str] | None = None) -> list[str]:
         """Return the services for which ``wait`` would wait now."""
-        found = self.missing(self.session.all_services()) if self.state_file else []
-        return [name for name in found if name not in BESIDE | BY_NEED and (only is None or name in only)]
+        stopped = self.missing(self.session.all_services()) if self.state_file else []
+        return [name for name in stopped if name not in BESIDE | BY_NEED and (only is None or name in only)]
 
     def missing(self, services: Mapping[str, Service]) -> list[str]:
         """Return the services that ran when the state file was written, and do not run now."""
@@ -268,9 +268,9 @@ def _left_by_failed_installer(services: Mapping[str, Service]) -> bool:
 
 def enable_wmi(session: Session, state_file: Mapping[str, SavedService]) -> None:
     """Start WMI, which reports the services, as an installer may have disabled it. ``state_file``: previous states."""
-    found = session.services([WMI]).get(WMI)
-    if found is None or found.state in ACTIVE:
+    service = session.services([WMI]).get(WMI)
+    if service is None or service.state in ACTIVE:
         return
-    if found.start_type == "disabled":
+    if service.start_type == "disabled":
         session.set_start_type(WMI, saved_start_type(state_file[WMI]) if WMI in state_file else "auto")
     session.start_service(WMI, TIMEOUT)

@@ -38,9 +38,9 @@ def mount(session: Session, shell: ExchangeShell, server: str, names: Sequence[s
     away = list(names)
 
     def back() -> bool | None:
-        found = {each["Name"]: each.value("Mounted") for each in _databases_without_copies(shell, server)}
+        mounted = {each["Name"]: each.value("Mounted") for each in _databases_without_copies(shell, server)}
         # A database that is missing from the list was deleted, or has a copy by now.
-        away[:] = [name for name in names if name in found and not found[name]]
+        away[:] = [name for name in names if name in mounted and not mounted[name]]
         return None if away else True
 
     def all_back(seconds: float) -> bool:

@@ -53,18 +53,18 @@ def read_state_file(session: Session) -> SavedBackupDue | None:
     return state_file
 
 
-def _is_state_file(found: Any) -> TypeGuard[SavedBackupDue]:
+def _is_state_file(content: Any) -> TypeGuard[SavedBackupDue]:
     """Return whether the state file is complete. Other users may have changed one that an earlier release has
     written."""
-    if not isinstance(found, dict) or "installed_at" not in found or not isinstance(found.get("databases"), list):
+    if not isinstance(content, dict) or "installed_at" not in content or not isinstance(content.get("databases"), list):
         return False
-    words, times = [found.get("update"), *found["databases"]], [found.get("begun_at")]
-    if found.get("installed_at") is not None:
-        times.append(found["installed_at"])
+    words, times = [content.get("update"), *content["databases"]], [content.get("begun_at")]
+    if content.get("installed_at") is not None:
+        times.append(content["installed_at"])
     return (
         all(isinstance(each, str) and each.isprintable() for each in words)
         and all(isinstance(each, int | float) and abs(each) < _MOST for each in times)
-        and (found.get("earlier") is None or _is_state_file(found["earlier"]))
+        and (content.get("earlier") is None or _is_state_file(content["earlier"]))
     )
 
 
@@ -137,8 +137,8 @@ def observe(
     problem = None
     try:
         now = session.local_time()
-        found = newest(events(since), now)
-        seen = {str(entry["file"]): float(entry["time"]) for entry in found.values()}
+        backups = newest(events(since), now)
+        seen = {str(entry["file"]): float(entry["time"]) for entry in backups.values()}
     except Unreachable:
         raise
     except HostError as error:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """State files: small JSON files on a host in which a run saves for later runs how things were.
 
-They are identified by name, and ``path_of`` returns their path. Notes of an earlier release in another folder are read
+They are identified by name, and ``path_of`` returns their path. Files of an earlier release in another folder are read
 there, if their owner and rights can be trusted, until they are written again or removed.
 """
 
@@ -50,26 +50,26 @@ def read_json(session: Session, name: str) -> dict[str, Any] | None:
 
 
 def parse_json(session: Session, name: str, text: str | None) -> dict[str, Any] | None:
-    """Return the object in the text of a note that was read together with others."""
+    """Return the object in the text of a state file that was read together with others."""
     path = path_of(session, name)
     if text is None and session.earlier is not None:
         text, path = session.earlier.text(rf"{_FOLDER}\{name}"), rf"{ROOT}\{_FOLDER}\{name}"
     if text is None:
         return None
-    found = object_in(text)
-    if found is None:
+    content = object_in(text)
+    if content is None:
         raise Unreadable(
             f"{path} on {session.host} is not a valid state file",
             remedy="Check the file on the server, and delete it if it is not needed",
         )
-    return found
+    return content
 
 
 def object_in(text: str) -> dict[str, Any] | None:
     """Return the JSON object in the text of a state file, or None if it has none, or one beyond the limits."""
     try:
-        found = json.loads(text) if len(text) <= LARGEST else None
-        return found if isinstance(found, dict) and _is_flat(found, DEPTH) else None
+        content = json.loads(text) if len(text) <= LARGEST else None
+        return content if isinstance(content, dict) and _is_flat(content, DEPTH) else None
     except (ValueError, RecursionError):
         return None
 
@@ -114,7 +114,7 @@ def _forget_earlier(session: Session, name: str) -> bool:
 
 
 def put_earlier_away(session: Session, *, judged: bool = True) -> None:
-    """Move the folder of an earlier release away, unless it contains notes that are still needed.
+    """Move the folder of an earlier release away, unless it contains state files that are still needed.
 
     ``judged``: the server's turn has ended, so the results of jobs there are no longer needed.
     """

@@ -129,9 +129,9 @@ Over = Callable[[ObservedLock], bool]
 class LockLost(HostError):
     """Another run has taken over a server that this run had locked. This run must not change anything there."""
 
-    def __init__(self, host: str, found: ObservedLock | None) -> None:
-        """Create the error. ``found``: the lock that is there now."""
-        who = found.plain()["words"] if found else "that run has since ended"
+    def __init__(self, host: str, current: ObservedLock | None) -> None:
+        """Create the error. ``current``: the lock that is there now."""
+        who = current.plain()["words"] if current else "that run has since ended"
         super().__init__(
             f"another run took over {host}, because this one sent no heartbeat for too long: {who}",
             remedy="wait until that run has finished, then rerun to complete the rest",
@@ -164,24 +164,24 @@ def take(
     ``over``: returns whether a lock is obsolete. ``out``, ``silent``: see ``Lock``. ``held``: the run has locked the
     server before. Raises LockLost if that lock is gone.
     """
-    found = read(session)
-    if held and (found is None or found.lock.run != run.run):
-        raise LockLost(session.host, found)
+    current = read(session)
+    if held and (current is None or current.lock.run != run.run):
+        raise LockLost(session.host, current)
     for unused in range(_TRIES):
-        if found is not None and found.lock.run == run.run:
-            write_json(session, STATE_FILE, asdict(replace(found.lock, alive=found.now, out=out, silent=silent)))
+        if current is not None and current.lock.run == run.run:
+            write_json(session, STATE_FILE, asdict(replace(current.lock, alive=current.now, out=out, silent=silent)))
             return None
-        if found is not None and not over(found):
-            return found
-        if found is not None:
-            session.progress(f"{found.plain()['words']}, but its heartbeat has stopped: this run takes over")
+        if current is not None and not over(current):
+            return current
+        if current is not None:
+            session.progress(f"{current.plain()['words']}, but its heartbeat has stopped: this run takes over")
             session.delete(path_of(session, STATE_FILE))
         if _write_new(session, run, out, silent):
-            if found is None:
+            if current is None:
                 return None
             session.clock.sleep(_SETTLED)
-        found = read(session)
-    return found if found is not None and found.lock.run != run.run else None
+        current = read(session)
+    return current if current is not None and current.lock.run != run.run else None
 
 
 def _write_new(session: Session, run: Run, out: str, silent: float) -> bool:

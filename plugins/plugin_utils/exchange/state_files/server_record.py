@@ -150,7 +150,7 @@ def _read(session: Session) -> tuple[ServerRecord, list[str]]:
     """Return the entries, and the files of format 1 that exist."""
     text, *texts = session.read_texts([path_of(session, file) for file in (STATE_FILE, *FIRST_FORMAT.values())])
     older = dict(zip(FIRST_FORMAT.values(), texts, strict=True))
-    files = [file for file, found in older.items() if found is not None or has_earlier(session, file)]
+    files = [file for file, older_text in older.items() if older_text is not None or has_earlier(session, file)]
     if text is None:
         return _check_entries(session, _read_first_format(session, older)), files
     record = parse_json(session, STATE_FILE, text) or {}
@@ -200,5 +200,5 @@ def _has_form(value: Any, form: Any) -> bool:
 
 def _read_first_format(session: Session, texts: Mapping[str, str | None]) -> Mapping[str, object]:
     """Return the entries from the files of an earlier release. ``texts``: file -> its text."""
-    found = {name: parse_json(session, file, texts[file]) for name, file in FIRST_FORMAT.items()}
-    return {name: entry for name, entry in found.items() if entry is not None}
+    entries = {name: parse_json(session, file, texts[file]) for name, file in FIRST_FORMAT.items()}
+    return {name: entry for name, entry in entries.items() if entry is not None}

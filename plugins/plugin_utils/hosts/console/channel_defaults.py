@@ -95,7 +95,7 @@ class ChannelDefaults:
 
     @property
     def place(self) -> str:
-        """Folder on the host in which the runs keep their files: notes, jobs, packages.
+        """Folder on the host in which the runs keep their files: state files, jobs, packages.
 
         Verifies once that only administrators can write to it. Raises Refused if others can, and Unreachable.
         """
@@ -272,16 +272,16 @@ class ChannelDefaults:
         name, searched = quote(path), " ".join(f"/c:{quote(phrase)}" for phrase in phrases)
         lines = [_counting(path), f"type {name} 2>nul | findstr /n /i /l {searched}", f'findstr /m "[a-z][a-z]" {name}']
         total, matches, letters = self._session().run_all(lines)
-        found: list[tuple[int, str]] = []
+        hits: list[tuple[int, str]] = []
         if matches.exit_code in (0, 1):
             for line in matches.stdout.split("\n"):
                 number, separator, text = line.partition(":")
                 if separator and number.isdigit():
-                    found.append((int(number), text))
+                    hits.append((int(number), text))
         counted = console.count(total.stdout) or 0
-        if counted and not found and letters.exit_code == 1:
-            found = self._search_whole(path, phrases, counted)
-        return counted, found
+        if counted and not hits and letters.exit_code == 1:
+            hits = self._search_whole(path, phrases, counted)
+        return counted, hits
 
     def _search_whole(self, path: str, phrases: Sequence[str], counted: int) -> list[tuple[int, str]]:
         """Search a file in UTF-16 without a byte-order mark. ``counted``: number of the last line."""
@@ -319,8 +319,8 @@ class ChannelDefaults:
 
     def find_files(self, folder: str, name: str) -> list[str]:
         """Return the full paths of all files of that name below a folder."""
-        found = self._session().run(f"dir /b /s {quote(f'{folder}{chr(92)}{name}')} 2>nul", changes=False)
-        return [line.strip() for line in found.stdout.split("\n") if line.strip()]
+        output = self._session().run(f"dir /b /s {quote(f'{folder}{chr(92)}{name}')} 2>nul", changes=False)
+        return [line.strip() for line in output.stdout.split("\n") if line.strip()]
 
     def move_folder(self, path: str, to: str) -> None:
         """Move a folder to that of the runs, and close it there with everything in it. Raises HostError.

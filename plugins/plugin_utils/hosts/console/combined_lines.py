@@ -37,10 +37,10 @@ def split_answers(output: Output, token: str, count: int) -> list[Output]:
         # If the host echoes the line itself, the marker also occurs there, but without a number after it.
         while at >= 0 and not _END.match(rest, at + len(mark)):
             at = rest.find(mark, at + 1)
-        found = _END.match(rest, at + len(mark)) if at >= 0 else None
-        if not found:
+        end = _END.match(rest, at + len(mark)) if at >= 0 else None
+        if not end:
             said = console.first_line(output.stderr) or console.first_line(rest) or "nothing"
             raise Unreadable(f"response {index + 1} of {count} is missing from the host's output: {said}")
-        answers.append(Output(int(found.group(1)), rest[:at]))
-        rest = rest[found.end() :]
+        answers.append(Output(int(end.group(1)), rest[:at]))
+        rest = rest[end.end() :]
     return answers

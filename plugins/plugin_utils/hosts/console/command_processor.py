@@ -44,10 +44,10 @@ def question(token: str) -> str:
 
 def parse_habits(answer: bytes, token: str) -> ShellSettings:
     """Return the settings from the output of the line of ``question``."""
-    unused, found, rest = answer.partition(f"{token}{_ASKED}".encode())
+    unused, marker, rest = answer.partition(f"{token}{_ASKED}".encode())
     del unused
     runs = re.search(rb"AutoRun\s+REG_", rest, re.IGNORECASE)
-    return ShellSettings(autorun=bool(runs), delayed=bool(found) and rest[:1] != b"!")
+    return ShellSettings(autorun=bool(runs), delayed=bool(marker) and rest[:1] != b"!")
 
 
 def add_marker(line: str, token: str) -> str:

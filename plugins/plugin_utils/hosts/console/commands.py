@@ -36,9 +36,9 @@ class Raw(str):
 def check_name(value: str, what: str = "name") -> str:
     """Return a value that is safe in a command line, or raise Refused with the reason."""
     text = str(value)
-    found = _FORBIDDEN.search(text)
-    if found:
-        shown = found.group()
+    forbidden = _FORBIDDEN.search(text)
+    if forbidden:
+        shown = forbidden.group()
         character = shown if shown.isprintable() else f"character 0x{ord(shown):02x}"
         raise Refused(
             f"the {what} {text!r} contains {character} and cannot be passed safely to a Windows command line",

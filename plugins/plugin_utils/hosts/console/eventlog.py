@@ -58,8 +58,8 @@ def read(
             f"the event log {log} of {session.host} cannot be read: {console.first_line(output.text)}",
             remedy="check whether `wmic ntevent` works on the host",
         )
-    found = parse(output.stdout, session.host)
-    return sorted(found, key=lambda event: event.time, reverse=True)[:limit]
+    events = parse(output.stdout, session.host)
+    return sorted(events, key=lambda event: event.time, reverse=True)[:limit]
 
 
 def condition_of(
@@ -93,21 +93,21 @@ def parse(text: str, host: str) -> list[Event]:
 
 def _parse_properties(text: str) -> list[dict[str, Any]]:
     """Return the properties of each event. A null is printed as nothing. A message may have several lines."""
-    found: list[dict[str, Any]] = [{}]
+    records: list[dict[str, Any]] = [{}]
     last = ""
     for line in console.lines_end(text.replace("\0", "")).split("\n"):
         begun = _FIELD.match(line)
         if begun is None:
             if last:
-                found[-1][last] += "\n" + line
+                records[-1][last] += "\n" + line
             continue
-        if begun[1] in found[-1]:
-            found.append({})
+        if begun[1] in records[-1]:
+            records.append({})
         last = begun[1]
-        found[-1][last] = begun[2]
+        records[-1][last] = begun[2]
     return [
         {name: _strings(value.strip()) if name == "InsertionStrings" else value.strip() for name, value in each.items()}
-        for each in found
+        for each in records
         if each
     ]
 

@@ -143,8 +143,8 @@ def names(session: Session, folder: str) -> list[str] | None:
     token = session.token + _ABSENT
     # `dir` fails for an empty folder, with a sentence in the host's language.
     line = f'if exist "{path}\\" (dir /b /a-d "{path}" 2>nul) else (echo {token})'
-    found = session.run(line, changes=False).stdout.split("\n")
-    return None if token in (name.strip() for name in found) else [name.strip() for name in found if name.strip()]
+    printed = session.run(line, changes=False).stdout.split("\n")
+    return None if token in (name.strip() for name in printed) else [name.strip() for name in printed if name.strip()]
 
 
 def digest(session: Session, path: str, algorithm: str) -> str | None:
@@ -161,9 +161,9 @@ def digest(session: Session, path: str, algorithm: str) -> str | None:
         lines.append(f"fciv -{algorithm} {quote(path)}")
     for line in lines:
         output = session.run(line, changes=False, timeout=1800)
-        found = console.file_hash(output.stdout, algorithm) if output.exit_code == 0 else None
-        if found:
-            return found
+        value = console.file_hash(output.stdout, algorithm) if output.exit_code == 0 else None
+        if value:
+            return value
     if size(session, path) is None:
         raise CommandFailed(f"there is no file {path} on {session.host}")
     return None

@@ -279,8 +279,8 @@ class ScheduledTask(Starter):
     def _last_result(self) -> int | None:
         """Return the task's last result as an unsigned number, or None if it is unknown."""
         output = self.session.run("schtasks /query /v /fo csv /nh", changes=False)
-        found = (task for task in console.tasks(output.stdout) if task.name.lower() == self.name.lower())
-        result = next((task.last_result for task in found), None)
+        own = (task for task in console.tasks(output.stdout) if task.name.lower() == self.name.lower())
+        result = next((task.last_result for task in own), None)
         return None if result is None else result & 0xFFFFFFFF
 
     def log_on(self, account: str, password: str, file: str | None = None) -> Trial:

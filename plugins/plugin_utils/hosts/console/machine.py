@@ -38,15 +38,15 @@ def instances(text: str) -> list[dict[str, str]]:
     wmic prints the properties of an instance on separate lines, always in the same order, so a repeated property begins
     the next instance. Empty lines and carriage returns have no meaning.
     """
-    found: list[dict[str, str]] = []
+    rows: list[dict[str, str]] = []
     for line in console.lines_end(text.replace("\0", "")).split("\n"):
         row = re.match(r"([A-Za-z]\w*)=(.*)\Z", line.strip("\r\ufeff"), re.ASCII)
         if row is None:
             continue
-        if not found or row[1] in found[-1]:
-            found.append({})
-        found[-1][row[1]] = row[2].strip()
-    return found
+        if not rows or row[1] in rows[-1]:
+            rows.append({})
+        rows[-1][row[1]] = row[2].strip()
+    return rows
 
 
 def all_services(session: Session) -> dict[str, Service]:

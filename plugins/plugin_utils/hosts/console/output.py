@@ -139,7 +139,7 @@ def services_pending(text: str) -> list[str]:
 
 
 def _service_number(text: str, row: int) -> int:
-    numbers = [found["number"] for found in map(SERVICE_ROW.match, lines_end(text).split("\n")) if found]
+    numbers = [match["number"] for match in map(SERVICE_ROW.match, lines_end(text).split("\n")) if match]
     if len(numbers) <= row:
         raise Unreadable(
             f"sc.exe printed no state of a service, but {first_line(text) or 'nothing'!r}",
@@ -171,12 +171,12 @@ def _row(line: str) -> list[str] | None:
 
 def tasklist(text: str) -> list[tuple[str, int]]:
     """Return image name and process id of each row of ``tasklist /fo csv /nh``. "No tasks" is a sentence, not a row."""
-    found: list[tuple[str, int]] = []
+    processes: list[tuple[str, int]] = []
     for line in lines_end(text).split("\n"):
         row = _row(line)
         if row and len(row) >= 5 and row[1].strip().isdigit():
-            found.append((row[0], int(row[1])))
-    return found
+            processes.append((row[0], int(row[1])))
+    return processes
 
 
 def desktops(text: str) -> list[tuple[str, int]]:
@@ -187,7 +187,7 @@ def desktops(text: str) -> list[tuple[str, int]]:
 
 def tasks(text: str) -> list[Task]:
     """Return the rows of ``schtasks /query /v /fo csv /nh``: 28 columns on Server 2003, 27 on XP (no "Logon Mode")."""
-    found: list[Task] = []
+    listed: list[Task] = []
     for line in lines_end(text).split("\n"):
         row = _row(line)
         if not row or len(row) < 4:
@@ -198,8 +198,8 @@ def tasks(text: str) -> list[Task]:
             run_as = row[18 + shift]
             number = row[5 + shift].strip()
             last = int(number) if re.fullmatch(r"-?\d+", number) else None
-        found.append(Task(row[1].lstrip("\\"), row[3].strip(), last, run_as))
-    return found
+        listed.append(Task(row[1].lstrip("\\"), row[3].strip(), last, run_as))
+    return listed
 
 
 def task_names(text: str) -> set[str]:

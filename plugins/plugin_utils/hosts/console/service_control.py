@@ -58,7 +58,7 @@ def parse_dependents(text: str) -> list[str]:
     for block in re.split(r"\n[ \t]*\n", console.lines_end(text)):
         lines = block.strip("\n").split("\n")
         rows = [line for line in lines if console.SERVICE_ROW.match(line)]
-        title = next((found for found in map(_NAME.match, lines) if found), None)
+        title = next((match for match in map(_NAME.match, lines) if match), None)
         if title and len(rows) >= 2:
             names.append(title[1].rstrip(" \t"))
     told = re.match(r"[^=\n]*=\s*(\d+)", console.first_line(text))

@@ -100,7 +100,7 @@ def _start(session: Session, name: str, timeout: float) -> bool:
 def stop(session: Session, name: str, timeout: float) -> bool:
     """Stop a service, and wait until it is stopped. Return False if it already was.
 
-    Dependent services are not stopped with it: the caller notes and stops them first.
+    Dependent services are not stopped with it: the caller saves and stops them first.
     """
     before = _one(session, name)
     if before.state == "stopped":
@@ -161,14 +161,17 @@ def _in(session: Session, name: str, *states: str) -> Service | None:
 
 
 def _one(session: Session, name: str) -> Service:
-    found = session.one_service(name)
-    if isinstance(found, Service):
-        return found
-    if found.exit_code == NO_SUCH_SERVICE:
+    service = session.one_service(name)
+    if isinstance(service, Service):
+        return service
+    if service.exit_code == NO_SUCH_SERVICE:
         raise CommandFailed(
-            f"there is no service {name} on {session.host}", exit_code=NO_SUCH_SERVICE, output=found.text, service=name
+            f"there is no service {name} on {session.host}",
+            exit_code=NO_SUCH_SERVICE,
+            output=service.text,
+            service=name,
         )
-    raise Unreadable(_message(session, name, found))
+    raise Unreadable(_message(session, name, service))
 
 
 def _service_error(session: Session, name: str, verb: str, output: Output) -> CommandFailed:

@@ -43,8 +43,8 @@ def question(token: str) -> str:
 
 def parse_folders(answer: str, token: str) -> Folders:
     """Return the folders from the output of the line of ``question``, which may contain other output."""
-    found = re.search(rf"{token}{_ROOT}([A-Za-z]:\\[^\r\n]*)", answer)
-    windows = found[1].strip().rstrip("\\") if found else ""
+    match = re.search(rf"{token}{_ROOT}([A-Za-z]:\\[^\r\n]*)", answer)
+    windows = match[1].strip().rstrip("\\") if match else ""
     unused, here, rest = answer.partition(f"{token}{_HERE}")
     del unused
     linked = re.search(rf"^{NAME}\s*$", rest, re.IGNORECASE | re.MULTILINE) is not None

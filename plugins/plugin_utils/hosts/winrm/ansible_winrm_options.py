@@ -65,7 +65,7 @@ def translate_options(
     it is not set. ``no_effect`` gets the names of harmless variables that are not used. Raises Refused, which names
     the variable, but not its value: a proxy may have a password.
     """
-    found: dict[str, Any] = {}
+    options: dict[str, Any] = {}
     for prefix, table in ((PSRP, PSRP_SETTINGS), (PREFIX, SETTINGS)):
         given = {
             name.removeprefix(prefix): value
@@ -84,13 +84,17 @@ def translate_options(
                 continue
             except _Unsupported as error:
                 raise Refused(f"{prefix}{name} is not supported with this value", remedy=str(error)) from None
-            if option in adopted and found.get(option) in _STRICT.get(option, ()) and adopted[option] != found[option]:
+            if (
+                option in adopted
+                and options.get(option) in _STRICT.get(option, ())
+                and adopted[option] != options[option]
+            ):
                 raise Refused(
-                    f"{prefix}{name} contradicts a variable {PSRP}* that asks for {found[option]}",
+                    f"{prefix}{name} contradicts a variable {PSRP}* that asks for {options[option]}",
                     remedy=f"set mailops_exchange_{option}",
                 )
-            found |= adopted
-    return found
+            options |= adopted
+    return options
 
 
 def default_logon(connection: str, user: str | None, certificate: Any = None) -> str:
@@ -132,12 +136,12 @@ def logon_of(variable: Callable[[str], Any], user: str | None = None) -> str:
     unread = {"winrm": PSRP, "psrp": PREFIX}.get(connection, " ")
     names = (f"{PREFIX}transport", f"{PREFIX}cert_pem", f"{PSRP}auth")
     try:
-        found = translate_options({name: variable(name) for name in names if not name.startswith(unread)}, {})
+        options = translate_options({name: variable(name) for name in names if not name.startswith(unread)}, {})
     except Refused:
         return ""
-    if "transport" not in found and connection == "winrm":
+    if "transport" not in options and connection == "winrm":
         user = value_for("user", variable) or user
-    return str(found.get("transport") or default_logon(connection, str(user), found.get("certificate_pem")))
+    return str(options.get("transport") or default_logon(connection, str(user), options.get("certificate_pem")))
 
 
 def _by_option(option: str | None, value: Any) -> dict[str, Any]:

@@ -61,8 +61,8 @@ def cause(error: Exception) -> tuple[str, str] | None:
     code = getattr(error, "err_code", None)
     if not isinstance(code, int):
         # Errors of GSSAPI only have the number in their text, as an unsigned one.
-        found = _MINOR.search(str(error))
-        code = int(found[1]) - 2**32 if found else None
+        minor = _MINOR.search(str(error))
+        code = int(minor[1]) - 2**32 if minor else None
     return _CAUSES.get(code) if code is not None else None
 
 

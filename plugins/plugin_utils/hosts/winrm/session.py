@@ -341,12 +341,12 @@ class WinrmSession(Session):
                     self._drop_shell()
                     continue
                 raise
-            found = answer.find(".//{*}CommandId")
-            if found is None or not found.text:
+            command_id = answer.find(".//{*}CommandId")
+            if command_id is None or not command_id.text:
                 raise ConnectionLost(
                     f"{self.host} returned no identifier for a command", remedy="check whether the host is up"
                 )
-            return str(found.text)
+            return str(command_id.text)
         raise AssertionError("unreachable")
 
     def _collect(self, command_id: str, call: _Call) -> tuple[int, bytes, bytes]:

@@ -46,22 +46,22 @@ def restore_virtual_server(
             name = state.find_group(group)
             if name is None:
                 raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
-            found = state.groups[name]
-            after: ObjectState = {"owner": found.owner, "state": state_of(session, state, name)}
+            current = state.groups[name]
+            after: ObjectState = {"owner": current.owner, "state": state_of(session, state, name)}
             before = before or after
             if after["state"] == "online":
                 return {**_result(name, before, after, events), "changed": bool(tried)}
-            target = _target(session, found, update, directory, fallback_node, name)
+            target = _target(session, current, update, directory, fallback_node, name)
             tried.append(target)
             try:
-                if target.casefold() != found.owner.casefold():
+                if target.casefold() != current.owner.casefold():
                     session.progress(f"moving {name} to {target}, which supports its version")
                     events += operations.move_group(session, name, target, _rest(session, started, timeout))["events"]
                 left = left_offline(session, name)
                 done = operations.bring_online(session, name, _rest(session, started, timeout), leave_offline=left)
             except CommandFailed as error:
                 # An operator may have upgraded it just now. Then another node is suitable.
-                again = _target(session, found, update, directory, fallback_node, name)
+                again = _target(session, current, update, directory, fallback_node, name)
                 if again in tried:
                     raise
                 events += error.details.get("events", [])

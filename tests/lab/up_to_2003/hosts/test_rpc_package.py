@@ -63,7 +63,7 @@ def test_staged_once_and_proved_by_reading_back(lab: Lab, source: str) -> None:
         session.delete(PLACE)
 
 
-def test_a_look_reads_no_package_that_was_proved(lab: Lab, source: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_reading_facts_reads_no_package_that_was_proved(lab: Lab, source: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """A package is only read back before it is run, or if it has changed."""
     read: list[str] = []
     digest = file_operations.digest

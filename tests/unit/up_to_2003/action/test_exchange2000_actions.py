@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
@@ -49,7 +50,7 @@ def test_every_part_of_the_suite_is_expected(
     monkeypatch: pytest.MonkeyPatch, change: dict[str, Any], words: str | None
 ) -> None:
     action = module("exchange_info")
-    monkeypatch.setattr(action, "read_exchange", lambda session: {**SUITE, **change})
+    monkeypatch.setattr(action, "read_exchange", lambda session: {**no_exchange(), **SUITE, **change})
     step = {"step": "verify_host", "before": LEVEL, "after": {**LEVEL, "hotfixes": []}}
     for given in ({"expect": LEVEL}, {"step": step}):
         result = run(action.ActionModule, given)

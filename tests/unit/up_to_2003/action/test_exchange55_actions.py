@@ -13,7 +13,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action import exchange_addon, exchange_services, performance_optimizer
+from ansible_collections.mailops.exchange.plugins.action import (
+    exchange_addon,
+    exchange_services,
+    performance_optimizer,
+    update_install,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import optimizer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.exchange55 import (
     services as services55,
@@ -57,6 +62,19 @@ def step(word: str, before: dict[str, Any], after: dict[str, Any]) -> dict[str, 
     return {**told, "unpredictable": False, "reason": "why", "before": before, "after": after}
 
 
+# -- update_install
+
+
+@pytest.mark.parametrize(
+    ("peer", "said"),
+    [({"installing": []}, "peers[0] lacks the key node"), ({"node": "N2", "cluster": "up"}, "peers[0].cluster is a")],
+)
+def test_a_report_of_another_node_in_a_wrong_form_starts_nothing(lab: Lab, peer: dict[str, Any], said: str) -> None:
+    result = run(update_install.ActionModule, {"update": SP4, "peers": [peer]}, opened(lab))
+    assert result["failed"] and said in result["msg"]
+    assert not result["changed"] and changes(lab) == []
+
+
 # -- exchange_services
 
 
@@ -73,7 +91,7 @@ def test_services_are_stopped_and_put_back(lab: Lab) -> None:
     assert run(SERVICES, {"state": "restored"}, opened(lab))["msg"] == "Nothing was stopped."
 
 
-def test_what_runs_is_noted_before_an_installer_that_stops_it_itself(lab: Lab) -> None:
+def test_what_runs_is_saved_before_an_installer_that_stops_it_itself(lab: Lab) -> None:
     assert run(SERVICES, {"state": "noted"}, opened(lab), check=True)["changed"] is True
     assert run(SERVICES, {"state": "noted"}, opened(lab))["changed"] is True
     with opened(lab) as session:

@@ -31,8 +31,8 @@ def date(wmi: Wmi, name: str) -> float:
             f"WMI on {wmi.host} returns nothing about Windows (Win32_OperatingSystem)",
             remedy="restart the Winmgmt service on the host",
         )
-    found: float = rows[0][name]
-    return found
+    epoch: float = rows[0][name]
+    return epoch
 
 
 def services(wmi: Wmi, condition: str = "") -> tuple[dict[str, Service], list[str]]:
@@ -58,8 +58,8 @@ def command_lines(wmi: Wmi, image: str) -> list[str]:
 
 def process_owner(wmi: Wmi, process: int) -> str:
     """Return the identifier of the account that a process runs as, or empty if it has ended."""
-    found = wmi.call("Win32_Process", "GetOwnerSid", {}, keys={"Handle": str(process)})
-    return str(found.value("Sid", ""))
+    answer = wmi.call("Win32_Process", "GetOwnerSid", {}, keys={"Handle": str(process)})
+    return str(answer.value("Sid", ""))
 
 
 def program_path(wmi: Wmi, process: int) -> str | None:
@@ -77,8 +77,8 @@ def free_space(wmi: Wmi, drive: str) -> int | None:
 
 def mount_points(wmi: Wmi) -> list[Mounted]:
     """Return the mount points of volumes. Recovery partitions and others without a letter or folder have none."""
-    found = wmi.read("SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume")
-    space = {row["DeviceID"]: (row.value("FreeSpace"), row.value("Capacity")) for row in found}
+    volumes = wmi.read("SELECT DeviceID, FreeSpace, Capacity FROM Win32_Volume")
+    space = {row["DeviceID"]: (row.value("FreeSpace"), row.value("Capacity")) for row in volumes}
     points = wmi.read("SELECT * FROM Win32_MountPoint")
     return readable(
         points,
@@ -94,8 +94,8 @@ def counters(wmi: Wmi, class_: str, instance: str) -> dict[str, int] | None:
     rows = wmi.read(f"SELECT * FROM {class_} WHERE Name={literal(instance)}")
     if not rows:
         return None
-    found = {name: rows[0][name] for name, kind in fields()[class_].items() if kind.startswith("number")}
-    return {name: value for name, value in found.items() if value is not None}
+    values = {name: rows[0][name] for name, kind in fields()[class_].items() if kind.startswith("number")}
+    return {name: value for name, value in values.items() if value is not None}
 
 
 def file_version(wmi: Wmi, path: str) -> str | None:
@@ -113,8 +113,8 @@ def administrators(wmi: Wmi) -> str | None:
 
 def updates(wmi: Wmi) -> list[str]:
     """Return the numbers of the installed updates of Windows [V, Win32_QuickFixEngineering]."""
-    found = (row["HotFixID"].upper() for row in wmi.read("SELECT HotFixID FROM Win32_QuickFixEngineering"))
-    return sorted({each for each in found if each.startswith("KB")})
+    names = (row["HotFixID"].upper() for row in wmi.read("SELECT HotFixID FROM Win32_QuickFixEngineering"))
+    return sorted({each for each in names if each.startswith("KB")})
 
 
 def events(

@@ -76,17 +76,17 @@ def query(
     if answer is None:
         # The host is busy, so even the empty response may be late.
         answer = _enumerate(partial(patiently, ask), resource, wql, at_once=False)
-    found, context = page(answer)
+    instances, context = page(answer)
     left = _MOST
     while context is not None:
         more, context = page(_pull(ask, resource, context, slow, tries))
-        found += more
+        instances += more
         left -= max(len(more), 1)
         if left < 0 and first_are_enough:
             break
         if left < 0:
             raise Unreadable(f"WMI returns more than {_MOST} objects for: {wql}")
-    return found
+    return instances
 
 
 def _enumerate(ask: Ask, resource: str, wql: str, *, at_once: bool) -> Element:
@@ -144,9 +144,9 @@ def call(
     for name, value in arguments.items():
         written = str(value).lower() if isinstance(value, bool) else value
         SubElement(body, f"{{{resource}}}{name}").text = written
-    found = output(ask(Request(f"{resource}/{method}", resource, body, keys=keys or {})), method)
-    if found is None and void:
+    returned = output(ask(Request(f"{resource}/{method}", resource, body, keys=keys or {})), method)
+    if returned is None and void:
         return {}
-    if found is None:
+    if returned is None:
         raise Unreadable(f"{class_}.{method} responded in an unknown format")
-    return found
+    return returned

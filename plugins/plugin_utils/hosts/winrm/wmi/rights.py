@@ -33,18 +33,18 @@ def rights(wmi: Wmi, path: str) -> Rights:
     return Rights(_account(wmi.host, descriptor["Owner"]), listed)
 
 
-def _entry(host: str, found: Any) -> Entry:
-    row = _row("Win32_ACE", host, found)
+def _entry(host: str, instance: Any) -> Entry:
+    row = _row("Win32_ACE", host, instance)
     return Entry(_account(host, row["Trustee"]), row["AccessMask"], row["AceFlags"], row["AceType"])
 
 
-def _account(host: str, found: Any) -> Account:
-    row = _row("Win32_Trustee", host, found)
+def _account(host: str, instance: Any) -> Account:
+    row = _row("Win32_Trustee", host, instance)
     return Account(row["SIDString"], "\\".join(filter(None, (row.value("Domain"), row.value("Name")))))
 
 
-def _row(class_: str, host: str, found: Any) -> Row:
+def _row(class_: str, host: str, instance: Any) -> Row:
     """Return an embedded object. It may be wrapped in an element named after its class [U]."""
-    fields = found if isinstance(found, Mapping) else {}
+    fields = instance if isinstance(instance, Mapping) else {}
     inner = fields.get(class_)
     return Row(class_, host, inner if isinstance(inner, Mapping) else fields)

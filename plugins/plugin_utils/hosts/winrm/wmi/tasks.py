@@ -114,7 +114,7 @@ class WindowsTask(ScheduledTask):
         """Return whether the program of the task may be running. ``missing``: the result if the task does not exist."""
         condition = f"TaskName={literal(self.name)} AND TaskPath={literal(_ROOT)}"
         try:
-            found = self.session.wmi.read(
+            rows = self.session.wmi.read(
                 f"SELECT State FROM MSFT_ScheduledTask WHERE {condition}", namespace=NAMESPACE, otherwise=True
             )
         except NotKnown as error:
@@ -125,10 +125,10 @@ class WindowsTask(ScheduledTask):
             self.session.trace(f"asking schtasks.exe after: {error}")
             self._silent = True
             return self._not_ended(missing=missing)
-        states = {each["State"] for each in found}
+        states = {each["State"] for each in rows}
         if not states <= {*_AT_REST, _RUNNING, _QUEUED}:
             return self._not_ended(missing=missing)
-        return bool(states & {_RUNNING, _QUEUED}) if found else missing
+        return bool(states & {_RUNNING, _QUEUED}) if rows else missing
 
     def _not_ended(self, *, missing: bool) -> bool:
         """Return whether the job may still run, by the numbers of schtasks.exe, which translates its words."""
@@ -220,9 +220,9 @@ class WindowsTask(ScheduledTask):
             return super()._last_result()
         try:
             wmi = self.session.wmi
-            found = wmi.call(CLASS, "GetInfoByName", self._task_arguments(), namespace=NAMESPACE)["cmdletOutput"]
+            info = wmi.call(CLASS, "GetInfoByName", self._task_arguments(), namespace=NAMESPACE)["cmdletOutput"]
             # An embedded object may be wrapped in an element named after its class [U].
-            inner = next((each for each in found.values() if isinstance(each, Mapping)), found)
+            inner = next((each for each in info.values() if isinstance(each, Mapping)), info)
             return int(Row("MSFT_TaskDynamicInfo", self.session.host, inner)["LastTaskResult"])
         except Unreadable:
             return None

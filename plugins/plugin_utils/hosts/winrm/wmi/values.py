@@ -32,16 +32,16 @@ def local(element: Element) -> str:
 
 def instance(element: Element) -> Instance:
     """Return the properties below an element."""
-    found: Instance = {}
+    properties: Instance = {}
     for child in element:
         name, value = local(child), _value(child)
-        if name not in found:
-            found[name] = value
-        elif isinstance(found[name], list):
-            found[name].append(value)
+        if name not in properties:
+            properties[name] = value
+        elif isinstance(properties[name], list):
+            properties[name].append(value)
         else:
-            found[name] = [found[name], value]
-    return found
+            properties[name] = [properties[name], value]
+    return properties
 
 
 def _value(element: Element) -> Any:
@@ -49,21 +49,21 @@ def _value(element: Element) -> Any:
         return None
     if len(element) == 1 and local(element[0]) in _MOMENTS:
         return (element[0].text or "").strip()
-    found = instance(element)
-    return _key(found) or found if found else element.text or ""
+    embedded = instance(element)
+    return _key(embedded) or embedded if embedded else element.text or ""
 
 
-def _key(found: Instance) -> str:
+def _key(properties: Instance) -> str:
     """Return the key of a reference's target, if its class has a single key, and empty for anything else."""
-    selector: Any = found
+    selector: Any = properties
     for part in ("ReferenceParameters", "SelectorSet", "Selector"):
         selector = selector.get(part) if isinstance(selector, dict) else None
     return selector if isinstance(selector, str) else ""
 
 
-def text(found: Mapping[str, Any], name: str) -> str:
+def text(properties: Mapping[str, Any], name: str) -> str:
     """Return a property as text, or empty if it is null, missing or not a text."""
-    value = found.get(name)
+    value = properties.get(name)
     return value if isinstance(value, str) else ""
 
 

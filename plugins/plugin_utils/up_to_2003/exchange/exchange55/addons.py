@@ -46,8 +46,8 @@ class AddonOutcome(SetupOutcome):
 
 def newest(updates: Sequence[Update]) -> Update | None:
     """Return the last service pack among these updates whose product has add-ons. They are upgraded to its level."""
-    found = [update for update in updates if procedure_for(update).addons and kind_of(update).brings_parts]
-    return found[-1] if found else None
+    packs = [update for update in updates if procedure_for(update).addons and kind_of(update).brings_parts]
+    return packs[-1] if packs else None
 
 
 def folder_of(session: Session, name: str) -> str:
@@ -109,8 +109,8 @@ def upgrade(
             services55.restore(session, service_timeout)
     after = read_addons(session, build).get(name)
     if after is None or after["due"]:
-        found = (after["version"] if after else None) or "(not known)"
-        what = f"{title} is version {found}, but {update['title']} contains a later one ({build})"
+        version = (after["version"] if after else None) or "(not known)"
+        what = f"{title} is version {version}, but {update['title']} contains a later one ({build})"
         problems.append({"what": what, "remedy": AGAIN})
     work.end(problems, exit_code)
     return _result(True, problems, exit_code, before, after)

@@ -233,11 +233,11 @@ def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> Optimi
     """Evaluate an ended run, and start the services that ran before."""
     session = once.session
     state_file = read_optimizer_state(session) or _UNKNOWN
-    found = read_log(once.job.log_lines(["Set ", *facts()["optimizer"]["failure"]]), facts()["optimizer"]["failure"])
+    log = read_log(once.job.log_lines(["Set ", *facts()["optimizer"]["failure"]]), facts()["optimizer"]["failure"])
     again = "Check the host and its Perfopt.log, fix the cause, then rerun."
     # Its exit codes are not documented. That only 0 means success is [U].
     problems = once.problems(state, remedy=again)
-    problems += [{"what": f"its log says: {line}", "remedy": again} for line in found.failures]
+    problems += [{"what": f"its log says: {line}", "remedy": again} for line in log.failures]
     services55.start_again(session, state_file["stopped"], service_timeout, OPTIMIZER_FILE)
     saved = saved_values(session)
     changes = tuning.differences(saved, tuning.read(session)) if saved is not None else []
@@ -248,7 +248,7 @@ def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> Optimi
         session.delete(_path(session, ANSWERS_FILE))
         # This state file is deleted last, because an interrupted run is resumed only while it exists.
         remove_json(session, OPTIMIZER_FILE)
-    return _result(changed=True, problems=problems, exit_code=state.exit_code, log=found, changes=changes)
+    return _result(changed=True, problems=problems, exit_code=state.exit_code, log=log, changes=changes)
 
 
 def _program(session: Session) -> tuple[str, str | None]:

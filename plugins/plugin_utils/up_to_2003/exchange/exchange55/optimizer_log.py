@@ -33,12 +33,12 @@ class Log:
 
 def read_log(lines: Iterable[str], failure: Sequence[str]) -> Log:
     """Parse lines of the log. ``failure``: phrases that indicate one, in any case. All other lines are ignored."""
-    found = Log()
+    log = Log()
     for line in lines:
         text = line.strip()
         match = _SET.search(text)
         if match:
-            found.entries.append(Setting(match["option"], int(match["before"]), int(match["after"])))
+            log.entries.append(Setting(match["option"], int(match["before"]), int(match["after"])))
         elif any(words.casefold() in text.casefold() for words in failure):
-            found.failures.append(text)
-    return found
+            log.failures.append(text)
+    return log

@@ -78,21 +78,21 @@ def observe55(
     """
     if exchange["product"] != PRODUCT:
         return None
-    found = session.all_services() if services is None else services
+    every = session.all_services() if services is None else services
     images = session.processes() if processes is None else processes
-    names = in_start_order(name for name, service in found.items() if is_exchange(name) and service.state != "stopped")
-    told = session.services(names) if any(found[name].start_type is None for name in names) else dict(found)
+    names = in_start_order(name for name, service in every.items() if is_exchange(name) and service.state != "stopped")
+    told = session.services(names) if any(every[name].start_type is None for name in names) else dict(every)
     state_file = read_optimizer_state(session)
     return {
         "running": {
-            name: {"display_name": found[name].display_name or name, "start_type": told[name].start_type}
+            name: {"display_name": every[name].display_name or name, "start_type": told[name].start_type}
             for name in names
             if name in told
         },
         "note": read_saved_services(session),
         "optimizer": optimizer_due(state_file, exchange),
         "tuning_saved": bool(state_file and state_file["tuning_saved"]),
-        "addons": read_addons(session, newest_build(exchange, updates), found),
+        "addons": read_addons(session, newest_build(exchange, updates), every),
         "monitors": sorted({image.lower() for image, unused in images} & set(facts()["monitors"])),
     }
 
@@ -129,18 +129,18 @@ def read_addons(session: Session, build: int, services: Mapping[str, Service] | 
         services = session.services(list(wanted.values()))
     there = {known.casefold() for known in services}
     names = [name for name, service in wanted.items() if service.casefold() in there]
-    found: dict[str, Addon] = {}
+    addons: dict[str, Addon] = {}
     for name, program in addon_programs(session, names).items():
         version = session.file_version(program) if program else None
-        found[name] = {"version": version, "due": is_due(version, build)}
-    return found
+        addons[name] = {"version": version, "due": is_due(version, build)}
+    return addons
 
 
 def addon_programs(session: Session, names: Sequence[str]) -> dict[str, str | None]:
     """Return the program of each add-on's service, or None if the registry has no path."""
     keys = {name: rf"{_SERVICES_KEY}\{facts()['addons'][name]['service']}" for name in names}
-    found = session.registry_keys(list(keys.values())) if keys else []
-    return {name: program_of(key) for name, key in zip(keys, found, strict=True)}
+    service_keys = session.registry_keys(list(keys.values())) if keys else []
+    return {name: program_of(key) for name, key in zip(keys, service_keys, strict=True)}
 
 
 def is_due(version: str | None, build: int) -> bool:

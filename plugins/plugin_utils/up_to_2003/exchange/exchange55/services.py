@@ -149,8 +149,8 @@ def start_again(
     ``state_file``: file name of their state file for the message of CommandFailed, which lists all services that did
     not start.
     """
-    found = session.services(list(wanted))
-    gone = [name for name in wanted if name not in found]
+    services = session.services(list(wanted))
+    gone = [name for name in wanted if name not in services]
 
     def start(name: str) -> None:
         session.progress(f"starting {name} again")
@@ -160,8 +160,8 @@ def start_again(
         session,
         [
             name
-            for name in in_start_order(found)
-            if wanted[name]["state"] != "stopped" and found[name].state != "running"
+            for name in in_start_order(services)
+            if wanted[name]["state"] != "stopped" and services[name].state != "running"
         ],
         start,
         f"{path_of(session, state_file)} lists the services that were running",
@@ -169,7 +169,7 @@ def start_again(
     )
     for name in gone:
         session.progress(f"the service {name} no longer exists and is skipped")
-    return {name: _running_or_stopped(service) for name, service in found.items()}, gone
+    return {name: _running_or_stopped(service) for name, service in services.items()}, gone
 
 
 def current_states(session: Session, names: Iterable[str]) -> dict[str, str]:
@@ -180,8 +180,8 @@ def current_states(session: Session, names: Iterable[str]) -> dict[str, str]:
 
 def check_alone(session: Session) -> None:
     """Raise Refused on a cluster node, where the Cluster service starts and stops Exchange."""
-    found = session.services(["ClusSvc"]).get("ClusSvc")
-    if found is not None and found.state != "stopped":
+    service = session.services(["ClusSvc"]).get("ClusSvc")
+    if service is not None and service.state != "stopped":
         raise Refused(
             f"{session.host} is a cluster node: the Exchange services are cluster resources, and a service that is"
             " stopped or started directly counts as failed",

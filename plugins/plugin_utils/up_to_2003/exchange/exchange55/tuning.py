@@ -38,10 +38,10 @@ class ValueChange(TypedDict):
 def read(session: Session) -> Values:
     """Return the current values. Keys that do not exist are left out."""
     keys = [rf"{_SERVICES}\{key}" for key in facts()["optimizer"]["keys"]]
-    found = session.registry_many([_BELOW + key for key in keys])
+    contents = session.registry_many([_BELOW + key for key in keys])
     return {
         key: {name: [kind, data] for name, (kind, data) in sorted(values.items())}
-        for key, values in zip(keys, found, strict=True)
+        for key, values in zip(keys, contents, strict=True)
         if values is not None
     }
 
@@ -66,12 +66,12 @@ def parse_export(text: str, place: str) -> Values:
     return dict(values)
 
 
-def is_values(found: object) -> TypeGuard[Values]:
+def is_values(content: object) -> TypeGuard[Values]:
     """Return whether data from JSON has the format of ``Values``."""
-    return isinstance(found, dict) and all(
+    return isinstance(content, dict) and all(
         isinstance(values, dict)
         and all(isinstance(pair, list) and len(pair) == 2 and isinstance(pair[0], str) for pair in values.values())
-        for values in found.values()
+        for values in content.values()
     )
 
 
@@ -99,14 +99,14 @@ def reg_text(values: Values) -> str:
 
 def differences(before: Values, after: Mapping[str, Mapping[str, list[Any]]]) -> list[ValueChange]:
     """Return the changed values."""
-    found: list[ValueChange] = []
+    changes: list[ValueChange] = []
     for key in sorted({*before, *after}):
         one, other = before.get(key, {}), after.get(key, {})
         for name in sorted({*one, *other}):
             if one.get(name) != other.get(name):
                 was, now = (pair[1] if pair else None for pair in (one.get(name), other.get(name)))
-                found.append({"key": key, "name": name, "before": was, "after": now})
-    return found
+                changes.append({"key": key, "name": name, "before": was, "after": now})
+    return changes
 
 
 def describe_changes(changes: list[ValueChange]) -> str:

@@ -97,16 +97,16 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
 
     ``peers``: current results of ``read_node`` on the other nodes.
     """
-    found = session.services([SERVICE]).get(SERVICE)
-    if found is None or (found.state == "stopped" and found.start_type == "disabled"):
+    service = session.services([SERVICE]).get(SERVICE)
+    if service is None or (service.state == "stopped" and service.start_type == "disabled"):
         return
     here = computer_name(session)
-    if found.state not in ("running", "stopped"):
+    if service.state not in ("running", "stopped"):
         raise Refused(
-            f"{update['id']} is not installed: the Cluster service of {here} is {found.state}",
+            f"{update['id']} is not installed: the Cluster service of {here} is {service.state}",
             remedy="Wait until its state is stable, then rerun.",
         )
-    own = read_cluster(session).to_dict() if found.state == "running" else None
+    own = read_cluster(session).to_dict() if service.state == "running" else None
     reasons = obstacles(update, here, own, peers)
     if reasons:
         raise Refused(
@@ -154,12 +154,12 @@ def obstacles(
 def _against_service_pack(
     update: Update, view: ClusterFacts, group: str, mine: bool, told: Mapping[str, NodeReport]
 ) -> list[tuple[str, str]]:
-    found = view["groups"][group]
+    entry = view["groups"][group]
     reasons = []
-    if found["state"] != "online" or (idle := _not_in(view, group, ("online",))):
-        what = f"{group} is {_words(found['state'])}" if found["state"] != "online" else ", ".join(idle)
+    if entry["state"] != "online" or (idle := _not_in(view, group, ("online",))):
+        what = f"{group} is {_words(entry['state'])}" if entry["state"] != "online" else ", ".join(idle)
         reasons.append((what, f"Bring {group} online on its current node, then rerun."))
-    active = told.get(found["owner"].casefold())
+    active = told.get(entry["owner"].casefold())
     if (
         not mine
         and active is not None
@@ -167,8 +167,8 @@ def _against_service_pack(
     ):
         reasons.append(
             (
-                f"{found['owner']}, which owns {group}, does not have it yet",
-                f"Update {found['owner']} first; {group} is not moved for a service pack.",
+                f"{entry['owner']}, which owns {group}, does not have it yet",
+                f"Update {entry['owner']} first; {group} is not moved for a service pack.",
             )
         )
     return reasons
@@ -212,10 +212,10 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     name = state.find_group(group)
     if name is None:
         raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
-    found = state.groups[name]
-    before: ObjectState = {"owner": found.owner, "state": found.state}
+    current = state.groups[name]
+    before: ObjectState = {"owner": current.owner, "state": current.state}
     events: list[ServerEvent] = []
-    if found.state == "online":
+    if current.state == "online":
         # Setup may have brought the group online itself. The change record still needs the end of the outage.
         events = [{"virtual_server": name, "event": "online", "at": session.clock.now()}]
         return _result(name, before, before, events, changed=False)
@@ -226,7 +226,7 @@ def restore_group(session: Session, group: str, update: Update, first_owner: str
     moved = first_owner if kind_of(update).cluster55 != "in_place" else None
     home = state.find_node(moved) if moved else None
     try:
-        if home is not None and home != found.owner:
+        if home is not None and home != current.owner:
             events += _go_home(session, name, home, rest())
         done = operations.bring_online(session, name, rest())
     except HostError as error:

@@ -306,8 +306,8 @@ def _service_runs(session: Session, timeout: float) -> list[dict[str, str]]:
     name = facts()["service"]
 
     def runs() -> bool | None:
-        found = session.services([name]).get(name)
-        return True if found is not None and found.state == "running" else None
+        service = session.services([name]).get(name)
+        return True if service is not None and service.state == "running" else None
 
     try:
         session.wait(runs, what=f"the service {name} to run", timeout=timeout, tolerate=GONE)

@@ -43,14 +43,14 @@ class Outage:
     def poll(self) -> None:
         """Read the services once. If the host does not respond now, the next call reads them."""
         try:
-            found = self._session.services(self._services)
+            services = self._session.services(self._services)
         except (Unreachable, ConnectionLost):
             raise
         except HostError as error:
             self._session.progress(f"the services of {self.group} cannot be read: {error.message}")
             return
         now = self._session.clock.now()
-        if any(name not in found or found[name].state != "running" for name in self._services):
+        if any(name not in services or services[name].state != "running" for name in self._services):
             # The outage began after all of them were last seen running. It may get too long by that, but never too
             # short.
             self.begin(now if self._seen_up is None else self._seen_up)
@@ -120,8 +120,8 @@ def _outage_to_watch(session: Session, update: Update) -> Outage | None:
     """Return the outage to record if a service pack is installed on the node that owns the group, or else None."""
     if procedure_for(update).frees_nodes or kind_of(update).cluster55 != "in_place":
         return None
-    found = session.services([SERVICE]).get(SERVICE)
-    if found is None or found.state == "stopped":
+    service = session.services([SERVICE]).get(SERVICE)
+    if service is None or service.state == "stopped":
         return None
     state = read_when_ready(session)
     group = group_of(state.to_dict()) if state.service == "running" else None

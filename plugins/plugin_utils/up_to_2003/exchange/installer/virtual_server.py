@@ -191,16 +191,16 @@ def verify(
     name = state.find_group(group)
     if name is None:
         raise Refused(f"the cluster has no group {group}, or the Cluster service is stopped on this node")
-    found = state.groups[name]
-    seen: ObjectState = {"owner": found.owner, "state": state_of(session, state, name)}
-    if seen["state"] != "online" or (owner is not None and found.owner.casefold() != owner.casefold()):
+    current = state.groups[name]
+    seen: ObjectState = {"owner": current.owner, "state": state_of(session, state, name)}
+    if seen["state"] != "online" or (owner is not None and current.owner.casefold() != owner.casefold()):
         raise CommandFailed(
-            f"{name} is {found.state} on {found.owner}, but must be online on {owner or 'one of its nodes'}",
+            f"{name} is {current.state} on {current.owner}, but must be online on {owner or 'one of its nodes'}",
             remedy="Check the event logs of the group's node, then rerun.",
         )
     if not update["upgrades_virtual_server"]:
         return seen
-    network_name = found.network_name
+    network_name = current.network_name
     if directory is None or not network_name:
         raise Refused(NO_DIRECTORY, remedy=_CONFIGURE)
     try:
@@ -212,7 +212,7 @@ def verify(
         )
     except WaitTimeout as error:
         raise CommandFailed(
-            f"{name} is online on {found.owner}, but Active Directory does not show it upgraded to {update['title']}",
+            f"{name} is online on {current.owner}, but Active Directory does not show it upgraded to {update['title']}",
             remedy="Check the MSExchangeCluster events on the node (2146 and 2065: the Cluster service account"
             " lacks rights), and compare the serial number of the server on other domain controllers.",
         ) from error
@@ -226,10 +226,10 @@ def unmet(state: ClusterState, group: str, node: str, node_is_updated: bool) -> 
     Physical Disk resources have to be online, and all others offline, also the System Attendant. The Distributed
     Transaction Coordinator has to be online.
     """
-    found = state.groups[group]
+    current = state.groups[group]
     missing = []
-    if found.owner.lower() != node.lower():
-        missing.append(Unmet(f"it is on {found.owner}, and this node is {node}", f"Move {group} to {node} first."))
+    if current.owner.lower() != node.lower():
+        missing.append(Unmet(f"it is on {current.owner}, and this node is {node}", f"Move {group} to {node} first."))
     if not node_is_updated:
         missing.append(Unmet(f"{node} is not updated", f"Install the update on {node} first."))
     kept = {kind.lower() for kind in KEPT_TYPES}

@@ -25,9 +25,9 @@ def left_offline(session: Session, group: str) -> list[str]:
 
 def state_of(session: Session, state: ClusterState, group: str) -> str:
     """Return the state of a group. It is ``online`` even if resources that were offline before the run still are."""
-    found = state.groups[group].state
-    if found != "partially_online":
-        return found
+    group_state = state.groups[group].state
+    if group_state != "partially_online":
+        return group_state
     left = left_offline(session, group)
     others = {entry.state for name, entry in state.resources_of(group).items() if name not in left}
-    return "online" if others == {"online"} else found
+    return "online" if others == {"online"} else group_state

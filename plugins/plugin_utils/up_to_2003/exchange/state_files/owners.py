@@ -58,8 +58,8 @@ def write_state_file(session: Session, state_file: SavedOwners) -> bool:
 def read_state_file(session: Session) -> SavedOwners | None:
     """Return the state file on the host, or None if there is none. Raises ``Unreadable`` if the file has another
     format."""
-    found = read_json(session, STATE_FILE)
-    return None if found is None else check_state_file(found)
+    content = read_json(session, STATE_FILE)
+    return None if content is None else check_state_file(content)
 
 
 def remove_state_file(session: Session) -> bool:

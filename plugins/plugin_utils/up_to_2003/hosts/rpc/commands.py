@@ -68,7 +68,7 @@ def in_command_file(line: str) -> str:
     There a ``%`` has to be doubled, except in ``%NAME%``. That has the same meaning in both, unless the variable does
     not exist.
     """
-    return re.sub(r"(%[A-Za-z_][A-Za-z0-9_]*%)|%", lambda found: found[1] or "%%", line)
+    return re.sub(r"(%[A-Za-z_][A-Za-z0-9_]*%)|%", lambda match: match[1] or "%%", line)
 
 
 def command_line(path: str, held: str) -> str:
@@ -319,12 +319,12 @@ def sweep(session: Connected, link: Link, root: str) -> None:
     """Delete the files of interrupted runs, but not those of a run for which a process may still wait."""
     now: float | None = None
     for entry in link.files.list(root) or []:
-        found = _TOKEN.match(entry.name)
-        if not entry.is_dir or not found or entry.name in _in_use:
+        match = _TOKEN.match(entry.name)
+        if not entry.is_dir or not match or entry.name in _in_use:
             continue
         if now is None:
             now = session.host_clock(link)
-        orphan = found[1] == control_node() and not _process_exists(int(found[2]))
+        orphan = match[1] == control_node() and not _process_exists(int(match[2]))
         if not orphan and now - entry.modified < _OLD:
             continue
         folder = f"{root}\\{entry.name}"

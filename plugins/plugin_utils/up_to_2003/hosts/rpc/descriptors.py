@@ -50,13 +50,13 @@ def rights_of(host: str, data: bytes) -> Rights:
 def _entries(data: bytes, place: int) -> list[Entry]:
     count = _LIST.unpack_from(data, place)[3]
     place += _LIST.size
-    found = []
+    entries = []
     for unused in range(count):
         kind, flags, size, mask = _ENTRY.unpack_from(data, place)
         if kind in _SIMPLE:
-            found.append(Entry(Account(_decode_sid(data, place + _ENTRY.size)), mask, flags, kind))
+            entries.append(Entry(Account(_decode_sid(data, place + _ENTRY.size)), mask, flags, kind))
         place += size
-    return found
+    return entries
 
 
 def _encode_sid(sid: str) -> bytes:

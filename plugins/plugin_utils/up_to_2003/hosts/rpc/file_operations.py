@@ -51,8 +51,8 @@ def content(session: Connected, path: str) -> bytes | None:
     """Return the bytes of a file, or of its ``.whole`` successor, or None if neither exists."""
 
     with _as_command_failure(f"reading {path}"):
-        found = bytes_of(session, path)
-        return found if found is not None else bytes_of(session, _successor(path))
+        data = bytes_of(session, path)
+        return data if data is not None else bytes_of(session, _successor(path))
 
 
 def bytes_of(session: Connected, path: str) -> bytes | None:
@@ -75,8 +75,8 @@ def search(session: Connected, path: str, phrases: Sequence[str]) -> tuple[int, 
     """See ``ChannelDefaults.search_lines``."""
     text = lines(session, path)
     wanted = [phrase.lower() for phrase in phrases]
-    found = [(number, line) for number, line in enumerate(text, 1) if any(phrase in line.lower() for phrase in wanted)]
-    return len(text), found
+    hits = [(number, line) for number, line in enumerate(text, 1) if any(phrase in line.lower() for phrase in wanted)]
+    return len(text), hits
 
 
 def write(session: Connected, path: str, text: Sequence[str]) -> None:
@@ -152,8 +152,8 @@ def make_dir(session: Connected, path: str) -> None:
 def size(session: Connected, path: str) -> int | None:
     """See ``Session.file_size``."""
     with _as_command_failure(f"checking {path}"):
-        found = entry(session, path)
-    return None if found is None or found.is_dir else found.size
+        listed = entry(session, path)
+    return None if listed is None or listed.is_dir else listed.size
 
 
 def entry(session: Connected, path: str) -> DirEntry | None:
@@ -199,10 +199,10 @@ def version(session: Connected, path: str) -> str | None:
 
 
 def _exactly(files: Files, handle: Handle, at: int, count: int) -> bytes:
-    found = b""
-    while len(found) < count and (part := files.read(handle, at + len(found), count - len(found))):
-        found += part
-    return found
+    data = b""
+    while len(data) < count and (part := files.read(handle, at + len(data), count - len(data))):
+        data += part
+    return data
 
 
 def move(session: Connected, path: str, to: str) -> None:

@@ -200,12 +200,12 @@ class Files:
         """Return the content of a file, or None if it does not exist."""
         try:
             with self.open_file(path) as handle:
-                found = bytearray()
-                while part := self.read(handle, len(found), self.wire.read_size):
-                    found += part
-                    if len(found) > _LARGEST:
+                content = bytearray()
+                while part := self.read(handle, len(content), self.wire.read_size):
+                    content += part
+                    if len(content) > _LARGEST:
                         raise Unreadable(f"{path} on {self.wire.host} is larger than {_LARGEST >> 20} MB")
-                return bytes(found)
+                return bytes(content)
         except SmbFailed as error:
             if error.status in NOT_FOUND:
                 return None
@@ -266,14 +266,14 @@ class Files:
                 return []
             raise
         search, count, ended = struct.unpack_from("<HHH", answer)
-        found = _entries(data, count)
+        entries = _entries(data, count)
         while not ended and count:
             # Flag 8: continue after the last name, not by the resume key of the previous response.
-            parameters = struct.pack("<HHHIH", search, 256, 0x104, 0, 0x000A) + _name(found[-1].name)
+            parameters = struct.pack("<HHHIH", search, 256, 0x104, 0, 0x000A) + _name(entries[-1].name)
             answer, data = self._trans2(_FIND_NEXT, parameters, tree, f"listing {folder}")
             count, ended = struct.unpack_from("<HH", answer)
-            found += _entries(data, count)
-        return [entry for entry in found if entry.name not in (".", "..")]
+            entries += _entries(data, count)
+        return [entry for entry in entries if entry.name not in (".", "..")]
 
     def delete(self, path: str) -> bool:
         """Delete a file, and return False if it does not exist."""
@@ -363,8 +363,8 @@ class Files:
             if error.status not in NOT_SUPPORTED:
                 raise
             # The host cannot set the rights with that call. The caller sets them afterwards.
-            found = self.descriptor(path) if self.make_dir(path) else None
-            return None if found is None else found[0]
+            created = self.descriptor(path) if self.make_dir(path) else None
+            return None if created is None else created[0]
         handle = Handle(tree, struct.unpack_from("<H", made, 2)[0], 0, is_dir=True, modified=0)
         try:
             return self._descriptor(handle, path)
@@ -453,7 +453,7 @@ class Files:
 
 
 def _entries(data: bytes, count: int) -> list[DirEntry]:
-    found: list[DirEntry] = []
+    entries: list[DirEntry] = []
     at = 0
     for unused in range(count):
         if at + 94 > len(data):
@@ -464,8 +464,8 @@ def _entries(data: bytes, count: int) -> list[DirEntry]:
             *struct.unpack_from("<II", data, at + 56),
         )
         name = data[at + 94 : at + 94 + length].decode("utf-16-le", "replace").rstrip("\0")
-        found.append(DirEntry(name, size, bool(attributes & 0x10), _time(modified), bool(attributes & _LINK)))
+        entries.append(DirEntry(name, size, bool(attributes & 0x10), _time(modified), bool(attributes & _LINK)))
         if not following:
             break
         at += following
-    return found
+    return entries

@@ -34,14 +34,14 @@ _MOST = 10_000
 def read_status(link: Link, path: str) -> Folder | None:
     """Return who owns a file or folder, or None if it does not exist. Raises SmbFailed."""
     try:
-        found = link.files.descriptor(path)
+        descriptor = link.files.descriptor(path)
     except SmbFailed as error:
         if error.status not in NOT_SUPPORTED or link.files.has_lists(path):
             raise
         return Folder(None)
-    if found is None:
+    if descriptor is None:
         return None
-    data, is_link = found
+    data, is_link = descriptor
     rights = _rights(link, data)
     # A drive without access lists reports for each file that everyone has access.
     return Folder(None if rights.doubt() and not link.files.has_lists(path) else rights, is_link)
@@ -49,13 +49,13 @@ def read_status(link: Link, path: str) -> Folder | None:
 
 def of_runs(link: Link, place: str) -> Folder | None:
     """Return who owns the folder of the runs, or None if it does not exist or is an empty one not yet restricted."""
-    found = read_status(link, place)
-    return None if found is not None and _is_unfinished(link, place, found) else found
+    status = read_status(link, place)
+    return None if status is not None and _is_unfinished(link, place, status) else status
 
 
-def _is_unfinished(link: Link, place: str, found: Folder) -> bool:
-    rights = found.rights
-    ours = not found.is_link and rights is not None and rights.owner.sid in rights.trusted
+def _is_unfinished(link: Link, place: str, status: Folder) -> bool:
+    rights = status.rights
+    ours = not status.is_link and rights is not None and rights.owner.sid in rights.trusted
     return ours and bool(rights and rights.doubt(folder=True, adding=True)) and not link.files.list(place)
 
 
@@ -76,8 +76,8 @@ def make(session: Connected, link: Link, place: str) -> None:
 def close_away(session: Connected, link: Link, folder: str) -> None:
     """Restrict a folder that was put away, with all of its content. Report what users can still read."""
     try:
-        found = read_status(link, folder)
-        if found is None or found.is_link or found.rights is None or found.rights.is_closed:
+        status = read_status(link, folder)
+        if status is None or status.is_link or status.rights is None or status.rights.is_closed:
             return
         link.files.protect(folder, descriptor(_BEGUN))
         left = _close_below(link, folder)
@@ -122,12 +122,12 @@ def _make(session: Connected, link: Link, place: str) -> bool:
     if session.run_facts.knows(what) if data is None else _rights(link, data).is_closed:
         session.run_facts.remember(what)
         return made
-    found = read_status(link, place)
-    if found is not None and found.rights is None and made:
+    status = read_status(link, place)
+    if status is not None and status.rights is None and made:
         warn_no_file_rights(session, place)
-    if found is not None and found.rights is not None and not found.rights.is_closed:
-        open_till_now = made or bool(found.rights.doubt(folder=True, adding=True))
-        if open_till_now and not made and not _is_unfinished(link, place, found):
+    if status is not None and status.rights is not None and not status.rights.is_closed:
+        open_till_now = made or bool(status.rights.doubt(folder=True, adding=True))
+        if open_till_now and not made and not _is_unfinished(link, place, status):
             raise Refused(
                 f"{place} on {session.host} is not restricted to administrators", remedy=secure_folder_advice(place)
             )
@@ -151,5 +151,5 @@ def _make(session: Connected, link: Link, place: str) -> bool:
 
 
 def _rights(link: Link, data: bytes) -> Rights:
-    found = rights_of(link.wire.host, data)
-    return Rights(found.owner, found.entries, ONCE_TRUSTED)
+    rights = rights_of(link.wire.host, data)
+    return Rights(rights.owner, rights.entries, ONCE_TRUSTED)

@@ -36,8 +36,8 @@ def read_hash(session: Connected, path: str) -> str | None:
     if text is None:
         return None
     try:
-        found = json.loads(text)
-        digest, state = str(found["sha256"]), (found["size"], found["written"])
+        saved = json.loads(text)
+        digest, state = str(saved["sha256"]), (saved["size"], saved["written"])
     except (ValueError, TypeError, KeyError, RecursionError):
         # The state file is truncated, or is somebody else's file. The file has to be read.
         return None

@@ -141,15 +141,15 @@ class RpcSession(Connected):
         )
 
     def _registry_tree(self, key: str) -> dict[str, RegistryValues] | None:
-        found: dict[str, RegistryValues] = {}
+        tree: dict[str, RegistryValues] = {}
         left = [""]
         while left:
             relative = left.pop()
             read = self._registry_key_and_subkeys(f"{key}\\{relative}".rstrip("\\"))
             if read is not None:
-                found[relative], below = read
+                tree[relative], below = read
                 left += [f"{relative}\\{name}".lstrip("\\") for name in reversed(below)]
-        return found or None
+        return tree or None
 
     def _registry_key_and_subkeys(self, key: str) -> tuple[RegistryValues, list[str]] | None:
         return self.attempt(lambda link: link.registry.whole(key))
@@ -263,10 +263,10 @@ class RpcSession(Connected):
 
     def rights(self, path: str) -> Rights:
         """Use SMB. On a drive without access lists all files count as those of the runs; nothing proves otherwise."""
-        found = self.attempt(lambda link: folder_acl.read_status(link, path))
-        if found is None:
+        status = self.attempt(lambda link: folder_acl.read_status(link, path))
+        if status is None:
             raise Unreadable(f"there is no {path} on {self.host}")
-        return found.rights or Rights(Account(ADMINISTRATORS), CLOSED)
+        return status.rights or Rights(Account(ADMINISTRATORS), CLOSED)
 
     def folder(self, path: str) -> Folder | None:
         """Use SMB."""
@@ -274,8 +274,8 @@ class RpcSession(Connected):
 
     def is_link(self, path: str) -> bool:
         """Use SMB."""
-        found = self.attempt(lambda link: folder_acl.read_status(link, path))
-        return found is not None and found.is_link
+        status = self.attempt(lambda link: folder_acl.read_status(link, path))
+        return status is not None and status.is_link
 
     def closed_first(self) -> str:
         """Return nothing, because no command line makes a folder over this channel."""
@@ -283,14 +283,14 @@ class RpcSession(Connected):
 
     def find_files(self, folder: str, name: str) -> list[str]:
         """Use SMB."""
-        found = []
+        paths = []
         for entry in self.list_dir(folder) or []:
             path = f"{folder}\\{entry.name}"
             if entry.is_dir and not entry.is_link:
-                found += self.find_files(path, name)
+                paths += self.find_files(path, name)
             elif entry.name.casefold() == name.casefold():
-                found.append(path)
-        return found
+                paths.append(path)
+        return paths
 
     def move_folder(self, path: str, to: str) -> None:
         """Use SMB, and restrict the folder to administrators afterwards, because it keeps its earlier rights."""
@@ -341,8 +341,8 @@ class RpcSession(Connected):
 
     def file_names(self, folder: str) -> list[str] | None:
         """Use SMB."""
-        found = self.list_dir(folder)
-        return None if found is None else [entry.name for entry in found if not entry.is_dir]
+        entries = self.list_dir(folder)
+        return None if entries is None else [entry.name for entry in entries if not entry.is_dir]
 
     def file_size(self, path: str) -> int | None:
         """Use SMB. The size of a file on another server's share is read by the host."""
@@ -354,8 +354,8 @@ class RpcSession(Connected):
 
     def known_hash(self, path: str) -> str | None:
         """Return the hash saved next to the file, or else read the whole file again."""
-        found = None if _elsewhere(path) else saved_hashes.read_hash(self, path)
-        return found or self.file_hash(path)
+        saved = None if _elsewhere(path) else saved_hashes.read_hash(self, path)
+        return saved or self.file_hash(path)
 
     def save_hash(self, path: str, digest: str) -> None:
         """Save the hash next to the file."""
