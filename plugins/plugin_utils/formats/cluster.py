@@ -63,3 +63,13 @@ class ClusterFacts(TypedDict):
     nodes: dict[str, NodeFacts]
     groups: dict[str, GroupFacts]
     resources: dict[str, ResourceFacts]
+
+
+class ServerEvent(TypedDict):
+    """A change of a virtual server."""
+
+    virtual_server: str
+    event: str
+    """offline, online or moved."""
+    at: float
+    """Epoch seconds by the session's clock."""

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypedDict
+from typing import TypedDict
 
+from .cluster import ServerEvent
 from .host import OtherRun
 
 
@@ -94,7 +95,7 @@ class SetupResult(Result, total=False):
 class GroupResult(Result, total=False):
     """The result of bringing a group of a cluster back online."""
 
-    events: list[dict[str, Any]]
+    events: list[ServerEvent]
     """When it went offline and came online, for the change record."""
 
 

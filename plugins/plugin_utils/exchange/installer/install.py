@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from datetime import datetime
-from typing import Any, NotRequired
+from typing import NotRequired
 
 from ...cmdlets.local_shell import end_local_shells, listing
+from ...formats.cluster import ServerEvent
 from ...formats.cluster_node import NodeReport
 from ...formats.host import Exchange, Installation
 from ...formats.results import SetupOutcome
@@ -71,7 +72,7 @@ class InstallOutcome(SetupOutcome):
     before: Exchange
     after: Exchange
     installation: Installation
-    events: NotRequired[list[dict[str, Any]]]
+    events: NotRequired[list[ServerEvent]]
     """The outage of a cluster with Exchange 5.5."""
 
 

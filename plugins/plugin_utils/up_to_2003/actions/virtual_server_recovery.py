@@ -5,11 +5,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from ...exchange.directory.entries import has_service_pack
 from ...exchange.installer.outcome import has_update
 from ...exchange.servers.exchange_info import read_marks
+from ...formats.cluster import ServerEvent
 from ...formats.host import DirectoryServer
 from ...formats.results import GroupResult, ObjectState
 from ...formats.update import Update
@@ -17,7 +16,7 @@ from ...hosts.computer import computer_name
 from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
 from ..cluster import operations
-from ..cluster.model import Group, ServerEvent
+from ..cluster.model import Group
 from ..cluster.state_reader import read_cluster
 from ..exchange.installer.virtual_server import ServerDirectory
 from ..exchange.maintenance.offline_resources import left_offline, state_of

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, field
 from typing import NotRequired, TypedDict
 
-from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts
+from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts, ServerEvent
 from ...formats.incoming import read_as
 from .configuration import INFORMATION_STORE, Configuration
 from .state_words import Words
@@ -29,16 +29,6 @@ class Observed(TypedDict, total=False):
     service: str
     node: str
     """With ``service``: the states of the Cluster service and of its node."""
-
-
-class ServerEvent(TypedDict):
-    """A change of a virtual server."""
-
-    virtual_server: str
-    event: str
-    """offline, online or moved."""
-    at: float
-    """Epoch seconds by the session's clock."""
 
 
 class Change(TypedDict):

@@ -13,11 +13,12 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
+from ...formats.cluster import ServerEvent
 from ...hosts.console.commands import command, quote, switch
 from ...hosts.errors import CommandFailed, HostError, Refused
 from ...hosts.session import Session
 from .configuration import INFORMATION_STORE
-from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, Observed, ServerEvent
+from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, Observed
 from .run_and_wait import LONG, STABLE, TRANSIENT, Reading, run_and_wait
 from .service import start_cluster_service, stop_cluster_service
 from .state_reader import group_row, read_cluster, refresh

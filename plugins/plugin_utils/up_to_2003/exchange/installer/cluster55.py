@@ -13,12 +13,11 @@ installed on the node that owns the group's disks, the group has to be offline [
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
 
 from ....exchange.installer.installer import Installer
 from ....exchange.installer.outcome import has_update
 from ....exchange.servers.exchange_info import read_marks
-from ....formats.cluster import ClusterFacts
+from ....formats.cluster import ClusterFacts, ServerEvent
 from ....formats.cluster_node import NodeReport
 from ....formats.host import Exchange
 from ....formats.incoming import read_as
@@ -31,7 +30,7 @@ from ....hosts.process_names import running_on
 from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ...cluster import operations
-from ...cluster.model import ClusterState, ServerEvent
+from ...cluster.model import ClusterState
 from ...cluster.run_and_wait import TRANSIENT
 from ...cluster.state_reader import SERVICE, read_cluster
 

@@ -15,6 +15,7 @@ from typing import Any
 
 from ....exchange.installer.install import InstallOutcome, install
 from ....exchange.installer.virtual_server_troubles import explain_failures
+from ....formats.cluster import ServerEvent
 from ....formats.cluster_node import NodeReport
 from ....formats.update import Update
 from ....hosts.computer import computer_name
@@ -74,7 +75,7 @@ class Outage:
         return self._down is not None and self._up is None
 
     @property
-    def events(self) -> list[dict[str, Any]]:
+    def events(self) -> list[ServerEvent]:
         """The events in the format of results."""
         told = (("offline", self._down), ("online", self._up if self._down is not None else None))
         return [{"virtual_server": self.group, "event": word, "at": at} for word, at in told if at is not None]
