@@ -52,37 +52,37 @@ class ActionModule(UpdateAction, HostAction):
             maps=options["maps"] or {},
             lookback=options["lookback"],
         )
-        found, lock = read_host(session, wanted, partial(self._read_when_reachable, session, options["reach_timeout"]))
-        found["exchange"] = self.confirm_names(found["exchange"])
-        found["at_work"] = other = other_run(lock, self.own_run(session), options["take_over"])
+        facts, lock = read_host(session, wanted, partial(self._read_when_reachable, session, options["reach_timeout"]))
+        facts["exchange"] = self.confirm_names(facts["exchange"])
+        facts["at_work"] = other = other_run(lock, self.own_run(session), options["take_over"])
         # A run that is alive finishes its hooks itself.
         places = () if other and not other["over"] else options["hooks"]
-        found["pending_hooks"] = pending_hooks.keep_places(found["pending_hooks"], places)
+        facts["pending_hooks"] = pending_hooks.keep_places(facts["pending_hooks"], places)
         if other and not other["over"]:
             # That run deletes its own files.
-            found["leftovers"] = None
-        exchange: Exchange = found["exchange"]
-        for key, row in found[task_updates.KEY].items():
+            facts["leftovers"] = None
+        exchange: Exchange = facts["exchange"]
+        for key, row in facts[task_updates.KEY].items():
             if wrong := windows_update.obstacle(known[key], self._connection):
                 row |= {"check": None, "answer": {"problem": wrong[0], "remedy": wrong[1]}}
-        if found["gate_facts"] is not None:
-            found["gate_facts"]["account"] = self.job_account()
-        whole = for_plan(found, options["front_end"], internet_facing=options["internet_facing"])
+        if facts["gate_facts"] is not None:
+            facts["gate_facts"]["account"] = self.job_account()
+        whole = for_plan(facts, options["front_end"], internet_facing=options["internet_facing"])
         result: dict[str, Any] = {
-            **found,
+            **facts,
             "found": whole,
             "notices": notices(session, exchange),
             "msg": describe(exchange),
         }
-        result["lacking"] = list(server_state(found).lacking)
+        result["lacking"] = list(server_state(facts).lacking)
         if other and not other["over"]:
             # Tell this to runs that only read, too, though nothing stops them.
             self._say(f"{other['words']}.")
             result["notices"].append(f"{session.host}: {other['words']}.")
-        for notice in _leftover_notices(session.host, found["leftovers"]) if found["leftovers"] else ():
+        for notice in _leftover_notices(session.host, facts["leftovers"]) if facts["leftovers"] else ():
             self._say(notice)
             result["notices"].append(notice)
-        connector = found["connector"]
+        connector = facts["connector"]
         if connector and connector["due"] and options["leave_connector"]:
             result["due"] = [left_connector(session.host, connector, known)]
         return result
@@ -115,10 +115,10 @@ def _at_setup(session: Session, error: SetupAtWork, other: OtherRun | None) -> d
         maintenance = obsolete_state.judge(session).maintenance
     if other and not other["over"]:
         message, remedy = f"{other['words']}, and is installing {error.title}", "wait until that run has finished"
-    found = {
+    facts = {
         "unreachable": message,
         "remedy": remedy,
         SETUP_AT_WORK: {"words": f"{sentence(message)} {sentence(remedy, capital=True)}", "computer": error.computer},
         "maintenance": maintenance,
     }
-    return {"found": found, "maintenance": maintenance, "at_work": other, "msg": message}
+    return {"found": facts, "maintenance": maintenance, "at_work": other, "msg": message}

@@ -30,23 +30,19 @@ class ActionModule(HostAction):
         """Return the state of the host."""
         asked = options["set"] or None, options["method"]
         if not (options["shell"] or {}).get("servers"):
-            found = read_host_status(session, *asked)
+            status = read_host_status(session, *asked)
         else:
             way = {**options["shell"], "cmdlets": options["cmdlets"]}
             account_options.complete_account_options(way, account_options.SHELL, self.own_account())
             way["servers"] = order_shell_servers(way["servers"], session.host, self._address)
             with exchange_shell(way, read_only=True, trace=display.vvv, session=session) as shell:
-                found = read_host_status(session, *asked, shell)
-        if options["web_port"] and found["today"] and found["today"].get("service") != "out":
-            found["today"]["unreached"] = _unreachable_pages(plain(self._address), options["web_port"])
+                status = read_host_status(session, *asked, shell)
+        if options["web_port"] and status["today"] and status["today"]["service"] != "out":
+            status["today"]["unreached"] = _unreachable_pages(plain(self._address), options["web_port"])
         # Nobody should return a server to service on which another run may be installing an update.
-        if (
-            found["today"]
-            and found["today"].get("by_hand")
-            and other_run(lock_file.read(session), self.own_run(session))
-        ):
-            found["today"]["by_hand"] = []
-        result = {"standing": found, "msg": _words(found)}
+        if status["today"] and status["today"]["by_hand"] and other_run(lock_file.read(session), self.own_run(session)):
+            status["today"]["by_hand"] = []
+        result = {"standing": status, "msg": _words(status)}
         with suppress(HostError):
             # The change record finds by this whether the server has restarted during the run.
             result["boot_time"] = session.boot_time()
@@ -66,21 +62,21 @@ def _unreachable_pages(address: str, port: int) -> list[str]:
     return [] if all(why.startswith(health_pages.SILENT) for why in pages.values()) else ill
 
 
-def _words(found: HostStatus) -> str:
+def _words(status: HostStatus) -> str:
     """Return the state as a sentence."""
-    if found["problem"]:
-        return f"Some of the status could not be read: {found['problem']}"
-    cluster = found["cluster"]
+    if status["problem"]:
+        return f"Some of the status could not be read: {status['problem']}"
+    cluster = status["cluster"]
     said = [f"The Cluster service is {cluster['service']}"] if cluster else []
-    said += [f"Exchange: {found['exchange']}"] if found["exchange"] else []
+    said += [f"Exchange: {status['exchange']}"] if status["exchange"] else []
     said += [
         f"{name} is {each['state']} on {each['owner']}"
         for name, each in (cluster["virtual_servers"].items() if cluster else ())
     ]
-    today = found["today"] or {}
-    said += ["it is in maintenance mode"] if today.get("service") == "out" else []
-    said += [f"clients cannot reach {', '.join(today['unreached'])}"] if today.get("unreached") else []
-    away = [name for name, mounted in (today.get("databases") or {}).items() if mounted is False]
-    said += [f"not mounted: {', '.join(away)}"] if away else []
-    said += [f"stopped: {', '.join(found['stopped'])}"] if found["stopped"] else []
+    if today := status["today"]:
+        said += ["it is in maintenance mode"] if today["service"] == "out" else []
+        said += [f"clients cannot reach {', '.join(today['unreached'])}"] if today.get("unreached") else []
+        away = [name for name, mounted in today["databases"].items() if mounted is False]
+        said += [f"not mounted: {', '.join(away)}"] if away else []
+    said += [f"stopped: {', '.join(status['stopped'])}"] if status["stopped"] else []
     return "; ".join(said or ["Exchange is not installed"]) + "."

@@ -17,7 +17,7 @@ from ..exchange.directory.controller import Directory
 from ..exchange.installer.package import WHOSE_PATH, missing_here
 from ..exchange.installer.shares import share_is_readable
 from ..exchange.servers.cmdlet_rights import lacking
-from ..formats.host import Exchange, OtherRun
+from ..formats.host import AccountTrial, Drive, Exchange, OtherRun
 from ..formats.update import Update
 from ..gates.update_requirements import OBJECT, RIGHT, asked_by
 from ..hosts.diagnosis import Finding, of_error
@@ -135,7 +135,7 @@ def check_other_run(other: OtherRun | None) -> Finding | None:
     return Finding("other_runs", _TITLES["other_runs"], "warning", other["words"], remedy)
 
 
-def disk(drives: Mapping[str, Mapping[str, Any]], least: int) -> Finding:
+def disk(drives: Mapping[str, Drive], least: int) -> Finding:
     """Check that the drives to which an update writes have enough space. ``least``: megabytes."""
     free = {drive: entry["free"] // 2**20 for drive, entry in sorted(drives.items()) if entry["free"] is not None}
     seen = ", ".join(f"{drive} {room} MB free" for drive, room in free.items())
@@ -187,7 +187,7 @@ def _try_cmdlets(name: str, options: Mapping[str, Any], trace: Callable[[str], N
     return Finding(id_, title, "ok", f"{shell.server} responds, and the account can put servers into maintenance mode")
 
 
-def setup_job(session: Session, facts: Exchange, trial: Callable[[], Mapping[str, Any] | None]) -> Finding:
+def setup_job(session: Session, facts: Exchange, trial: Callable[[], AccountTrial | None]) -> Finding:
     """Check that the setup account can work on the host, with a job that does nothing.
 
     ``trial`` starts that job and returns the result of ``exchange/installer/trial.py``, or None without an account and

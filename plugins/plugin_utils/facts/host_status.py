@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypedDict
+from typing import TypedDict
 
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.catalogue.modern_exchange import (
@@ -60,8 +60,8 @@ class HostStatus(TypedDict):
     rotation: str | None
     """in or out of its load-balanced pool."""
     cluster: NodeStatus | None
-    today: dict[str, Any] | None
-    """Since Exchange 2013: the result of ``maintenance_status``, and ``missing``: stopped services that mail needs."""
+    today: maintenance_status.ServiceStatus | None
+    """Since Exchange 2013."""
     problem: str
     """What could not be read, and why, or "" if all was read."""
 
@@ -84,7 +84,7 @@ def read_host_status(
             # A cluster on such a computer contains nothing of Exchange.
             status |= {"exchange": TOOLS, "cluster": None}
         elif status["exchange"] and has_modern_exchange(session):
-            today: dict[str, Any] = {**maintenance_status.read(session, shell, computer_name(session))}
+            today = maintenance_status.read(session, shell, computer_name(session))
             status["problem"] = today.pop("problem")
             status["today"] = {**today, "missing": [name for name in status["stopped"] if name in MAIL]}
     except HostError as error:

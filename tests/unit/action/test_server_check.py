@@ -221,3 +221,9 @@ hosts:
     assert worse["look"]["since"] == {"components": {"FrontendTransport": "HealthAPI", "ImapProxy": "HealthAPI"}}
     assert worse["look"]["before"]["components"] == {"RpsProxy": "Sidelined"}
     assert "Set-ServerComponentState EX1 -Component ImapProxy -Requester HealthAPI -State Active" in worse["remedy"]
+
+
+def test_a_baseline_in_a_wrong_form_is_refused(lab: Lab) -> None:
+    result = on(lab, "old", before={"found": {"web": ["owa"]}})
+    assert result["failed"] and not result["changed"]
+    assert "before.found.web is a list" in result["msg"]

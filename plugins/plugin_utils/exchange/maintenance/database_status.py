@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
+from typing import TypedDict
 
 from ...cmdlets.shell import ExchangeShell
 from ...dag.names import short
@@ -14,16 +14,27 @@ from . import dags
 from .database_moves import copy_not_ready_reason
 
 
-def read(shell: ExchangeShell, holders: Collection[str]) -> dict[str, dict[str, Any]]:
+class DatabaseStatus(TypedDict):
+    """A database."""
+
+    active: str | None
+    """The server on which it is active."""
+    mounted: bool | None
+    """None if that is unknown."""
+    copies: list[str]
+    healthy: list[str]
+    """With ``copies``: the servers with such a copy, including the active one."""
+
+
+def read(shell: ExchangeShell, holders: Collection[str]) -> dict[str, DatabaseStatus]:
     """Return the databases by name, without recovery databases. This takes two cmdlets, however many there are.
 
-    ``holders``: return only databases with a copy on one of these servers, or all if empty. ``active``: the server;
-    ``mounted``: None if unknown; ``copies`` and ``healthy``: servers with such a copy, including the active one.
+    ``holders``: return only databases with a copy on one of these servers, or all if empty.
     """
     recovery = {each["Name"] for each in shell.read("Get-MailboxDatabase") if each.value("Recovery")}
     rows = [row for row in dags.copies(shell) if row["DatabaseName"] not in recovery]
     wanted = {short(name) for name in holders}
-    databases: dict[str, dict[str, Any]] = {}
+    databases: dict[str, DatabaseStatus] = {}
     for name, (active, mounted) in dags.active_copies(rows).items():
         own = {
             short(row["MailboxServer"]): copy_not_ready_reason(row) is None

@@ -9,7 +9,7 @@ the state file of a run if Exchange cannot be queried.
 
 from __future__ import annotations
 
-from typing import Any
+from typing import NotRequired, TypedDict
 
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import end_maintenance_commands
@@ -24,13 +24,25 @@ from .standalone_databases import mount_states
 IN, OUT, UNKNOWN = "in", "out", "unknown"
 
 
-def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, Any]:
-    """Return ``service`` (in, out or unknown) and ``by_hand``, the commands that end the maintenance, in their order.
+class ServiceStatus(TypedDict):
+    """Whether a server is in service."""
 
-    ``databases``: databases with a copy on the server -> whether each is mounted anywhere, or None if unknown.
-    ``problem``: why Exchange could not be queried. ``shell``: None if the server has no cmdlets, as an Edge Transport
-    server.
-    """
+    service: str
+    """in, out or unknown."""
+    by_hand: list[str]
+    """The commands that end the maintenance, in their order."""
+    databases: dict[str, bool | None]
+    """Database with a copy on the server -> whether it is mounted anywhere, or None if that is unknown."""
+    problem: NotRequired[str]
+    """Why Exchange could not be queried. ``host_status`` returns it for the whole host, and adds the next two keys."""
+    missing: NotRequired[list[str]]
+    """Stopped services that mail needs."""
+    unreached: NotRequired[list[str]]
+    """Web pages that clients do not reach."""
+
+
+def read(session: Session, shell: ExchangeShell | None, name: str) -> ServiceStatus:
+    """Return the status. ``shell``: None if the server has no cmdlets, as an Edge Transport server."""
     judged = obsolete_state.judge(session)
     state_file = judged.entries.get(MAINTENANCE)
     if state_file["role"] == EDGE if state_file and "role" in state_file else edge.is_edge(session):
@@ -41,7 +53,7 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> dict[str, 
     lines = end_maintenance_commands(name, state_file, services=stopped) if state_file else []
     service = IN if judged.ended else OUT if state_file is not None and not state_file.get("apart") else UNKNOWN
     lines = lines if not judged.ended or stopped or (state_file or {}).get("member") else []
-    status: dict[str, Any] = {"service": service, "by_hand": lines, "databases": {}, "problem": ""}
+    status: ServiceStatus = {"service": service, "by_hand": lines, "databases": {}, "problem": ""}
     if shell is None:
         return status
     try:
