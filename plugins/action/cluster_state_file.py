@@ -10,7 +10,7 @@ from typing import Any, ClassVar
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.arguments import ArgumentRules
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Step
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Step, no_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files import owners
 
 NONE: dict[str, Any] = {"owners": None}
@@ -33,12 +33,12 @@ class ActionModule(HostAction):
 
     def preview(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Return the state file before and after the change."""
-        return {"before": self.observe(session, options), "after": self.expected_state(options, {})}
+        return {"before": self.observe(session, options), "after": self.expected_state(options, no_step())}
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Write or remove the state file. An existing state file is never overwritten, because it has the original
         state."""
-        before, after = self.observe(session, options), self.expected_state(options, {})
+        before, after = self.observe(session, options), self.expected_state(options, no_step())
         if options["state"] == "absent":
             changed = owners.remove_state_file(session)
             return {"changed": changed, "before": before, "after": after, "msg": "There is no state file on the host."}

@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host impo
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import locked_servers
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan, Turn
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan, read_turn
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_results import read_host_results
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import role_steps
@@ -151,7 +151,7 @@ def _has_shell(exchange: Exchange) -> bool:
 
 def taken_servers(plan: Plan, estate: Estate) -> list[str]:
     """Return the hosts that a run locks while it carries out a plan. See ``rolling.locked_servers``."""
-    return standing_in(locked_servers.affected_hosts(plan), estate, plan.get("waves") or ())
+    return standing_in(locked_servers.affected_hosts(plan), estate, plan["waves"])
 
 
 def standing_in(working: Iterable[str], estate: Estate, waves: Collection[Iterable[str]] = ()) -> list[str]:
@@ -170,10 +170,10 @@ def hosts_with_pending_hooks(hosts: object) -> dict[str, list[str]]:
 
 
 def steps_of_role(
-    turns: Sequence[Turn], custom: Collection[str], facts: object = None, stage: str = ""
+    turns: Sequence[object], custom: Collection[str], facts: object = None, stage: str = ""
 ) -> Sequence[Mapping[str, object]]:
     """See ``rolling.role_steps``."""
-    return role_steps(turns, custom, read_host_facts(facts, "facts"), stage)
+    return role_steps([read_turn(turn, "turn") for turn in turns], custom, read_host_facts(facts, "facts"), stage)
 
 
 def _exchange_of(hosts: Mapping[str, HostFacts | None]) -> dict[str, Exchange]:

@@ -58,8 +58,7 @@ def is_legacy_update(update: Update) -> bool:
     """Return whether an update is for one of these versions of Exchange, or only for their Windows."""
     if procedure_for(update).product:
         return procedure_for(update).legacy
-    systems = (update.get("applies") or {}).get("os")
-    return not systems or not _SYSTEMS.isdisjoint(systems)
+    return not update["applies"] or not _SYSTEMS.isdisjoint(update["applies"]["os"])
 
 
 def legacy_for_updates(updates: Iterable[Update]) -> LegacyCode | None:

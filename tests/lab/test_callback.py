@@ -25,8 +25,8 @@ from ansible_collections.mailops.exchange.plugins.callback.change_record import 
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 

@@ -14,7 +14,7 @@ from itertools import islice
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.least_outages import (
     alone,
     cases,

@@ -28,6 +28,8 @@ RECORDED: Final = (
     "phase",
     "unpredictable",
     "reason",
+    "upgrades",
+    "version",
 )
 
 
@@ -134,7 +136,7 @@ def after_repetition(result: Mapping[str, Any], step: Step | None) -> dict[str, 
     repeated = {**result, "changed": True}
     before, after = result.get("before"), result.get("after")
     if isinstance(before, Mapping) and isinstance(after, Mapping) and not result.get("failed"):
-        was, will = (step or {}).get("before") or {}, (step or {}).get("after") or {}
+        was, will = (step["before"], step["after"]) if step else ({}, {})
         done = [key for key in was if was[key] != will.get(key) and key in before and before[key] == after.get(key)]
         repeated["before"] = {**before, **{key: was[key] for key in done}}
     if not result.get("changed") and not result.get("failed"):

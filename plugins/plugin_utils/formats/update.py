@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import NotRequired, TypedDict
 
+from .incoming import read_as
+
 
 class UpdateResult(TypedDict, total=False):
     """The level of a server after an update."""
@@ -28,7 +30,24 @@ class StartLevel(TypedDict, total=False):
     hotfix: str
 
 
-class Package(TypedDict, total=False):
+class LevelState(TypedDict, total=False):
+    """The level of a server, in the keys of a step's state."""
+
+    service_pack: int
+    build: int | str | None
+    hotfixes: list[str]
+    windows_service_pack: int
+    suite_service_pack: int
+    """With ``windows_service_pack``: only if an update is for a suite."""
+
+
+class FinalLevel(LevelState, total=False):
+    """A server after a plan. A cumulative update can turn it into a newer product."""
+
+    product: str
+
+
+class Package(TypedDict):
     """The file that installs an update."""
 
     file: str | None
@@ -38,11 +57,11 @@ class Package(TypedDict, total=False):
     languages: list[str]
     verify: str
     """sha256 or size."""
-    copy: bool
+    copy: NotRequired[bool]
     """True if a run copies installation media from their share to the host."""
 
 
-class InstallerLog(TypedDict, total=False):
+class InstallerLog(TypedDict):
     """The log of an installer, and the phrases that show its outcome."""
 
     path: str | None
@@ -72,7 +91,7 @@ class Requirement(TypedDict):
     on: str
 
 
-class WindowsVersions(TypedDict, total=False):
+class WindowsVersions(TypedDict):
     """The versions of Windows that an update is for."""
 
     os: list[str]
@@ -87,11 +106,11 @@ class ValueSource(TypedDict):
     source: str
 
 
-_From = TypedDict("_From", {"from": list[StartLevel]}, total=False)
+_From = TypedDict("_From", {"from": list[StartLevel]})
 
 
-class Update(_From, total=False):
-    """An update. The catalogue gives it every key down to ``tenant_configuration``. An old job knows only ``id``."""
+class Update(_From):
+    """An update of the catalogue."""
 
     id: str
     title: str
@@ -138,28 +157,36 @@ class Update(_From, total=False):
     tenant_configuration: str | None
 
     # Only a security update of Exchange 2013 and later has these.
-    cumulative_update: str
-    instead: str
+    cumulative_update: NotRequired[str]
+    instead: NotRequired[str]
     """The release that replaces a withdrawn one, for the reason in ``why``."""
-    why: str
+    why: NotRequired[str]
 
     # Only an update without a package has these task files.
-    check: str | None
-    prepare: str | None
-    tasks: str | None
-    client: str | None
+    check: NotRequired[str | None]
+    prepare: NotRequired[str | None]
+    tasks: NotRequired[str | None]
+    client: NotRequired[str | None]
 
     # A run adds these.
-    prerequisite: bool
+    prerequisite: NotRequired[bool]
     """True if it is installed only because another update requires it."""
-    exchange: str | None
+    exchange: NotRequired[str | None]
     """The folder of Exchange 5.5 on the host."""
-    repaired_by: str
-    looked_at: bool
+    repaired_by: NotRequired[str]
+    looked_at: NotRequired[bool]
     """True if the run only checks whether servers have it."""
-    or_newer: bool
+    or_newer: NotRequired[bool]
     """True if it was chosen as the newest known one. A server may have a newer one."""
-    out_of_reach: bool
+    out_of_reach: NotRequired[bool]
     """True if it needs a contract with Microsoft, and has no package."""
-    served: dict[str, str]
+    served: NotRequired[dict[str, str]]
     """The last security update in the catalogue for each cumulative update: 15.2.1258 -> its key."""
+
+
+def unknown_update(key: str) -> Update:
+    """Return an update of which only the key is known, such as that of a job that an earlier run has left."""
+    texts = {"id": key, "title": key, "kind": "", "product": "", "restart": "asked", "package": {"verify": "sha256"}}
+    numbers = {"minutes": 0, "database_minutes": 0}
+    flags = dict.fromkeys(("databases", "returns_early", "upgrades_virtual_server"), False)
+    return read_as(Update, {**texts, **numbers, **flags}, key)

@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..files import printable
+from ..formats.articles import Article
 from ..formats.checks import CheckResult
 from ..rolling.data_format import Plan
 from ..updates.rollback import rollback_plans
@@ -38,7 +39,7 @@ def request_approval(
     gates: results of the gates. rehearsal: report of the dress rehearsal. window: start and end of the maintenance
     window with their time zone, or empty texts, and the seconds between them.
     """
-    if not plan.get("changes"):
+    if not plan["changes"]:
         return []
     lines = [
         f"TO BE APPROVED  {plan['title']}",
@@ -64,12 +65,12 @@ def request_approval(
 
 def _list_articles(plan: Plan) -> list[str]:
     """Return the KB articles with the servers that get them, and the updates of Exchange that they will still lack."""
-    entries = {entry["id"]: entry for entry in plan["entries"]}
+    own_articles = {entry["id"]: Article(kb=entry.get("kb", ""), title=entry["title"]) for entry in plan["entries"]}
     installing = [step for step in plan["steps"] if step["step"] == "install_update"]
     hosts: dict[str, list[str]] = {}
     for step in installing:
-        for each in step.get("articles") or [entries[step["object"]]]:
-            kb, title = each.get("kb") or "", each["title"]
+        for each in step.get("articles") or [own_articles[step["object"]]]:
+            kb, title = each["kb"], each["title"]
             hosts.setdefault(title if kb in title else f"{kb}: {title}", []).append(step["host"])
     lines = [f"  - {what} ({summarise_names(sorted({*names}))})" for what, names in sorted(hosts.items())]
     if any(step["object"] == WINDOWS_UPDATES for step in installing):

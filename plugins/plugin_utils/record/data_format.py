@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypedDict, TypeGuard
+from typing import Any, NotRequired, Required, TypedDict
 
 from ..formats.articles import Article, Offer
 from ..formats.checks import CheckResult
+from ..formats.incoming import read_as
 from ..rolling.data_format import GroupLeft, Plan
 
 Period = TypedDict("Period", {"from": float, "to": float})
@@ -51,7 +52,7 @@ class WindowFit(TypedDict):
     overrun: dict[str, float]
 
 
-class Schedule(TypedDict, total=False):
+class Schedule(TypedDict):
     """The estimated times of a plan."""
 
     steps: list[Period]
@@ -71,7 +72,7 @@ class Schedule(TypedDict, total=False):
     seconds: float
     measured: bool
     """Whether there are durations from earlier records."""
-    window: WindowFit | None
+    window: NotRequired[WindowFit | None]
     """Only if a maintenance window is set."""
 
 
@@ -113,28 +114,32 @@ class RecordedStep(TypedDict, total=False):
 
     index: int
     of: int
-    host: str
-    cluster: str | None
+    host: Required[str]
+    cluster: Required[str | None]
     place: str
-    step: str
-    object: str | None
+    step: Required[str]
+    object: Required[str | None]
     phase: str
     words: str
     reason: str
-    changed: bool
-    started: str
-    ended: str
-    status: str
+    changed: Required[bool]
+    started: Required[str]
+    ended: Required[str]
+    status: Required[str]
     before: dict[str, Any]
     after: dict[str, Any]
     switched: str
     no_mail: bool
     """True if the server has returned to service, but its users have no mail."""
     unpredictable: bool
+    upgrades: bool
+    """True if a move or bring_online has also upgraded the virtual server or its databases."""
+    version: dict[str, int | None]
+    """With ``upgrades``: the new version of the virtual server."""
     msg: str
 
 
-class RecordedTurn(TypedDict, total=False):
+class RecordedTurn(TypedDict):
     """A turn in short."""
 
     host: str
@@ -158,14 +163,14 @@ class ServerLevel(TypedDict, total=False):
     role: str | None
 
 
-class RecordedHost(TypedDict, total=False):
+class RecordedHost(TypedDict):
     """The levels of a server, and what it has got without a package."""
 
     before: ServerLevel
     after: ServerLevel
-    predicted: ServerLevel | None
-    articles: list[Article]
-    left_out: list[Offer]
+    predicted: NotRequired[ServerLevel | None]
+    articles: NotRequired[list[Article]]
+    left_out: NotRequired[list[Offer]]
 
 
 _Times = TypedDict("_Times", {"from": str, "to": str | None})
@@ -184,14 +189,14 @@ class RecordedOutage(_Times, Downtime, total=False):
     phase: str
 
 
-class Availability(TypedDict, total=False):
+class Availability(TypedDict):
     """The outages of a server, a pool, a virtual server or a database."""
 
     outages: list[RecordedOutage]
-    hosts: list[str]
-    moves: int
-    version_shown: str
-    unmeasured: list[str]
+    hosts: NotRequired[list[str]]
+    moves: NotRequired[int]
+    version_shown: NotRequired[str]
+    unmeasured: NotRequired[list[str]]
     """Servers whose unplanned restarts may have caused further outages."""
 
 
@@ -239,14 +244,14 @@ class EstateStatus(TypedDict, total=False):
     servers: dict[str, ServerStatus]
 
 
-class FinalServer(TypedDict, total=False):
+class FinalServer(TypedDict):
     """A server at the end of the run."""
 
     in_service: bool | None
     away: float
     protocols: dict[str, str] | None
     lacks: list[str]
-    newer: list[str]
+    newer: NotRequired[list[str]]
 
 
 class FinalDatabase(TypedDict):
@@ -258,15 +263,36 @@ class FinalDatabase(TypedDict):
     healthy: list[str] | None
 
 
-class Closing(TypedDict, total=False):
+class Closing(TypedDict):
     """Each server and database at the end of the run."""
 
     servers: dict[str, FinalServer]
     databases: dict[str, FinalDatabase]
 
 
-class ChangeRecord(Origin, total=False):
-    """The content of record.json. That of an earlier release lacks the later keys."""
+class Activity(TypedDict):
+    """The steps and outages of a run, from which its timeline is drawn."""
+
+    check_mode: bool
+    steps: list[RecordedStep]
+    turns: list[RecordedTurn]
+    sets: dict[str, Availability]
+    servers: dict[str, Availability]
+    virtual_servers: dict[str, Availability]
+    databases: dict[str, Availability]
+
+
+class Launch(TypedDict):
+    """What has launched and approved a run."""
+
+    workflow: str
+    schedule: str
+    approved_digest: str
+    window: dict[str, str] | None
+
+
+class ChangeRecord(Origin, Launch, Activity):
+    """The content of record.json. ``read_record`` completes that of an earlier release."""
 
     format: int
     outcome: str
@@ -274,12 +300,7 @@ class ChangeRecord(Origin, total=False):
     title: str | None
     changed: bool
     run_id: str
-    check_mode: bool
     ansible_version: str
-    workflow: str
-    schedule: str
-    approved_digest: str
-    window: dict[str, str] | None
     earlier_runs: list[dict[str, str]]
     restarts: list[dict[str, str]]
     started: str
@@ -289,13 +310,7 @@ class ChangeRecord(Origin, total=False):
     """The ``record.PLAN_KEYS`` of the plan."""
     plan_text: str
     gates: list[CheckResult]
-    steps: list[RecordedStep]
-    turns: list[RecordedTurn]
     hosts: dict[str, RecordedHost]
-    sets: dict[str, Availability]
-    servers: dict[str, Availability]
-    virtual_servers: dict[str, Availability]
-    databases: dict[str, Availability]
     mail: dict[str, MailTest]
     due: list[str]
     rollback: list[str]
@@ -307,11 +322,8 @@ class ChangeRecord(Origin, total=False):
     closing: Closing | None
 
 
-def is_plan(value: object) -> TypeGuard[PlanFile]:
-    """Return whether parsed JSON can be read as a plan. No key is required; readers catch values of a wrong form."""
-    return isinstance(value, Mapping)
-
-
-def is_record(value: object) -> TypeGuard[ChangeRecord]:
-    """Return whether parsed JSON can be read as a change record, with the same limits as ``is_plan``."""
-    return isinstance(value, Mapping)
+def read_record(value: Mapping[str, object], where: str) -> ChangeRecord:
+    """Return a saved record, with empty values for the keys it lacks. Raises WrongForm."""
+    texts = ("outcome", "started", "run_id", "ansible_version", "workflow", "schedule", "approved_digest", "plan_text")
+    defaults = {"format": 1, "check_mode": False, "changed": False, **dict.fromkeys(texts, "")}
+    return read_as(ChangeRecord, {**defaults, **value}, where)

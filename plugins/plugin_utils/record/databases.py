@@ -33,12 +33,12 @@ def switchovers(plan: Plan, spans: Mapping[int, Span]) -> dict[str, Switchovers]
 
     If a move fails, the database stays where it is, and mounted.
     """
-    known = plan.get("databases") or {}
+    known = plan["databases"]
     gaps: dict[str, list[tuple[Gap, str]]] = {name: [] for name in known}
     moves = dict.fromkeys(known, 0)
-    steps = plan.get("steps") or []
+    steps = plan["steps"]
     for step in steps:
-        where, span = f"{step.get('cluster')}/{step.get('object')}", spans.get(step["index"])
+        where, span = f"{step['cluster']}/{step['object']}", spans.get(step["index"])
         if step["step"] in DATABASE_MOVES and where in gaps and span and span.done:
             gaps[where].append((Gap(span.began, span.ended), str(step["phase"])))
             moves[where] += 1
@@ -56,7 +56,7 @@ def groups_of(databases: Iterable[str]) -> set[str]:
 
 def place(turn: Turn | RecordedTurn, databases: Iterable[str]) -> str:
     """Return to which cluster or availability group the host of a turn belongs, in words. Empty if to none."""
-    if not turn.get("cluster"):
+    if not turn["cluster"]:
         return ""
     if turn["cluster"] in groups_of(databases):
         return f"member of {turn['cluster']}"
@@ -81,11 +81,8 @@ def merge_databases(databases: Mapping[str, Availability]) -> dict[str, Availabi
         outages = sorted((outage for each in found.values() for outage in each["outages"]), key=lambda one: one["from"])
         moves = sum(each.get("moves", 0) for each in found.values())
         restarted = sorted({host for each in found.values() for host in each.get("unmeasured", ())})
-        shown[f"{group} ({len(found)} databases)"] = {
-            "outages": outages,
-            "moves": moves,
-            **({"unmeasured": restarted} if restarted else {}),
-        }
+        merged: Availability = {"outages": outages, "moves": moves}
+        shown[f"{group} ({len(found)} databases)"] = {**merged, "unmeasured": restarted} if restarted else merged
     return shown
 
 

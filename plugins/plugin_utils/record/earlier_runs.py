@@ -9,9 +9,9 @@ from .folder import WRONG_FORM
 from .times import moment, stamp
 
 
-def with_earlier_run(record: ChangeRecord, earlier: ChangeRecord) -> ChangeRecord:
+def with_earlier_run(record: ChangeRecord, earlier: ChangeRecord | None) -> ChangeRecord:
     """Return a record with the first levels, the KB articles and the outages of the run that it continues, if any."""
-    if not _continues(record, earlier):
+    if not earlier or not _continues(record, earlier):
         return record
     try:
         run = {"run_id": earlier["run_id"], "job": earlier["job"], "started": _time(earlier["started"])}
@@ -23,7 +23,7 @@ def with_earlier_run(record: ChangeRecord, earlier: ChangeRecord) -> ChangeRecor
                 *({"host": str(each["host"]), "at": _time(each["at"])} for each in earlier["restarts"]),
                 *record["restarts"],
             ],
-            "closing": record["closing"] and _closing(record["closing"], earlier["closing"] or {"servers": {}}),
+            "closing": record["closing"] and _closing(record["closing"], earlier["closing"]),
             "servers": _outages(record["servers"], earlier["servers"]),
             "sets": _outages(record["sets"], earlier["sets"]),
             "virtual_servers": _outages(record["virtual_servers"], earlier["virtual_servers"]),
@@ -36,22 +36,23 @@ def with_earlier_run(record: ChangeRecord, earlier: ChangeRecord) -> ChangeRecor
 
 def _continues(record: ChangeRecord, earlier: ChangeRecord) -> bool:
     """Return whether a run continues another. A digest alone does not tell: next month's plan may have the same."""
-    if record["check_mode"] or earlier.get("outcome") != "stopped" or not record["approved_digest"]:
+    if record["check_mode"] or earlier["outcome"] != "stopped" or not record["approved_digest"]:
         return False
-    relaunched = bool(record["workflow"]) and record["workflow"] == earlier.get("workflow")
-    return record["approved_digest"] == earlier.get("approved_digest") and bool(
-        relaunched or record["plan"].get("resumes")
-    )
+    relaunched = bool(record["workflow"]) and record["workflow"] == earlier["workflow"]
+    return record["approved_digest"] == earlier["approved_digest"] and bool(relaunched or record["plan"].get("resumes"))
 
 
 def _host(own: RecordedHost, earlier: RecordedHost | None) -> RecordedHost:
     if not earlier:
         return own
     articles = [*earlier.get("articles", ()), *own.get("articles", ())]
-    return {**own, "before": {**earlier["before"]}, **({"articles": articles} if articles else {})}
+    host: RecordedHost = {**own, "before": {**earlier["before"]}}
+    return {**host, "articles": articles} if articles else host
 
 
-def _closing(own: Closing, earlier: Closing) -> Closing:
+def _closing(own: Closing, earlier: Closing | None) -> Closing:
+    if not earlier:
+        return own
     before = {name: each["away"] for name, each in earlier["servers"].items() if each["in_service"]}
     servers: dict[str, FinalServer] = {
         name: {**each, "away": before.get(name, 0) + each["away"]} for name, each in own["servers"].items()

@@ -37,7 +37,7 @@ def outages(plan: Plan, schedule: Schedule) -> list[dict[str, Any]]:
     for name, found in schedule["outages"].items():
         if found:
             rows.append({"name": name, "what": "no mail: the virtual server is offline", "outages": found})
-    for name, found in schedule.get("databases", {}).items():
+    for name, found in schedule["databases"].items():
         if found:
             alone = (plan["databases"][name]).get("only_on")
             what = f"no mail: the only copy of the database is on {alone}" if alone else MOVING

@@ -42,7 +42,7 @@ def lacking(plan: Plan, steps: Iterable[RecordedStep]) -> dict[str, list[str]]:
     """Return host -> updates of the plan that have not been installed on it."""
     done = {(step["host"], step["object"]) for step in steps if _is_installed(step)}
     found: dict[str, list[str]] = {}
-    for step in plan.get("steps") or []:
+    for step in plan["steps"]:
         if step["step"] == "install_update" and (step["host"], step["object"]) not in done:
             found.setdefault(step["host"], []).append(step["object"])
     return found
@@ -86,7 +86,7 @@ def new_articles(host: RecordedHost) -> list[str]:
     return list(dict.fromkeys([*(fix for fix in after if fix not in before), *names(host.get("articles") or ())]))
 
 
-def one_copy(found: Mapping[str, Mapping[str, Any]]) -> list[str]:
+def one_copy(found: Mapping[str, FinalDatabase]) -> list[str]:
     """Return the databases with several copies of which no other one could take over."""
     return [name for name, each in found.items() if len(each["copies"] or []) > 1 and len(each["healthy"] or []) < 2]
 
@@ -94,9 +94,9 @@ def one_copy(found: Mapping[str, Mapping[str, Any]]) -> list[str]:
 def server_rows(record: ChangeRecord, versions: Mapping[str, str]) -> list[dict[str, str]]:
     """Return the servers as rows of a page. versions: host -> text of its level."""
     rows = []
-    for name, each in (record["closing"] or {})["servers"].items():
+    for name, each in record["closing"]["servers"].items() if record["closing"] else ():
         web, away = each["protocols"], duration(each["away"]) if each["away"] else "never"
-        if any(restart["host"] == name for restart in record.get("restarts") or ()):
+        if any(restart["host"] == name for restart in record["restarts"]):
             away = "unknown: it restarted unexpectedly"
         bad = [page for page, why in (web or {}).items() if why]
         rows.append(
@@ -121,5 +121,5 @@ def database_rows(record: ChangeRecord) -> list[dict[str, str]]:
             "mounted": {True: "yes", False: "NO", None: "unknown"}.get(each["mounted"], "unknown"),
             "copies": f"{len(each['healthy'] or [])} of {len(each['copies'] or [])}",
         }
-        for name, each in (record["closing"] or {})["databases"].items()
+        for name, each in (record["closing"]["databases"].items() if record["closing"] else ())
     ]

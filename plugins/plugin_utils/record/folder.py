@@ -22,8 +22,10 @@ from ..files import atomic_files, limits
 from ..files.paths import is_of_windows
 from ..files.text import decode
 from ..formats.checks import CheckResult
+from ..formats.incoming import WrongForm
+from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import verified_digests
-from .data_format import ChangeRecord, PlanFile, is_plan, is_record
+from .data_format import ChangeRecord, read_record
 from .gate_summary import summarise_gates, verdict_words
 from .times import iso, moment
 
@@ -109,7 +111,7 @@ class RecordFolder:
 
     def _write(self, folder: Path, changed: bool, complete: bool) -> None:
         if {RECORD, PAGE} & set(self._waiting):
-            there: ChangeRecord = {} if changed else read_record(folder / RECORD)[0]
+            there = {} if changed else read_json(folder / RECORD)
             changed = changed or (complete and there.get("outcome") == "stopped")
             self._take_name(folder, changed, free=changed or not has_changed(there))
         if self._another_plan:
@@ -155,13 +157,13 @@ class RecordFolder:
         """Return the path of a file."""
         return self.path / (name.replace(_RECORD, self._name or _RECORD, 1) if _ours(name) else name)
 
-    def plan(self) -> PlanFile:
-        """Return the existing plan. Empty if there is none, or if it cannot be read.
+    def plan(self) -> Plan | None:
+        """Return the existing plan. None if there is none, or if it cannot be read.
 
         The next plan continues its digests. So if another user can have written the file, it keeps only the digest that
         its content proves.
         """
-        found, ours = read_plan(self.path / PLAN)
+        found, ours = load_plan(self.path / PLAN)
         if ours or not found:
             return found
         if not verified_digests(found):
@@ -169,14 +171,18 @@ class RecordFolder:
             found.pop("scope_digest", None)
         return {**found, "earlier_digests": []}
 
-    def last_record(self) -> ChangeRecord:
-        """Return the record of the last run in this folder. Empty if another user can have written it."""
-        record, ours = read_record(self.path / RECORD)
-        return record if ours else {}
+    def last_record(self) -> ChangeRecord | None:
+        """Return the record of the last run here. None if it is damaged, or if another user can have written it."""
+        content, ours = read_believed(self.path / RECORD)
+        with contextlib.suppress(WrongForm):
+            return read_record(content, RECORD) if ours and content else None
+        return None
 
     def left_out(self) -> dict[str, str]:
         """Return the servers that the last run in this folder has left out of service, and since when."""
-        found = self.last_record().get("out_of_service")
+        # They count even if another part of the record is damaged.
+        content, ours = read_believed(self.path / RECORD)
+        found = content.get("out_of_service") if ours else None
         return {str(host): iso(since, "") for host, since in found.items()} if isinstance(found, dict) else {}
 
     def gates(
@@ -232,16 +238,12 @@ def read_json(file: Path) -> dict[str, Any]:
     return read_believed(file)[0]
 
 
-def read_plan(file: Path) -> tuple[PlanFile, bool]:
-    """Return a saved plan, like ``read_believed``."""
-    found, ours = read_believed(file)
-    return found if is_plan(found) else {}, ours
-
-
-def read_record(file: Path) -> tuple[ChangeRecord, bool]:
-    """Return a saved change record, like ``read_believed``."""
-    found, ours = read_believed(file)
-    return found if is_record(found) else {}, ours
+def load_plan(file: Path) -> tuple[Plan | None, bool]:
+    """Return a saved plan, like ``read_believed``. None if there is none, or if it is damaged."""
+    content, ours = read_believed(file)
+    with contextlib.suppress(WrongForm):
+        return read_plan(content, file.name) if content else None, ours
+    return None, False
 
 
 def read_believed(file: Path) -> tuple[dict[str, Any], bool]:
@@ -263,15 +265,15 @@ def _has_lists(found: Mapping[str, Any]) -> bool:
     )
 
 
-def has_changed(record: ChangeRecord) -> bool:
-    """Return whether a run has changed anything on the servers. Records of earlier releases have only its steps."""
+def has_changed(record: Mapping[str, Any]) -> bool:
+    """Return whether a run has changed anything on the servers. Records of earlier releases have only its steps.
+
+    ``record``: the content of its file. Even a damaged record keeps its name if it shows a change.
+    """
     said = record.get("changed")
     if isinstance(said, bool):
         return said
-    steps = record.get("steps")
-    return not record.get("check_mode") and any(
-        isinstance(step, Mapping) and step.get("changed") for step in (steps if isinstance(steps, list) else ())
-    )
+    return not record.get("check_mode") and any(step.get("changed") for step in record.get("steps", ()))
 
 
 @contextlib.contextmanager

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import Any
 
 from ..rolling.data_format import Plan
 from ..updates.kinds import kind_of
@@ -21,18 +20,6 @@ _MANY = 60
 """If names of nodes are longer than this together, they are counted."""
 
 
-def entries(plan: Plan) -> list[dict[str, Any]]:
-    """Return the updates of a plan, each with ``id``, ``kind`` and ``title``; empty without a plan."""
-    if plan.get("entries"):
-        return [dict(entry) for entry in plan["entries"]]
-    if not plan.get("kind"):
-        return []
-    keys = plan.get("updates") or plan.get("update") or []
-    title = str(plan.get("title") or "")
-    keys = [keys] if isinstance(keys, str) else list(keys)
-    return [{"id": key, "kind": plan["kind"], "title": title if len(keys) == 1 else key} for key in keys]
-
-
 def backups_due(
     plan: Plan, steps: Iterable[RecordedStep], databases: Mapping[str, bool | None] | None = None
 ) -> list[str]:
@@ -42,8 +29,8 @@ def backups_due(
     to its virtual servers. Until a virtual server has taken them to the new level, they are unchanged, whatever node
     was updated. databases: see ``upgraded_databases.databases``.
     """
-    packs = {str(entry["id"]): str(entry["title"]) for entry in entries(plan) if kind_of(entry).backup_due}
-    unsure = {str(entry["title"]) for entry in entries(plan) if not procedure_for(entry).backups_lost}
+    packs = {str(entry["id"]): str(entry["title"]) for entry in plan["entries"] if kind_of(entry).backup_due}
+    unsure = {str(entry["title"]) for entry in plan["entries"] if not procedure_for(entry).backups_lost}
     single: dict[str, str] = {}
     nodes: dict[str, dict[str, str]] = {}
     for step in steps:
@@ -57,7 +44,7 @@ def backups_due(
         else:
             single[step["host"]] = title
     texts = [f"{host}: {_words(title, unsure)}" for host, title in sorted(single.items())]
-    for where in sorted(plan.get("outages") or {}):
+    for where in sorted(plan["outages"]):
         found, there = nodes.get(where.split("/", 1)[0]), (databases or {}).get(where, True)
         if not found or there is False:
             continue
@@ -103,7 +90,7 @@ def left_to_people(plan: Plan, steps: Iterable[RecordedStep], told: Iterable[str
     connectors = [text for text in told if _CONNECTOR in text]
     return [
         text
-        for text in plan.get("due") or []
+        for text in plan["due"]
         if text not in told and text.partition(":")[0] in done and not (_CONNECTOR in text and connectors)
     ]
 

@@ -6,7 +6,9 @@
 
 from __future__ import annotations
 
-from ..rolling.data_format import Failback, Plan
+from collections.abc import Iterable
+
+from ..rolling.data_format import Failback, Plan, Step
 from .data_format import Period, Schedule
 
 
@@ -20,7 +22,7 @@ def ends(plan: Plan, wave: int | None) -> dict[str, Failback]:
     return {name: group for name, group in plan["finish"].items() if group.get("wave", last) == wave}
 
 
-def lasts(group: Failback, schedule: Schedule) -> Period:
+def lasts(steps: Iterable[Step], schedule: Schedule) -> Period:
     """Return ``from`` and ``to`` of the end of a group, which has at least one step."""
-    times = [schedule["steps"][step["index"]] for step in group["steps"]]
+    times = [schedule["steps"][step["index"]] for step in steps]
     return {"from": min(time["from"] for time in times), "to": max(time["to"] for time in times)}

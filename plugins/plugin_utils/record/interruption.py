@@ -28,7 +28,7 @@ def last_words(
     """
     taken = {step.get("index") for step in record["steps"] if step["status"] in ("ok", "ignored")}
     lines, running = [], False
-    for host, turn in (plan.get("turns") or {}).items():
+    for host, turn in plan["turns"].items():
         steps = turn_steps(turn)
         left = [step for step in steps if step["index"] not in taken]
         if left and len(left) < len(steps):

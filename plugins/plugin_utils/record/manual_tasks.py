@@ -61,6 +61,6 @@ def list_manual_tasks(plan: Plan, schedule: Schedule) -> list[ManualTask]:
 
 def completion_times(schedule: Schedule) -> list[tuple[float, str]]:
     """Return when each availability group, cluster and site is done, in words and in the order of time."""
-    done = [(each["at"], f"{each['what']} {each['name']}") for each in schedule.get("done") or []]
+    done = [(each["at"], f"{each['what']} {each['name']}") for each in schedule["done"]]
     # The name of a DAG says what it is.
     return sorted((at, re.sub("(the )?availability group ", "", what)) for at, what in done)

@@ -34,14 +34,14 @@ class Outages:
         These count as offline from the beginning of the run, because a step brings them online that no other one took
         offline.
         """
-        self.known = set(plan.get("outages") or {})
+        self.known = set(plan["outages"])
         taken: set[str] = set()
-        for step in plan.get("steps") or []:
-            where = f"{step.get('cluster')}/{step.get('object')}"
+        for step in plan["steps"]:
+            where = f"{step['cluster']}/{step['object']}"
             if step["step"] == "take_offline":
                 taken.add(where)
             elif step["step"] == "bring_online" and where in self.known - taken:
-                self._off.setdefault(where, str(step.get("phase")))
+                self._off.setdefault(where, str(step["phase"]))
 
     def step(self, entry: RecordedStep, events: Any, *, carried_out: bool) -> None:
         """Take the events of a step: a list of virtual_server, event (offline, online, moved) and at."""
@@ -88,7 +88,7 @@ class Outages:
 
     def _found_offline(self, where: str, entry: RecordedStep) -> None:
         """Add an outage from the beginning of the run if a virtual server comes online that no step took offline."""
-        if entry.get("step") == "bring_online" and not self._open(where):
+        if entry["step"] == "bring_online" and not self._open(where):
             self._down(where, self.begin, entry.get("phase"))
 
     def _open(self, where: str) -> bool:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
 
 from ..rolling.data_format import Plan, Step
 from .data_format import RecordedStep
@@ -40,11 +39,11 @@ def outcome(
         if not ended:
             return "stopped"
         changed = any(step["changed"] and step.get("phase") != "prepare" for step in steps)
-        begun = changed if refused_only else bool(steps or plan.get("resumes") or touched)
+        begun = changed if refused_only else bool(steps or plan["resumes"] or touched)
         return "stopped" if begun else "refused"
     if not ended:
         return "stopped"
-    if check_mode or (plan.get("changes") and not steps):
+    if check_mode or (plan["changes"] and not steps):
         return "planned"
     return "stopped" if missing else "done"
 
@@ -54,13 +53,13 @@ def missing_steps(plan: Plan, taken: Sequence[RecordedStep]) -> list[str]:
 
     Steps that cannot be predicted may be missing.
     """
-    told = {_key(step) for step in taken if step["status"] in CARRIED_OUT}
+    told = {_key(step.get("index"), step) for step in taken if step["status"] in CARRIED_OUT}
     return [
         f"{step['step']} {step['object']} on {step['host']}"
-        for step in plan.get("steps") or []
-        if step.get("changed") and not step.get("unpredictable") and _key(step) not in told
+        for step in plan["steps"]
+        if step.get("changed") and not step.get("unpredictable") and _key(step["index"], step) not in told
     ]
 
 
-def _key(step: Step | RecordedStep) -> tuple[Any, ...]:
-    return step.get("index"), step["host"], step["step"], step["object"]
+def _key(index: int | None, step: Step | RecordedStep) -> tuple[int | None, str, str, str | None]:
+    return index, step["host"], step["step"], step["object"]

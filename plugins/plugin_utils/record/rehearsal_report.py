@@ -21,18 +21,18 @@ _SHOWN = 12
 
 
 def report(
-    plan: Plan, model: Plan, nights: Mapping[str, Any], *, ended: str, closed: Sequence[Mapping[str, Any]]
+    plan: Plan | None, model: Plan | None, nights: Mapping[str, Any], *, ended: str, closed: Sequence[Mapping[str, Any]]
 ) -> dict[str, Any]:
-    """Return the report. plan: that of the real servers. model: that of their model. Each is empty if there is none.
+    """Return the report. plan: that of the real servers. model: that of their model. Each is None if there is none.
 
     nights: result of the lab. closed: gates that are closed now, and that the rehearsal ignores.
     """
     played = nights.get("nights") or []
     return {
-        "digest": plan.get("digest"),
+        "digest": plan.get("digest") if plan else None,
         "ended": ended,
         "outcome": played[0]["outcome"] if played else None,
-        "same_plan": bool(plan) and same_steps(plan.get("digest"), model.get("digest")),
+        "same_plan": bool(plan and model and same_steps(plan.get("digest"), model.get("digest"))),
         "differences": _differences(plan, model),
         "closed_gates": [{key: row.get(key) for key in ("id", "host", "observed", "remedy")} for row in closed],
         "seed": nights.get("seed"),
@@ -40,7 +40,7 @@ def report(
     }
 
 
-def _differences(plan: Plan, model: Plan) -> list[str]:
+def _differences(plan: Plan | None, model: Plan | None) -> list[str]:
     """Return how the model's plan differs, in the same words as for a plan that differs from the approved one."""
     if not plan or not model:
         return [] if not plan else ["the model has no plan"]
@@ -69,9 +69,9 @@ def has_succeeded(found: Mapping[str, Any]) -> bool:
     return found.get("outcome") == "done" and not night.get("not_back") and not night.get("violations")
 
 
-def lines(found: Mapping[str, Any], plan: Plan, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
+def lines(found: Mapping[str, Any], plan: Plan | None, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
     """Return the report for the terminal. night: what the record of the night says."""
-    steps = len(plan.get("steps") or [])
+    steps = len(plan["steps"]) if plan else 0
     said = [f"DRESS REHEARSAL  {found['outcome'] or 'the run did not start'}"]
     if found["same_plan"] or (plan and not found["differences"]):
         said.append(f"  The model has the same plan as the real servers ({steps} steps).")

@@ -25,7 +25,7 @@ from .final_state import database_rows, new_articles, server_rows
 from .follow_up import together
 from .mail import mail_lines
 from .out_of_service import lines as out_of_service
-from .rollback import headline_updates
+from .rollback import headline_updates, recorded_receivers
 from .timeline import picture
 from .times import date_words, duration, moment, seconds_between
 from .unplanned_restarts import describe_unmeasured
@@ -52,14 +52,15 @@ def render(record: ChangeRecord) -> str:
     versions = {name: _level(entry["after"]) for name, entry in record["hosts"].items()}
     # The installed updates are the requested ones only if the run has completed them.
     steps = record["steps"] if record["outcome"] in ("done", "planned") else []
+    received = recorded_receivers(steps, record["plan"].get("virtual_servers", {}))
     return (
         environment()
         .get_template("record.html.j2")
         .render(
             record=record,
-            named=", ".join(headline_updates({"update": record["update"]}, steps)) if record["update"] else "",
+            named=", ".join(headline_updates(record["update"], received)) if record["update"] else "",
             sentence=SENTENCES[record["outcome"]],
-            window=describe_window(record),
+            window=describe_window(record["window"]),
             picture=picture(record),
             parts=_parts(record),
             away=_away(record),
@@ -74,11 +75,11 @@ def render(record: ChangeRecord) -> str:
             moved=list_final_locations(record),
             due=together(record["due"]),
             notes=_notes(record),
-            mail=mail_lines(record.get("mail") or {}),
-            gates=gate_rows(record.get("gates") or []),
-            standing=standing_lines(record.get("standing")),
-            servers=server_rows(record, versions) if record.get("closing") else [],
-            databases=database_rows(record) if record.get("closing") else [],
+            mail=mail_lines(record["mail"]),
+            gates=gate_rows(record["gates"]),
+            standing=standing_lines(record["standing"]),
+            servers=server_rows(record, versions),
+            databases=database_rows(record),
         )
     )
 
@@ -137,9 +138,8 @@ def _value(value: Any) -> str:
     return "none" if value is None else str(value)
 
 
-def _change(step: RecordedStep) -> str:
+def _change(before: Mapping[str, Any], after: Mapping[str, Any]) -> str:
     """Return what a step has changed: only the keys that differ before and after it."""
-    before, after = step.get("before") or {}, step.get("after") or {}
     if set(after) == {"staged"}:
         return "copied" if after["staged"] and not before.get("staged") else ""
     if set(before) == {"owners"} or set(after) == {"owners"}:
@@ -152,7 +152,7 @@ def _change(step: RecordedStep) -> str:
         words = key.replace("_", " ")
         old, new = before.get(key), after[key]
         if key == "version" and isinstance(old, Mapping) and isinstance(new, Mapping):
-            parts.append(_change({"before": dict(old), "after": dict(new)}))
+            parts.append(_change(old, new))
         elif key == "articles":
             parts += new
         elif key == "hotfixes" and isinstance(old, list) and isinstance(new, list):
@@ -189,7 +189,7 @@ def _step_row(step: RecordedStep) -> dict[str, Any]:
         "number": step["index"] + 1 if isinstance(step.get("index"), int) and step["index"] >= 0 else "",
         "took": duration(seconds_between(step["started"], step["ended"])),
         "result": shown.get(step["status"], step["status"]),
-        "change": _change(step),
+        "change": _change(step.get("before", {}), step.get("after", {})),
         "unpredictable": step.get("unpredictable", False),
     }
 
@@ -202,7 +202,7 @@ def _parts(record: ChangeRecord) -> list[dict[str, Any]]:
         phase, host = step.get("phase"), step["host"]
         if phase == "prepare":
             key, name, why = ("prepare", ""), "Preparation", "All servers stay in service."
-        elif phase == "finish" and step["cluster"] in groups_of(record.get("databases") or {}):
+        elif phase == "finish" and step["cluster"] in groups_of(record["databases"]):
             key, name = ("finish", str(step["cluster"])), f"Finishing {step['cluster']}"
             why = "All of its members are updated. Its databases fail back."
         elif phase == "finish":
@@ -212,11 +212,11 @@ def _parts(record: ChangeRecord) -> list[dict[str, Any]]:
             key, name = ("put_back", host), f"Recovery after the failure on {host}"
             why = "The run restores what it had stopped or moved for this server."
         else:
-            turn = turns.get(host) or {}
-            belongs = place(turn, record.get("databases") or {})
+            turn = turns.get(host)
+            belongs = place(turn, record["databases"]) if turn else ""
             where = f", {belongs}" if belongs else ""
             wave = f" (wave {(turn['wave'] or 0) + 1})" if turn else ""
-            key, name, why = ("turn", host), f"Update of {host}{where}{wave}", turn.get("reason") or ""
+            key, name, why = ("turn", host), f"Update of {host}{where}{wave}", (turn["reason"] or "") if turn else ""
         part = parts.setdefault(key, {"name": name, "reason": why, "steps": []})
         part["steps"].append(_step_row(step))
     return list(parts.values())
@@ -224,9 +224,9 @@ def _parts(record: ChangeRecord) -> list[dict[str, Any]]:
 
 def _away(record: ChangeRecord) -> list[dict[str, Any]]:
     """Return the outages in words: of load-balanced sets, servers, virtual servers and databases."""
-    named = {f"{name} ({', '.join(each['hosts'])})": each for name, each in (record.get("sets") or {}).items()}
-    rows, databases = [], merge_databases(record.get("databases") or {})
-    for name, server in {**named, **(record.get("servers") or {}), **record["virtual_servers"], **databases}.items():
+    named = {f"{name} ({', '.join(each['hosts'])})": each for name, each in record["sets"].items()}
+    rows, databases = [], merge_databases(record["databases"])
+    for name, server in {**named, **record["servers"], **record["virtual_servers"], **databases}.items():
         outages: list[dict[str, Any]] = []
         for outage in server["outages"]:
             end = outage["to"] or record["ended"] or outage["from"]

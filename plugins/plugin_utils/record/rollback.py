@@ -56,39 +56,48 @@ def rollback_words(
     return [*lines, *_where(gates)] if any(way.restoring for way in ways) else lines
 
 
-def receivers(plan: Plan, steps: Iterable[Step | RecordedStep] | None = None) -> dict[str, set[str]]:
-    """Return key of an update -> servers that get it by the steps of a plan, or by those that were taken.
+def receivers(plan: Plan) -> dict[str, set[str]]:
+    """Return key of an update -> servers that get it by the steps of a plan."""
+    hosts: dict[str, set[str]] = {}
+    for step in plan["steps"]:
+        if key := _update_of(step, plan["virtual_servers"]):
+            # At the end, any node of the cluster may own the virtual server.
+            nodes = [host for host, cluster in plan["clusters"].items() if cluster == step["cluster"]]
+            hosts.setdefault(key, set()).update(nodes if _upgrades_virtual_server(step) else [step["host"]])
+    return hosts
 
-    If an earlier run has installed the update, its virtual servers may still have to be upgraded, and the note that a
-    backup is due may be missing.
+
+def recorded_receivers(steps: Iterable[RecordedStep], levels: Mapping[str, str | None]) -> dict[str, set[str]]:
+    """Return the same by the steps that were taken. levels: ``virtual_servers`` of their plan."""
+    hosts: dict[str, set[str]] = {}
+    for step in steps:
+        if key := _update_of(step, levels):
+            hosts.setdefault(key, set()).add(step["host"])
+    return hosts
+
+
+def _update_of(step: Step | RecordedStep, levels: Mapping[str, str | None]) -> str | None:
+    """Return the key of the update that a step brings to a server, if any.
+
+    If an earlier run has installed the update, its virtual servers may still have to be upgraded, and the state file
+    about the backup may be missing.
     """
-    found: dict[str, set[str]] = {}
-    for step in plan.get("steps") or [] if steps is None else steps:
-        key, hosts = None, {str(step["host"])}
-        if step["step"] == "install_update":
-            key = step["object"]
-        elif step["step"] == "note_backup_due":
-            key = (step.get("after") or {}).get("backup_due")
-        elif step["step"] == "upgrade_virtual_server" or _upgrades_itself(step):
-            key = (plan.get("virtual_servers") or {}).get(step["cluster"] or "")
-            if steps is None:
-                # At the end, any node of the cluster may own the virtual server.
-                hosts = {host for host, name in (plan.get("clusters") or {}).items() if name == step["cluster"]}
-        if key:
-            found.setdefault(str(key), set()).update(hosts)
-    return found
+    if step["step"] == "install_update":
+        return step["object"]
+    if step["step"] == "note_backup_due" and "after" in step:
+        return step["after"].get("backup_due")
+    return levels.get(step["cluster"] or "") if _upgrades_virtual_server(step) else None
 
 
-def _upgrades_itself(step: Mapping[str, object]) -> bool:
-    """Return whether a planned step makes a virtual server upgrade itself. A recorded step does not show that."""
-    return bool(step.get("upgrades") and step.get("version"))
+def _upgrades_virtual_server(step: Step | RecordedStep) -> bool:
+    """Return whether a step does that. A virtual server of Exchange 2000 upgrades itself when it comes online."""
+    return step["step"] == "upgrade_virtual_server" or bool(step.get("upgrades") and step.get("version"))
 
 
-def headline_updates(plan: Plan, steps: Iterable[RecordedStep] | None = None) -> list[str]:
+def headline_updates(update: str | Sequence[str], received: Collection[str]) -> list[str]:
     """Return the updates for a headline: those that servers get, or all if no server gets any."""
-    keys = [plan["update"]] if isinstance(plan["update"], str) else list(plan["update"])
-    got = receivers(plan, steps)
-    return [key for key in keys if key in got] or keys
+    keys = [update] if isinstance(update, str) else list(update)
+    return [key for key in keys if key in received] or keys
 
 
 def _where(gates: Sequence[CheckResult]) -> list[str]:

@@ -8,17 +8,17 @@ from __future__ import annotations
 
 import zlib
 from base64 import b64decode
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
 
 from ..files import limits
-from ..rolling.data_format import Plan
+from ..formats.incoming import read_as
+from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import verified_digests
-from .data_format import Schedule, is_plan
+from .data_format import Schedule
 from .expected_outages import format_estimate
-from .folder import PLAN, WRONG_FORM, read_plan
+from .folder import PLAN, WRONG_FORM, load_plan, read_believed
 from .runbook import runbook
 from .scrub import scrub
 from .times import moment
@@ -33,16 +33,17 @@ def plan_files(folder: Path) -> list[Path]:
     return [folder / PLAN, *sorted(folder.glob("plan-*.json"), reverse=True)]
 
 
-def unpack(text: str) -> Plan:
-    """Return the plan from a text of ``plan_text.pack``. Empty if the text has none, or one beyond the limits."""
+def unpack(text: str) -> Plan | None:
+    """Return the plan from a text of ``plan_text.pack``. None if the text has none, or one beyond the limits."""
     packed = zlib.decompressobj()
     most = min(limits.RECORD.size, limits.UNPACKED * len(text))
     try:
-        plan = limits.parse_json(packed.decompress(b64decode(text, validate=True), most).decode("ascii"))
+        content = limits.parse_json(packed.decompress(b64decode(text, validate=True), most).decode("ascii"))
+        plan = read_plan(content, "the packed plan") if content else None
     except (ValueError, zlib.error):
-        return {}
+        return None
     # A text without its end may still contain a whole plan, but without the checksum.
-    return plan if packed.eof and is_plan(plan) else {}
+    return plan if packed.eof else None
 
 
 def approved_by(plan: Plan, *, believed: bool) -> set[str]:
@@ -56,21 +57,21 @@ def approved_by(plan: Plan, *, believed: bool) -> set[str]:
     return verified_digests(plan) | {str(each) for each in said if each}
 
 
-def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -> Plan:
-    """Return the plan with this digest, or else the first one that continues it. Empty if there is none.
+def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -> Plan | None:
+    """Return the plan with this digest, or else the first one that continues it. None if there is none.
 
     shared: others use the account of this user, too, so that the owner of a file proves nothing.
     """
-    found = map(read_plan, files)
-    known: list[Plan] = [plan for plan, ours in found if digest in approved_by(plan, believed=ours and not shared)]
-    return next((plan for plan in known if plan.get("digest") == digest), known[0] if known else Plan())
+    saved = map(load_plan, files)
+    known = [plan for plan, ours in saved if plan and digest in approved_by(plan, believed=ours and not shared)]
+    return next((plan for plan in known if plan.get("digest") == digest), known[0] if known else None)
 
 
 def same(plan: Plan, other: Plan) -> bool:
     """Return whether two plans are the same, even in the number of each step. Digests do not cover copied packages."""
 
-    def steps(each: Mapping[str, Any]) -> list[tuple[Any, ...]]:
-        return [(step.get("host"), step.get("step"), step.get("object")) for step in each.get("steps") or []]
+    def steps(each: Plan) -> list[tuple[str, str, str]]:
+        return [(step["host"], step["step"], step["object"]) for step in each["steps"]]
 
     return plan.get("digest") == other.get("digest") and steps(plan) == steps(other)
 
@@ -80,15 +81,15 @@ def shown_before(folder: Path, plan: Plan, schedule: Schedule, user: str, now: s
 
     now: ISO 8601, by this computer's clock, as in the file.
     """
-    known, ours = read_plan(folder / PLAN)
+    known, ours = read_believed(folder / PLAN)
     if not ours or not user or known.get("user") != user or known.get("digest") != plan["digest"]:
         return ""
     try:
         shown = moment(str(known["made"]))
         # Clock times move while the plan stays the same.
-        then: Schedule = {**known["schedule"], "window": None}
+        then = read_as(Schedule, {**known["schedule"], "window": None}, "schedule")
         current: Schedule = {**schedule, "window": None}
-        alike = runbook(known, then) == runbook(scrub(dict(plan)), current)
+        alike = runbook(read_plan(known, PLAN), then) == runbook(scrub(dict(plan)), current)
     except WRONG_FORM:
         # The file is from another release.
         return ""

@@ -78,7 +78,7 @@ def turn_steps(turn: Turn) -> list[Step]:
     steps = list(turn["steps"])
     for server in turn["virtual_servers"]:
         steps += server["steps"]
-    return [*steps, *turn.get("after", [])]
+    return [*steps, *turn["after"]]
 
 
 class _Clock:
@@ -144,12 +144,12 @@ def _outages(
 def _completion_times(plan: Plan, steps: list[Step], times: Mapping[int, Period]) -> list[Completion]:
     """Return when the last step of each group ends and, if there are several sites, the last turn in each of them."""
     last: dict[tuple[str, str], float] = {}
-    sites = plan.get("sites") or {}
-    groups = {name.partition("/")[0] for name in plan.get("databases") or {}}
+    sites = plan["sites"]
+    groups = {name.partition("/")[0] for name in plan["databases"]}
     for step in steps:
         places = []
-        if cluster := step.get("cluster"):
-            part = "part of the " if plan["finish"].get(cluster, {}).get("outside") else ""
+        if cluster := step["cluster"]:
+            part = "part of the " if cluster in plan["finish"] and plan["finish"][cluster].get("outside") else ""
             places.append((f"{part}availability group" if cluster in groups else "cluster", str(cluster)))
         if len({*sites.values()}) > 1 and step["host"] in sites and step["phase"] != "finish":
             places.append(("site", str(sites[step["host"]])))
@@ -160,7 +160,7 @@ def _completion_times(plan: Plan, steps: list[Step], times: Mapping[int, Period]
 
 def _persons(plan: Plan, steps: list[Step], times: Mapping[int, Period]) -> list[OperatorTime]:
     """Return when and where an operator is needed, and for which step."""
-    by_hand = plan.get("by_hand") or {}
+    by_hand = plan["by_hand"]
     return [
         {"at": times[step["index"]]["from"], "host": step.get("place", step["host"]), "index": step["index"]}
         for step in steps

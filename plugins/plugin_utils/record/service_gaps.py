@@ -42,7 +42,7 @@ class Gap(NamedTuple):
 
 def without_server(plan: Plan) -> set[str]:
     """Return the hosts with a turn that have only the management tools. They have no users and no mail."""
-    return {host for host, turn in (plan.get("turns") or {}).items() if turn.get("tools")}
+    return {host for host, turn in plan["turns"].items() if turn.get("tools")}
 
 
 def interruptions(
@@ -54,10 +54,10 @@ def interruptions(
     that was found out of its set has been out since then. earlier: host -> since when an earlier run has it out of
     service.
     """
-    balanced: Mapping[str, Sequence[str]] = plan.get("load_balanced") or {}
+    balanced: Mapping[str, Sequence[str]] = plan["load_balanced"]
     members = {host for hosts in balanced.values() for host in hosts}
     gaps = turns_away(plan, spans, begin, earlier or {})
-    updated = {host for host, turn in (plan.get("turns") or {}).items() if not turn["cluster"]} - without_server(plan)
+    updated = {host for host, turn in plan["turns"].items() if not turn["cluster"]} - without_server(plan)
     return {
         "servers": {host: gaps.get(host, []) for host in sorted(updated - members)},
         "sets": {
@@ -74,7 +74,7 @@ def turns_away(plan: Plan, spans: Mapping[int, Span], begin: Any, earlier: Mappi
     For the parameters see ``interruptions``.
     """
     steps: dict[str, list[Step]] = {}
-    for step in plan.get("steps") or []:
+    for step in plan["steps"]:
         steps.setdefault(step["host"], []).append(step)
     gaps = {host: of_host(own, spans, begin, earlier.get(host)) for host, own in steps.items()}
     return {host: found for host, found in gaps.items() if found}

@@ -10,7 +10,7 @@ from datetime import UTC, timedelta
 from typing import Any
 
 from ..rolling.steps import step_words, title
-from .data_format import ChangeRecord, RecordedOutage, RecordedStep
+from .data_format import Activity, RecordedOutage, RecordedStep
 from .databases import merge_databases
 from .times import duration, moment, seconds_between
 
@@ -37,7 +37,7 @@ LEGEND = (
 """Colours and their texts. The ``kind`` of a step in rolling/data/steps.yml is one of them."""
 
 
-def picture(record: ChangeRecord, *, relative: bool = False) -> dict[str, Any] | None:
+def picture(record: Activity, *, relative: bool = False) -> dict[str, Any] | None:
     """Return axis, lanes and bars of the timeline, or None if there is nothing to draw.
 
     relative: whether times count from midnight of an imaginary first day, like those of a plan.
@@ -49,10 +49,10 @@ def picture(record: ChangeRecord, *, relative: bool = False) -> dict[str, Any] |
     if record["check_mode"] or not steps:
         return None
     times = [time for step in steps for time in (step["started"], step["ended"])]
-    sets, servers = record.get("sets") or {}, record.get("servers") or {}
+    sets, servers = record["sets"], record["servers"]
     serving = {**{f"{name} ({', '.join(each['hosts'])})": each for name, each in sets.items()}}
     serving |= record["virtual_servers"]
-    databases = merge_databases(record.get("databases") or {})
+    databases = merge_databases(record["databases"])
     for server in (*serving.values(), *databases.values(), *servers.values()):
         times += [time for outage in server["outages"] for time in (outage["from"], outage["to"]) if time]
     scale = _Scale(min(times), max(times))
@@ -88,7 +88,7 @@ def picture(record: ChangeRecord, *, relative: bool = False) -> dict[str, Any] |
     }
 
 
-def _hosts(record: ChangeRecord, steps: list[RecordedStep]) -> list[str]:
+def _hosts(record: Activity, steps: list[RecordedStep]) -> list[str]:
     """Return the hosts with steps: first those without a turn, then the others in the order of their turns."""
     order = [turn["host"] for turn in record["turns"]]
     seen = {_place(step) for step in steps}

@@ -51,11 +51,11 @@ class Starts:
 
 
 def mark_unmeasured(record: ChangeRecord, plan: Plan) -> ChangeRecord:
-    """Return the outages of a record. Those that a restart may have prolonged get ``unmeasured``, with the servers."""
-    groups = {host: turn["cluster"] for host, turn in (plan.get("turns") or {}).items()}
-    groups |= {**plan.get("clusters", {}), **plan.get("members", {})}
+    """Return a record in which the outages that a restart may have prolonged get ``unmeasured``, with the servers."""
+    groups = {host: turn["cluster"] for host, turn in plan["turns"].items()}
+    groups |= {**plan["clusters"], **plan["members"]}
     restarted = list(dict.fromkeys(each["host"] for each in record["restarts"]))
-    marked: ChangeRecord = {}
+    marked = record.copy()
     for kind in KINDS:
         marked[kind] = {}
         for name, each in record[kind].items():

@@ -46,7 +46,7 @@ def parts(plan: Plan, schedule: Schedule) -> list[Part]:
             found.append(Part(name, places, time["from"], time["to"]))
 
     for cluster, finish in ends(plan, None).items():
-        add(finish_words(finish, cluster), finish["steps"], lasts(finish, schedule))
+        add(finish_words(finish, cluster), finish["steps"], lasts(finish["steps"], schedule))
     preparing = [step for steps in plan["prepare"].values() for step in steps]
     add("preparation, with all servers in service", preparing, schedule["prepare"])
     for number, wave in enumerate(plan["waves"]):
@@ -57,7 +57,7 @@ def parts(plan: Plan, schedule: Schedule) -> list[Part]:
         add(name, steps if last else steps + home, schedule["waves"][number])
         if last and home:
             words = [finish_words(finish, cluster) for cluster, finish in ends(plan, number).items()]
-            add(". ".join(words), home, lasts({"steps": home}, schedule))
+            add(". ".join(words), home, lasts(home, schedule))
     return found
 
 
@@ -101,11 +101,11 @@ def step_announcement(step: Step, time: str, hosts: Iterable[str] = ()) -> str:
     """
     if not (step.get("words") and step.get("of")):
         return ""
-    host = str(step.get("host") or "")
+    host = str(step["host"])
     column = f"{host:<{max(map(len, (host, *hosts)))}}"
     number = f"{step['index'] + 1:>{len(str(step['of']))}}/{step['of']}"
     # A move without a reason would look like a mistake.
-    why = f". {step['reason'].rstrip('.')}" if step["step"] in MOVES and step.get("reason") else ""
+    why = f". {step['reason'].rstrip('.')}" if step["step"] in MOVES and step["reason"] else ""
     return " ".join(filter(None, (time, column, number, f"{step['words']}{why}")))
 
 

@@ -29,7 +29,7 @@ def databases(
         if step["step"] == "install_update" and step["status"] == "ok":
             installed.add(step["host"])
     found: dict[str, bool | None] = {}
-    for planned in plan.get("steps") or []:
+    for planned in plan["steps"]:
         # With Exchange 2000, the step that brings a virtual server online on a newer node has its new version.
         if planned["step"] != "upgrade_virtual_server" and not (planned.get("upgrades") and planned.get("version")):
             continue
@@ -46,6 +46,6 @@ def databases(
 def _is_old(plan: Plan, cluster: str, node: str, installed: Iterable[str]) -> bool:
     """Return whether a node lacks an update of the plan. Then no upgraded virtual server serves on it."""
     return any(
-        turn.get("cluster") == cluster and turn.get("node") == node and turn.get("install") and host not in installed
-        for host, turn in (plan.get("turns") or {}).items()
+        turn["cluster"] == cluster and turn["node"] == node and turn["install"] and host not in installed
+        for host, turn in plan["turns"].items()
     )

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
 
 from ..rolling.data_format import Plan
-from .data_format import ChangeRecord, Schedule, WindowFit
+from .data_format import Schedule, WindowFit
 from .expected_outages import format_offset, summarise_names
 from .group_completion import lasts
 from .schedule import turn_steps
@@ -51,7 +51,7 @@ def fit(
         "seconds": seconds,
         "late": late,
         "failback_late": any(
-            lasts(part, schedule)["from"] >= left for part in plan["finish"].values() if part["steps"]
+            lasts(part["steps"], schedule)["from"] >= left for part in plan["finish"].values() if part["steps"]
         ),
         "overrun": {host: at for host, at in done.items() if at > left and host not in late},
     }
@@ -76,9 +76,10 @@ class Clock:
         return f"{at.astimezone(zone):%H:%M}"
 
 
-def describe_window(schedule: Schedule | ChangeRecord) -> str:
+def describe_window(window: WindowFit | Mapping[str, str] | None) -> str:
     """Return both ends of the window, or an empty text without one."""
-    window = schedule.get("window") or {"start": "", "end": ""}
+    if not window:
+        return ""
     if window["start"] and window["end"]:
         return f"{window['start']} to {window['end']}"
     return f"from {window['start']}, without an end" if window["start"] else window["end"] and f"until {window['end']}"
@@ -109,5 +110,5 @@ def describe_fit(schedule: Schedule) -> list[str]:
 
 def window_lines(schedule: Schedule) -> list[str]:
     """Return the window and the fit for the terminal."""
-    window = describe_window(schedule)
+    window = describe_window(schedule.get("window"))
     return [f"Maintenance window: {window}", *(f"  {text}" for text in describe_fit(schedule))] if window else []

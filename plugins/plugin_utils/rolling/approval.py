@@ -12,7 +12,7 @@ server. Units with which a run has begun may be planned anew. Everything else ha
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from .data_format import Plan, Step
 from .digest import difference, same_steps
@@ -37,14 +37,14 @@ def plan_differences(approved: Plan, current: Plan) -> list[str]:
     """Return how the steps have changed since a plan was approved, in words. Empty if they are the same or the rest."""
     if same_steps(approved.get("digest"), current.get("digest")):
         return []
-    then, now, touched = _units(approved), _units(current), set(current.get("begun") or [])
+    then, now, touched = _units(approved), _units(current), set(current["begun"])
     done = {unit for unit in then if unit not in now}
     if not same_steps(approved.get("scope_digest"), current.get("scope_digest")):
         ends = _ends(approved, current)
         # After a group is complete, it may move its databases itself.
         if not ends or set(ends) - done or _differ(approved, current, "updates", "options"):
             return [line for lines in ends.values() for line in lines] + difference(approved, current)
-    grouped = {str(step["cluster"]) for plan in (approved, current) for step in _steps(plan) if step.get("cluster")}
+    grouped = {str(step["cluster"]) for plan in (approved, current) for step in plan["steps"] if step["cluster"]}
     moved = _describe_relocations(approved, current)
     if approved.get("planner", 1) != current.get("planner", 1):
         then, now = _without_database_moves(then, now, [unit for unit in then if unit in now and not moved.get(unit)])
@@ -76,21 +76,17 @@ def _describe_relocations(approved: Plan, current: Plan) -> dict[str, list[str]]
 
 def _places(plan: Plan) -> dict[str, dict[str, str]]:
     """Return cluster or availability group -> the original places, as the plan saves them on the servers."""
-    notes = [step for step in _steps(plan) if step["step"] in _SAVING_STEPS]
+    notes = [step for step in plan["steps"] if step["step"] in _SAVING_STEPS]
     return {str(step["cluster"]): dict(step["after"][_SAVING_STEPS[step["step"]]]) for step in notes}
 
 
 def _moves_back(approved: Plan, current: Plan, group: str) -> set[Key]:
     """Return the moves to where they end of databases that have failed over since the plan was approved."""
     then, now = (_places(plan).get(group, {}) for plan in (approved, current))
-    ends = ((current.get("final") or {}).get("dags") or {}).get(group) or {}
+    ends = current["final"].get("dags", {}).get(group, {})
     away = {name: end["active"] for name, end in ends.items() if name in then and then[name] != now.get(name)}
-    moves = (step for step in _steps(current) if step.get("cluster") == group and step["step"] in DATABASE_MOVES)
+    moves = (step for step in current["steps"] if step["cluster"] == group and step["step"] in DATABASE_MOVES)
     return {_key(step) for step in moves if away.get(step["object"]) == step["node"]}
-
-
-def _steps(plan: Plan) -> Sequence[Step]:
-    return plan.get("steps") or []
 
 
 def _differ(one: Plan, other: Plan, *keys: str) -> bool:
@@ -100,9 +96,9 @@ def _differ(one: Plan, other: Plan, *keys: str) -> bool:
 def _units(plan: Plan) -> _Units:
     """Return cluster, availability group or single server -> its steps that have an effect for users."""
     found: dict[str, dict[Key, Step]] = {}
-    for step in _steps(plan):
+    for step in plan["steps"]:
         if step["step"] not in _BY_THE_WAY:
-            found.setdefault(str(step.get("cluster") or step["host"]), {})[_key(step)] = step
+            found.setdefault(str(step["cluster"] or step["host"]), {})[_key(step)] = step
     return found
 
 
@@ -183,24 +179,29 @@ def _strangers(then: Collection[str], now: Collection[str]) -> Iterable[str]:
 
 
 def _waves(plan: Plan) -> dict[str, int]:
-    waves: Sequence[Sequence[str]] = plan.get("waves") or []
-    return {host: number for number, wave in enumerate(waves) for host in wave}
+    return {host: number for number, wave in enumerate(plan["waves"]) for host in wave}
 
 
 def _ends(approved: Plan, current: Plan) -> dict[str, list[str]]:
     """Return cluster or availability group -> what is elsewhere at the end than approved, in words."""
     found: dict[str, list[str]] = {}
-    for kind, where in (("dags", "active"), ("clusters", "owner")):
-        then, now = ((plan.get("final") or {}).get(kind) or {} for plan in (approved, current))
+    for then, now in zip(_final_places(approved), _final_places(current), strict=True):
         for group in dict.fromkeys([*then, *now]):
-            before, after = then.get(group) or {}, now.get(group) or {}
+            before, after = then.get(group, {}), now.get(group, {})
             lines = [f"{name} of {group} no longer exists" for name in before if name not in after]
             lines += [f"{name} of {group} is new" for name in after if name not in before]
             lines += [
-                f"{name} of {group} ends on {end[where]} instead of the approved {before[name][where]}"
+                f"{name} of {group} ends on {end} instead of the approved {before[name]}"
                 for name, end in after.items()
-                if name in before and before[name][where] != end[where]
+                if before.get(name, end) != end
             ]
             if lines:
                 found[group] = lines
     return found
+
+
+def _final_places(plan: Plan) -> Iterator[dict[str, dict[str, str | None]]]:
+    """Yield where the databases of each DAG end, and then where the groups of each cluster do."""
+    final = plan["final"]
+    yield {dag: {name: end["active"] for name, end in ends.items()} for dag, ends in final.get("dags", {}).items()}
+    yield {cluster: {name: end["owner"] for name, end in ends.items()} for cluster, ends in final["clusters"].items()}

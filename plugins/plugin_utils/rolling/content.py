@@ -34,17 +34,17 @@ def rows(items: Mapping[str, Iterable[Item]]) -> list[ContentRow]:
     ]
 
 
-def content_differences(digest: str, approved: Plan, current: Plan) -> list[str] | None:
+def content_differences(digest: str, approved: Plan | None, current: Plan) -> list[str] | None:
     """Return what has changed in the content since the approval, in words. None if the approval does not cover it.
 
-    ``digest``: the approved one. ``approved``: its plan. Each is empty if it is unknown.
+    ``digest``: the approved one. ``approved``: its plan. They are empty and None if unknown.
     """
-    own, earlier = digests_of_steps(current), digests_of_steps(approved)
+    own, earlier = digests_of_steps(current), digests_of_steps(approved) if approved else set()
     if digest in own | earlier:
         return None
     if digest[HALF:] == seal(current["content"]):
         return []
-    if "content" in approved and digest[HALF:] in ("", seal(approved["content"])):
+    if approved and "content" in approved and digest[HALF:] in ("", seal(approved["content"])):
         return _compare(approved, current)
     if any(same_steps(digest, each) for each in own | earlier):
         return [f"The {' and the '.join(changed_kinds(digest, current['content']))} are not the approved ones"]

@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, NotRequired, TypedDict
 
 from ..formats.articles import Article
+from ..formats.incoming import read_as
+from ..formats.update import FinalLevel, LevelState
 
 
 class InTurn(TypedDict, total=False):
@@ -60,8 +63,8 @@ class StepDetails(InTurn, total=False):
     Windows waits for."""
 
 
-class Step(StepDetails, total=False):
-    """One planned change or check. A plan's steps have all of these keys; a task without a plan gets an empty one."""
+class Step(StepDetails):
+    """One planned change or check."""
 
     index: int
     host: str
@@ -94,11 +97,8 @@ class GroupLeft(TypedDict):
     reason: str
 
 
-class Turn(TypedDict, total=False):
-    """The update of one server. The role of its topology shows the order of the steps.
-
-    Every turn of a plan has the keys up to ``left``. Readers take an empty one for a host without a turn.
-    """
+class Turn(TypedDict):
+    """The update of one server. The role of its topology shows the order of the steps."""
 
     host: str
     cluster: str | None
@@ -109,7 +109,7 @@ class Turn(TypedDict, total=False):
     """Its load-balanced pool."""
     reason: str
     wave: int
-    waits: str | None
+    waits: NotRequired[str | None]
     """The rule that allows no earlier wave, by its name in ``updates/rules.py``. None in the first wave."""
     install: bool
     """Whether anything is installed."""
@@ -120,38 +120,39 @@ class Turn(TypedDict, total=False):
     after: list[Step]
     """The steps that follow those of the virtual servers."""
     left: list[GroupLeft]
-    leads_to: dict[str, dict[str, str]]
+    leads_to: NotRequired[dict[str, dict[str, str]]]
     """Of a canary: the groups of its cluster after the turn."""
-    goes_on: bool
+    goes_on: NotRequired[bool]
     """Clusters of Exchange 5.5: whether the group stays offline until the next turn, which follows at once."""
-    down: bool
+    down: NotRequired[bool]
     """Whether it is unavailable when the run begins. Its cluster or DAG then comes first."""
-    at_once: list[str]
+    at_once: NotRequired[list[str]]
     """Other members of the DAG that are in maintenance mode at the same time."""
-    mates: list[str]
+    mates: NotRequired[list[str]]
     """Members of the pool that are updated together, including the host itself."""
-    updates: list[str]
+    updates: NotRequired[list[str]]
     """Keys of all updates for its Exchange, including required ones."""
-    beside: list[str]
+    beside: NotRequired[list[str]]
     """Nodes that are read again right before an installation, because their work could interfere with it."""
-    hand_to: list[str]
+    hand_to: NotRequired[list[str]]
     """Since Exchange 2013: full names of up to two servers. The first one that can takes over the queued messages."""
-    shells: list[str]
+    shells: NotRequired[list[str]]
     """Since Exchange 2013: full names of the servers whose remote shells go down in this wave. Empty for Edge."""
-    tools: bool
+    tools: NotRequired[bool]
     """True for a computer with only the management tools. No server waits for it, and it has no maintenance mode."""
 
 
-class Failback(TypedDict, total=False):
+class Failback(TypedDict):
     """The steps that follow as soon as a cluster or DAG is complete."""
 
     host: str
     steps: list[Step]
-    wave: int | None
-    """The wave at whose end they follow. None if the group has no turn: then they come before everything else."""
-    by: str
+    wave: NotRequired[int | None]
+    """The wave at whose end they follow. None if the group has no turn: then they come before everything else.
+    Plans of the first format lack it and ``by``: all their failbacks follow the last wave."""
+    by: NotRequired[str]
     """The host that carries them out: that of the last turn."""
-    outside: list[str]
+    outside: NotRequired[list[str]]
     """Members of the DAG that are not in the run. Missing if there are none."""
 
 
@@ -170,7 +171,8 @@ class PlannedUpdate(TypedDict):
     kind: str
     product: str
     title: str
-    kb: str
+    kb: NotRequired[str]
+    """Plans of version 1.0.0 lack it."""
     prerequisite: bool
 
 
@@ -233,16 +235,14 @@ class Refusal(TypedDict, total=False):
     msg: str
 
 
-class Plan(TypedDict, total=False):
-    """The plan. The planner fills it in stages, and a saved plan of an earlier release lacks the later keys."""
+class Order(TypedDict):
+    """The first stage of a plan: its steps, and when each of them is due."""
 
     waves: list[list[str]]
     """The hosts of each wave. A wave begins when the previous one has ended."""
     front_waves: int
     """Number of waves with front-ends, which come first. Their hosts run each task in parallel."""
     sets: dict[str, Pool]
-    load_balanced: dict[str, list[str]]
-    """Every pool -> all its members, including those outside of the run."""
     turns: dict[str, Turn]
     prepare: dict[str, list[Step]]
     """Host -> its steps before the first wave."""
@@ -250,6 +250,48 @@ class Plan(TypedDict, total=False):
     """By cluster or DAG."""
     steps: list[Step]
     """All steps in their order."""
+
+
+class FinalGroup(TypedDict):
+    """A cluster group after the plan."""
+
+    owner: str
+    state: str
+    version: NotRequired[dict[str, int | None]]
+    """Only of a virtual server, and only in ``predicted``."""
+
+
+class ActiveCopy(TypedDict):
+    """A database after the plan."""
+
+    active: str | None
+
+
+class ActiveCopies(TypedDict):
+    """The databases after the plan."""
+
+    dags: NotRequired[dict[str, dict[str, ActiveCopy]]]
+    """Only if the estate has DAGs, because the digests cover it."""
+
+
+class Predicted(ActiveCopies):
+    """The estate after the plan, as ``digest`` covers it."""
+
+    hosts: dict[str, LevelState]
+    groups: dict[str, FinalGroup]
+    """By "CLUSTER/GROUP"."""
+
+
+class FinalEstate(ActiveCopies):
+    """The estate after the plan, as ``scope_digest`` covers it."""
+
+    hosts: dict[str, FinalLevel]
+    clusters: dict[str, dict[str, FinalGroup]]
+
+
+class Summary(TypedDict):
+    """The keys that summarise a plan."""
+
     changes: bool
     """Whether there is anything to do."""
     update: str | list[str]
@@ -267,60 +309,135 @@ class Plan(TypedDict, total=False):
     """Cluster -> key of the update to whose level its virtual servers are upgraded, or None if they are not."""
     resumes: bool
     """Whether the plan continues an interrupted run."""
-    begun: list[str]
-    """Clusters, DAGs and single servers with which a run has begun."""
     notices: list[str]
     """What an operator should know."""
     due: list[str]
     """Follow-up tasks for an operator."""
-    staying: list[str]
-    """Those of ``due`` about servers that stay on an older Exchange, because there is no upgrade in place."""
-    newer: dict[str, list[str]]
-    """Host -> releases that it still lacks afterwards."""
-    not_back: str
-    """Services and databases that have not recovered since the last update, in words. May be empty."""
-    setup_at_work: list[str]
-    """Sentences about servers that are missing from the plan, because an installer is working there."""
     outages: dict[str, ExpectedOutage]
     """By "CLUSTER/GROUP"."""
     databases: dict[str, DatabaseMoves]
     """By "DAG/DATABASE"."""
-    predicted: dict[str, Any]
-    """``hosts``, ``groups`` and ``dags`` after the plan."""
-    final: dict[str, Any]
-    """``hosts``, ``clusters`` and ``dags`` after the plan."""
+    predicted: Predicted
+    final: FinalEstate
+
+
+class RoleInputs(TypedDict):
+    """What the roles need of a plan besides its steps."""
+
     peers: dict[str, list[str]]
     """Node -> the other nodes of its cluster, with those that are up first."""
     clusters: dict[str, str]
     """Node -> its cluster, which the node itself does not report while its Cluster service is stopped."""
     members: dict[str, str]
     """Host -> its DAG, if there is anything to do in it."""
-    sites: dict[str, str]
-    """Host -> its site of Active Directory, if the directory shows it."""
     first_owners: dict[str, dict[str, str]]
     """Cluster -> virtual server -> the node on which the first run found it."""
     in_directory: dict[str, DirectoryLevel]
     """By host that is no node."""
+
+
+class DagScope(TypedDict):
+    """What stays the same in a DAG during a whole update."""
+
+    members: list[str]
+    databases: dict[str, ActiveCopy]
+
+
+class Scope(TypedDict):
+    """The content of ``scope_digest``. Each list is a row with fixed columns: see ``digest._scope``."""
+
+    updates: list[Any]
+    options: dict[str, Any]
+    hosts: dict[str, list[Any]]
+    clusters: dict[str, dict[str, list[Any]]]
+    dags: NotRequired[dict[str, DagScope]]
+    """Only if the estate has DAGs."""
+
+
+class Proof(TypedDict):
+    """The content of the digests that is nowhere else in a plan."""
+
+    scope: Scope
+    levels: dict[str, LevelState]
+    """Host -> its level before the plan."""
+
+
+class Additions(TypedDict, total=False):
+    """The keys of a plan for which missing and empty are not the same."""
+
+    # A saved plan without these cannot be verified, so nothing stands in for them.
     planner: int
     """See ``plan.PLANNER``."""
     digest: str
     """Of exactly this plan."""
     scope_digest: str
     """The same for the first run and for every run that continues it."""
-    proof: dict[str, Any]
-    """The remaining content of the digests, with which those of a saved plan are verified."""
+    proof: Proof
 
     # The action rolling_plan adds these.
+    newer: dict[str, list[str]]
+    """Host -> releases that it still lacks afterwards."""
     content: list[ContentRow]
-    """Both digests cover it."""
+    """Both digests cover it. Without it, they cover only the steps."""
     steps_digest: str
     """The digest without ``content``."""
     refusal: Refusal
     """Only if the content is refused, and the run merely restores servers: see ``refused_plan.py``."""
     set_aside: list[str]
-    """Servers that the preflight checks leave out."""
+    """Servers that the preflight checks leave out. Missing if there are none."""
     hooks: list[str]
     left_out: list[str]
     """Servers of the inventory that a limit leaves out."""
     earlier_digests: list[str]
     """Only in a saved plan: the digests of the plans that it continues."""
+
+
+class Plan(Order, Summary, RoleInputs, Additions):
+    """The plan. ``read_plan`` completes one that comes from a file or an earlier release."""
+
+    load_balanced: dict[str, list[str]]
+    """Every pool -> all its members, including those outside of the run."""
+    staying: list[str]
+    """Those of ``due`` about servers that stay on an older Exchange, because there is no upgrade in place."""
+    not_back: str
+    """Services and databases that have not recovered since the last update, in words. May be empty."""
+    setup_at_work: list[str]
+    """Sentences about servers that are missing from the plan, because an installer is working there."""
+    begun: list[str]
+    """Clusters, DAGs and single servers with which a run has begun."""
+    sites: dict[str, str]
+    """Host -> its site of Active Directory, if the directory shows it."""
+
+
+_NO_STEP = {"index": -1, **dict.fromkeys(("host", "step", "object", "phase", "reason"), "")}
+_NO_TURN = {"role": "", "reason": "", "wave": 0, "install": False, "canary": False}
+_NO_PLAN = {"front_waves": 0, "changes": False, "resumes": False, "update": "", "kind": "", "title": "", "not_back": ""}
+
+
+def read_step(value: object, where: str) -> Step:
+    """Return the step of a task, which may give only some keys. Raises WrongForm."""
+    return read_as(Step, _over(_NO_STEP, value), where)
+
+
+def no_step() -> Step:
+    """Return the step of a task without a plan."""
+    return read_step({}, "step")
+
+
+def read_turn(value: object, where: str) -> Turn:
+    """Return a turn that a role passes. That of a failback has only its host and its steps. Raises WrongForm."""
+    return read_as(Turn, _over(_NO_TURN, value), where)
+
+
+def read_plan(value: object, where: str) -> Plan:
+    """Return a plan from a file, an option or a result, with empty values for the keys it lacks. Raises WrongForm."""
+    return read_as(Plan, _over(_NO_PLAN, value), where)
+
+
+def no_plan() -> Plan:
+    """Return a plan without hosts and steps, for a run that has none."""
+    return read_plan({}, "plan")
+
+
+def _over(defaults: Mapping[str, object], value: object) -> object:
+    return {**defaults, **value} if isinstance(value, Mapping) else value or defaults

@@ -12,11 +12,11 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any
 
 from .dags.database_summary import scope
-from .data_format import ContentRow, Plan, Step
+from .data_format import ContentRow, FinalEstate, Plan, Scope, Step
 from .model import Model
 
 STEP_KEYS = ("host", "cluster", "step", "object", "phase", "node", "nodes", "unpredictable")
@@ -111,7 +111,7 @@ def verified_digests(plan: Plan) -> set[str]:
     return found | of_steps if found == claimed and canonical(told) == canonical(made_of) else set()
 
 
-def _finals(final: Mapping[str, Any]) -> list[Any]:
+def _finals(final: FinalEstate) -> list[Any]:
     """Return the final places of groups and databases from a plan, as far as they are in its scope."""
     clusters = {
         name: {group: end["owner"] for group, end in groups.items()} for name, groups in final["clusters"].items()
@@ -119,7 +119,7 @@ def _finals(final: Mapping[str, Any]) -> list[Any]:
     return [clusters, final.get("dags") or {}]
 
 
-def _finals_of_scope(content: Mapping[str, Any]) -> list[Any]:
+def _finals_of_scope(content: Scope) -> list[Any]:
     """Return the same from the scope itself."""
     clusters = {
         name: {group: each[0] for group, each in groups.items()} for name, groups in content["clusters"].items()
@@ -165,16 +165,14 @@ def _by_group(steps: Iterable[Step]) -> list[dict[str, object]]:
     return sorted(map(_approved_part, steps), key=lambda step: str(step["cluster"]))
 
 
-def _scope(found: Model, plan: Plan) -> dict[str, Any]:
+def _scope(found: Model, plan: Plan) -> Scope:
     """Return the scope of an update: the same for its first run and for all runs that continue it.
 
     It has the servers, the clusters with their groups and final places, the updates and the options. The original
     places are not in it, because a finished cluster has no state file of them any more.
     """
     final = plan["final"]["clusters"]
-    dags = {"dags": scope(found, plan["final"]["dags"])} if found.dags else {}
-    return {
-        **dags,
+    content: Scope = {
         "updates": [plan["updates"], plan["kind"]],
         "options": plan["options"],
         "hosts": {name: [host.within, host.node, host.front_end, host.balanced] for name, host in found.hosts.items()},
@@ -192,9 +190,10 @@ def _scope(found: Model, plan: Plan) -> dict[str, Any]:
             for cluster in found.clusters.values()
         },
     }
+    return {**content, "dags": scope(found, plan["final"]["dags"])} if found.dags else content
 
 
-def difference(approved: Plan, current: Mapping[str, Any]) -> list[str]:
+def difference(approved: Plan, current: Plan) -> list[str]:
     """Return how two plans differ, in words and in the order of the steps. Empty if they do not."""
     lines = []
     for key in ("updates", "options", "waves"):

@@ -70,9 +70,7 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
     role = PROCEDURES[host.product].role(
         clustered=host.cluster is not None, front_end=host.front_end, member=host.dag is not None, edge=host.edge
     )
-    at_once: Turn = {"at_once": list(host.at_once)} if host.at_once else {}
-    return {
-        **at_once,
+    turn: Turn = {
         "host": name,
         "cluster": host.within,
         "node": host.node,
@@ -87,6 +85,7 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
         "after": [],
         "left": [],
     }
+    return {**turn, "at_once": list(host.at_once)} if host.at_once else turn
 
 
 def leave_rotation(draft: Draft, name: str) -> list[Step]:
@@ -144,7 +143,7 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
         steps.append(install_update(draft, name, key, **due))
         due = {}
         steps += own.after_install(draft, name, between=True)
-        asking.append(str(entry.get("restart")))
+        asking.append(str(entry["restart"]))
         rest = host.chain[host.chain.index(key) + 1 :]
         if own.one_restart and rest and not _must_take_effect(draft, key, rest[0]):
             # Windows Update also installs everything that is due, and restarts once.
@@ -177,7 +176,7 @@ def _must_take_effect(draft: Draft, key: str, later: str) -> bool:
     """
     if any(kind_of(draft.updates.by_id[each]).restarts_around for each in (key, later)):
         return True
-    return any(str(need["update"]) == key for need in draft.updates.by_id[later].get("requires") or [])
+    return any(str(need["update"]) == key for need in draft.updates.by_id[later]["requires"])
 
 
 def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
@@ -204,8 +203,8 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         name,
         "update",
         reason or f"The server has {host.level.description}.",
-        host.level.words,
-        after,
+        dict(host.level.words),
+        dict(after),
         key,
         turn=name,
         by_hand=by_hand(draft, key),
@@ -216,7 +215,7 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
 def by_hand(draft: Draft, key: str) -> bool:
     """Return whether an operator runs the setup of an update."""
     method, entry = draft.options.setup_method, draft.updates.by_id[key]
-    return kind_of(entry).has_package and (method == "operator" or (method == "auto" and not entry.get("command")))
+    return kind_of(entry).has_package and (method == "operator" or (method == "auto" and not entry["command"]))
 
 
 def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:
@@ -225,7 +224,7 @@ def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:
     minutes: how long the store may upgrade its databases before that, or None if it does not.
     """
     reached = draft.model.hosts[name].level
-    level = (draft.updates.with_named_hotfixes(reached) if security.parts(reached.build) else reached).words
+    level = dict((draft.updates.with_named_hotfixes(reached) if security.parts(reached.build) else reached).words)
     reason = "The server has to report the new build."
     if minutes is None:
         return draft.on_host("verify_host", name, "update", reason, level, level, turn=name)

@@ -6,18 +6,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ..formats.host import Exchange, HostFacts
 from ..updates.procedures import PROCEDURES
 from ..updates.security import parts
-from .data_format import Plan, Turn
+from .data_format import Order, PlannedUpdate, RoleInputs, Turn
 from .model import Cluster, Model
 from .planners import planner_of
 
 
-def complete_turns(plan: Plan, model: Model, hosts: Mapping[str, HostFacts]) -> None:
+def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, hosts: Mapping[str, HostFacts]) -> None:
     """Add ``mates``, ``updates`` and ``beside`` to all turns, ``hand_to`` and ``shells`` to some (see ``data_format``).
 
     hosts: what was read from them.
@@ -37,13 +37,13 @@ def complete_turns(plan: Plan, model: Model, hosts: Mapping[str, HostFacts]) -> 
             turn["shells"] = [waiting[other] for other in plan["waves"][turn["wave"]] if other in waiting]
         elif model.hosts[name].edge:
             turn["hand_to"], turn["shells"] = [], []
-        turn["updates"] = [entry["id"] for entry in plan["entries"] if entry["product"] == product]
+        turn["updates"] = [entry["id"] for entry in entries if entry["product"] == product]
         cluster = None if PROCEDURES[product].frees_nodes else model.clusters.get(str(turn["cluster"]))
         turn["beside"] = _peers(cluster, name) if cluster else []
 
 
-def derive_role_inputs(plan: Plan, found: Model, end: Model, directory: Mapping[str, Any] | None) -> Plan:
-    """Return ``peers``, ``clusters``, ``members``, ``first_owners`` and ``in_directory``; see ``data_format``.
+def derive_role_inputs(plan: Order, found: Model, end: Model, directory: Mapping[str, Any] | None) -> RoleInputs:
+    """Return what the roles need besides the steps.
 
     found, end: the model before and after the plan.
     """

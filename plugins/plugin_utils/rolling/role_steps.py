@@ -60,13 +60,13 @@ def role_steps(
 
 def all_steps(turn: Turn) -> list[Step]:
     """Return the steps of a turn in the order of the plan, including those of virtual servers."""
-    moved = [step for server in turn.get("virtual_servers") or () for step in server["steps"]]
-    return [*turn["steps"], *moved, *(turn.get("after") or ())]
+    moved = [step for server in turn["virtual_servers"] for step in server["steps"]]
+    return [*turn["steps"], *moved, *turn["after"]]
 
 
 def _steps(turn: Turn) -> list[Step]:
     """Return the steps for the role. A front-end leaves and joins its pool around them."""
-    pool = ("leave_rotation", "join_rotation") if str(turn.get("role")).endswith("_frontend") else ()
+    pool = ("leave_rotation", "join_rotation") if turn["role"].endswith("_frontend") else ()
     return [
         step
         for step in all_steps(turn)
@@ -120,7 +120,7 @@ def _add(todo: Todo, turn: Turn, step: Step) -> None:
     """Add a step under its name. One that has two places in a procedure gets another name for one of them."""
     name = task_of(step["step"])
     repeats = step_words()[name].get("repeats")
-    server = next((each for each in turn.get("virtual_servers") or () if step in each["steps"]), None)
+    server = next((each for each in turn["virtual_servers"] if step in each["steps"]), None)
     if server:
         servers, first = todo.setdefault("virtual_servers", []), server["steps"][0]["index"]
         if not servers or servers[-1]["index"] != first:

@@ -10,7 +10,7 @@ from typing import Any, Literal, TypedDict
 
 from ..formats.checks import CheckResult
 from ..formats.host import HostFacts
-from .data_format import Plan
+from .data_format import Plan, Step
 from .progress import GATES, Hosts, Progress, progress, unique
 from .run_start import saving_host
 from .run_state import ALWAYS, ended_the_play
@@ -26,7 +26,7 @@ class End(TypedDict):
     """What to say if the run has started, and a part of its plan is open."""
     restore: bool
     """The server may be out of service, because a custom task has ended the play."""
-    dag_files: list[Mapping[str, Any]]
+    dag_files: list[Step]
     """Steps that remove the state file of a finished DAG, also if the run has stopped elsewhere."""
     complete: bool
     """No part of the plan is open."""
@@ -76,7 +76,7 @@ def due_at_end(
     clear = complete and not (stopped or "always" in last or rehearsal)
     others = [host for host in hosts.play if host in hosts.there and not alone]
     finished = seen["held"] == "" and hosts.own.failback != "done" and not seen["unstarted"]
-    failback = plan["finish"].get(plan["members"].get(name, ""), {}).get("steps", ()) if finished else ()
+    failback = plan["finish"][plan["members"][name]]["steps"] if finished and name in plan["members"] else ()
     own, refusal = _problems(hosts, name, hooks), hosts.run.refusal or _left_out(plan, hosts.fact(name, GATES))
     return {
         "failback_waits": _why_no_failback(hosts, seen["finish_waits"], closed=closed),
@@ -160,13 +160,17 @@ def _describe(waiting: Sequence[str], unhealthy: Sequence[str]) -> str:
     return f"The state files stay on the servers, so that a rerun can continue.{told}"
 
 
+def _own_steps(hosts: Hosts) -> list[Step]:
+    return hosts.plan["turns"][hosts.name]["steps"] if hosts.name in hosts.plan["turns"] else []
+
+
 def _expected_version(hosts: Hosts) -> dict[str, Any]:
     plan, name = hosts.plan, hosts.name
     # Even without changes, an earlier run may have stopped because of a service that still does not run.
     if not plan["changes"] and (hosts.own.problems or not stopped_services(hosts.host_facts(name))):
         return {}
     expected = dict(plan["predicted"]["hosts"][name])
-    for step in plan["turns"].get(name, {}).get("steps", ()):
+    for step in _own_steps(hosts):
         expected |= step["after"] if step["step"] == "verify_host" else {}
     return expected
 
@@ -190,7 +194,7 @@ def pending_hooks(hosts: Mapping[str, HostFacts]) -> dict[str, list[str]]:
 
 
 def _jobs(hosts: Hosts) -> list[str]:
-    found, steps = hosts.host_facts(hosts.name), hosts.plan["turns"].get(hosts.name, {}).get("steps", ())
+    found, steps = hosts.host_facts(hosts.name), _own_steps(hosts)
     # An installer that has ended while no run was watching is in no plan.
     jobs = found.get("installations") or {} if (found.get("at_work") or {}).get("over", True) else {}
     ended = (key for key, job in jobs.items() if job["phase"] not in ("none", "running"))

@@ -108,8 +108,10 @@ def unserved_pairs(alternates: Iterable[frozenset[str]], turns: Iterable[Turn]) 
     of_host = {turn["host"]: turn for turn in turns}
     pairs = []
     for hosts in alternates:
-        first, *others = [of_host.get(host, {}) for host in sorted(hosts)]
-        if first and all(other.get("wave") == first["wave"] for other in others):
+        if not hosts <= of_host.keys():
+            continue
+        first, *others = [of_host[host] for host in sorted(hosts)]
+        if all(other["wave"] == first["wave"] for other in others):
             apart = (other["host"] for other in others if not first["cluster"] or other["cluster"] != first["cluster"])
             pairs += [(first["host"], other) for other in apart][:1]
     return pairs

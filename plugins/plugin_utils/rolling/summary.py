@@ -13,14 +13,14 @@ from ..updates.updates import Updates, title_of
 from . import host_turns
 from .approval import started_units
 from .dags import database_summary
-from .data_format import ExpectedOutage, Plan, PlannedUpdate
+from .data_format import ActiveCopies, ExpectedOutage, FinalGroup, Order, PlannedUpdate, Summary
 from .draft import Draft
-from .model import Host, Model
+from .model import Group, Host, Model
 from .options import shown_options
 from .planners import planner_of
 
 
-def summary(updates: Updates, found: Model, draft: Draft, plan: Plan, working: Sequence[str]) -> Plan:
+def summary(updates: Updates, found: Model, draft: Draft, plan: Order, working: Sequence[str]) -> Summary:
     """Return the keys of a plan that summarise it. working: units that have work."""
     end, options = draft.model, draft.options
     outages: dict[str, ExpectedOutage] = {}
@@ -40,8 +40,8 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Plan, working: S
             "id": key,
             "kind": updates.by_id[key]["kind"],
             "product": str(updates.by_id[key]["product"]),
-            "title": str(updates.by_id[key].get("title") or key),
-            "kb": str(updates.by_id[key].get("kb") or ""),
+            "title": str(updates.by_id[key]["title"] or key),
+            "kb": str(updates.by_id[key]["kb"] or ""),
             "prerequisite": key not in updates.keys,
         }
         for key in keys
@@ -51,7 +51,10 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Plan, working: S
     needy = [host for host in found.hosts.values() if host.chain]
     builds = [host.level.build for host in needy or found.hosts.values()]
     targets = {name: draft.target(name) for name in end.clusters}
+    copies: ActiveCopies = {"dags": database_summary.active_copies(end)} if end.dags else {}
+    changes = any(step["changed"] or step.get("unpredictable") for step in plan["steps"])
     return {
+        "changes": changes,
         "update": keys[0] if len(keys) == 1 else keys,
         "updates": keys,
         "prerequisites": [key for key in updates.by_id if key in installed and key not in keys],
@@ -66,7 +69,7 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Plan, working: S
             "updates": by_hand,
         },
         "virtual_servers": {name: target.update if target else None for name, target in targets.items()},
-        "resumes": plan["changes"] and bool(started_units(found)),
+        "resumes": changes and bool(started_units(found)),
         "notices": draft.notices,
         "due": [
             f"{host.name}: the upgrade of the Active Directory Connector (the option connector is leave)."
@@ -79,15 +82,11 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Plan, working: S
         "predicted": {
             "hosts": {name: host.level.words for name, host in end.hosts.items()},
             "groups": {
-                f"{cluster.name}/{group.name}": {
-                    "owner": group.owner,
-                    "state": group.word,
-                    **({"version": group.version} if group.virtual_server else {}),
-                }
+                f"{cluster.name}/{group.name}": _predicted_group(group)
                 for cluster in end.clusters.values()
                 for unused, group in sorted(cluster.groups.items())
             },
-            **({"dags": database_summary.active_copies(end)} if end.dags else {}),
+            **copies,
         },
         "final": {
             "hosts": {
@@ -101,9 +100,14 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Plan, working: S
                 }
                 for cluster in end.clusters.values()
             },
-            **({"dags": database_summary.active_copies(end)} if end.dags else {}),
+            **copies,
         },
     }
+
+
+def _predicted_group(group: Group) -> FinalGroup:
+    state: FinalGroup = {"owner": group.owner, "state": group.word}
+    return {**state, "version": group.version} if group.virtual_server else state
 
 
 def _becomes(updates: Updates, host: Host) -> str:

@@ -147,7 +147,7 @@ def _install(model: Model, step: Step, updates: Updates) -> None:
         old=updates.raises(host.chain[1:]),
         stores=updates.stores(host.chain[1:]),
         phases={**host.phases, key: "finished"},
-        restart_pending=host.restart_pending or updates.by_id[key].get("restart") == "always",
+        restart_pending=host.restart_pending or updates.by_id[key]["restart"] == "always",
         backup_due=key if kind_of(updates.by_id[key]).backup_due else host.backup_due,
     )
 

@@ -152,7 +152,7 @@ def _rounds(unit: Sequence[Turn]) -> list[list[Turn]]:
     """Return the turns of a unit, with those in one list that are in the same wave because of ``at_once``."""
     rounds: list[list[Turn]] = []
     for turn in unit:
-        if rounds and turn.get("node") in rounds[-1][0].get("at_once", ()):
+        if rounds and turn["node"] in rounds[-1][0].get("at_once", ()):
             rounds[-1].append(turn)
         else:
             rounds.append([turn])

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..formats.host import HostFacts
-from ..formats.update import Update
+from ..formats.update import Update, unknown_update
 from ..updates.kinds import kind_of
 from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, row_of
 from .observed_servers import Found, ObservedServers, Written, is_modern
@@ -37,7 +37,8 @@ def offers(facts: HostFacts) -> Written:
     row = row_of(facts, WINDOWS_UPDATES)
     articles = (
         articles_of(row)
-        if row and is_needed({"id": WINDOWS_UPDATES, "check": row.get("check"), "tasks": row.get("tasks")}, facts)
+        if row
+        and is_needed({**unknown_update(WINDOWS_UPDATES), "check": row.get("check"), "tasks": row.get("tasks")}, facts)
         else []
     )
     numbered = [{**each, "kb": each["kb"] or f"KB{9900000 + index}"} for index, each in enumerate(articles)]
@@ -49,12 +50,12 @@ def wrong(seen: ObservedServers) -> Written:
     files = _files(seen)
     for update in seen.updates:
         package = update["package"]
-        found = files.get(str(package.get("path") or "").casefold())
+        found = files.get(str(package["path"] or "").casefold())
         if found is not None and found["size"] is None:
             return {"missing": True}
-        if found and found["sha256"] and package.get("sha256") and found["sha256"] != package["sha256"]:
+        if found and found["sha256"] and package["sha256"] and found["sha256"] != package["sha256"]:
             return {"hash": "wrong"}
-        if package.get("path") and package.get("verify") == "sha256" and not package.get("sha256"):
+        if package["path"] and package["verify"] == "sha256" and not package["sha256"]:
             return {"hash": "unknown"}
     return {}
 
@@ -68,13 +69,13 @@ def _files(seen: ObservedServers) -> dict[str, Found]:
 
 def _package(update: Update, files: Mapping[str, Found]) -> Written:
     package, result = update["package"], update["result"]
-    path = str(package.get("path") or package.get("file") or "")
+    path = str(package["path"] or package["file"] or "")
     written: Written = {"product": update["product"], "kind": _kind(update)}
     if kind_of(update).whole:
         path = ""
     if name := re.split(r"[\\/]", path)[-1]:
         written["file"] = name
-    if path and (size := package.get("size") or (files.get(path.casefold()) or {}).get("size")):
+    if path and (size := package["size"] or (files.get(path.casefold()) or {}).get("size")):
         written["size"] = size
     brought: dict[str, Any] = {
         key: result[key] for key in ("service_pack", "hotfix", "build") if result.get(key) is not None
@@ -83,13 +84,13 @@ def _package(update: Update, files: Mapping[str, Found]) -> Written:
         # The number of the service pack is sufficient.
         brought.pop("build", None)
     written |= brought
-    if update.get("kb") and "hotfix" not in written and "service_pack" not in written:
+    if update["kb"] and "hotfix" not in written and "service_pack" not in written:
         written["hotfix"] = update["kb"]
-    if update.get("release"):
+    if update["release"]:
         written["release"] = update["release"]
-    if systems := (update.get("applies") or {}).get("os"):
-        written["os"] = [systems] if isinstance(systems, str) else list(systems)
-    if kind_of(update).as_product and not update.get("command"):
+    if update["applies"]:
+        written["os"] = list(update["applies"]["os"])
+    if kind_of(update).as_product and not update["command"]:
         written["by_hand"] = True
     return written
 

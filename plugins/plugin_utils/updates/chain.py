@@ -150,8 +150,8 @@ def _phases(name: str, facts: HostFacts, updates: Updates, problems: Problems) -
         if phase not in INSTALLATION_PHASES:
             problems.add(name, f"The installation of {key} is in the unknown phase {phase!r}.", "Check the host.")
         elif phase == "interrupted" and not _begins_again(updates.by_id[key], updates.level_of(facts["exchange"])):
-            known = updates.by_id[key].get("log") or {}
-            path = f"the newest file in {known['folder']}" if known.get("folder") else str(known.get("path") or "")
+            known = updates.by_id[key]["log"]
+            path = f"the newest file in {known['folder']}" if known["folder"] else str(known["path"] or "")
             folder = str((installation or {}).get("folder") or f"C:\\Windows\\mailops\\{key}")
             log = path.replace("{folder}", folder).replace("{drive}\\", "") or "the installer's log"
             problems.add(
@@ -307,11 +307,11 @@ class Chain:
             self._add_replaced(entry, self.replaced_by)
             return False
         # Its prerequisites may bring what is missing, except for another service pack.
-        if unfit and not (entry.get("requires") and levels.for_pack(entry, self.level)):
+        if unfit and not (entry["requires"] and levels.for_pack(entry, self.level)):
             self.problems.add(self.host, *unfit)
             return False
         # Check all prerequisites, also after the first missing one, to report all problems at once.
-        there = [self._require(entry, need) for need in entry.get("requires") or []]
+        there = [self._require(entry, need) for need in entry["requires"]]
         if False in there:
             return False
         unfit = levels.not_installable_reason(entry, self.level)
@@ -329,7 +329,7 @@ class Chain:
         )
 
     def _add_replaced(self, entry: Update, pack: str) -> None:
-        level = " or ".join(levels.words_of(need.get("service_pack")) for need in entry.get("from") or [])
+        level = " or ".join(levels.words_of(need.get("service_pack")) for need in entry["from"])
         self.problems.add(
             self.host,
             f"{entry['id']} is for {level or 'the level of the server'}, which {pack} replaces in the same run.",
@@ -367,8 +367,8 @@ class Chain:
 def _missing(entry: Update, wanted: Update) -> tuple[str, str]:
     """Return the problem and its remedy if ``entry`` requires an update without a package."""
     what = wanted["id"] if kind_of(wanted).new_level else levels.hotfix_of(wanted)
-    title = f" ({wanted['title']})" if wanted.get("title") else ""
-    restart = " and restart the host" if wanted.get("restart") == "always" else ""
+    title = f" ({wanted['title']})" if wanted["title"] else ""
+    restart = " and restart the host" if wanted["restart"] == "always" else ""
     return (
         f"{what}{title} is missing on the host; {entry['id']} needs it there first.",
         f"Specify its package (package.path of {wanted['id']} in a catalogue file): then this run installs it before "

@@ -39,7 +39,7 @@ def has_update(update: Update, build: object) -> bool:
 
 def leads_from(update: Update, product: object, build: object) -> bool:
     """Return whether the update's setup upgrades a server of that product and build in place."""
-    lowest = (update.get("upgrades") or {}).get(str(product))
+    lowest = update["upgrades"].get(str(product))
     return lowest is not None and parts(build) >= parts(lowest)
 
 
@@ -47,7 +47,7 @@ def products_after(entries: Sequence[Update], product: str) -> set[str]:
     """Return the products that a server has on its way through these updates, including its current one."""
     found = {product}
     for entry in sorted((each for each in entries if kind_of(each).whole), key=_build):
-        if found & set(entry.get("upgrades") or {}):
+        if found & set(entry["upgrades"]):
             found.add(str(entry["product"]))
     return found
 
@@ -71,7 +71,7 @@ def find_way(
         leading = [entry for entry in left if leads_from(entry, product, build)]
         if not leading:
             # Name the update that the server could get if it were newer.
-            own = [entry for entry in left if product in (entry.get("upgrades") or {})]
+            own = [entry for entry in left if product in (entry["upgrades"])]
             return way, no_upgrade_path(max(own or left, key=_build), product, build)
         step = max(leading, key=_build)
         way.append(step)
@@ -87,7 +87,7 @@ def is_due(entries: Sequence[Update], exchange: Exchange) -> bool:
 
 def no_upgrade_path(update: Update, product: str, build: object) -> tuple[str, str]:
     """Return why a server cannot be upgraded in place, and what to do."""
-    lowest = (update.get("upgrades") or {}).get(product)
+    lowest = update["upgrades"].get(product)
     if lowest is None:
         return (
             f"Exchange {product.upper()} cannot be upgraded in place to {update['title']}.",
@@ -129,7 +129,7 @@ def unprepared_parts(wanted: Mapping[str, int], found: Mapping[str, int | None])
 
 def missing_choices(update: Update) -> tuple[str, str] | None:
     """Return which choices the operator still has to make for a setup, and where, or None if there are none."""
-    names = [name for name, chosen in (update.get("choices") or {}).items() if chosen is None]
+    names = [name for name, chosen in update["choices"].items() if chosen is None]
     if not names:
         return None
     return (

@@ -103,8 +103,8 @@ class Due:
 
     def commands(self, package: str = "") -> list[str]:
         """Return the command lines. ``package``: full path of Setup.exe, if it differs from the catalogue."""
-        path = package or str(self.update["package"].get("path") or "Setup.exe")
-        tenant = self.update.get("tenant_configuration")
+        path = package or str(self.update["package"]["path"] or "Setup.exe")
+        tenant = self.update["tenant_configuration"]
         # V: Microsoft's document on unattended setup; a hybrid organisation gives it with this switch alone.
         more = {"/PrepareAD": f' /TenantOrganizationConfig:"{tenant}"'} if tenant else {}
         return [f'"{path}" {switch} {self.update["licence"]}{more.get(switch, "")}' for switch in self.switches]
@@ -120,7 +120,7 @@ class Due:
 
 def newest(updates: Iterable[Update]) -> Update | None:
     """Return the cumulative update with the highest requirements, or None if none has any."""
-    asking = [update for update in updates if kind_of(update).prepares_directory and update.get("directory")]
+    asking = [update for update in updates if kind_of(update).prepares_directory and update["directory"]]
     return max(asking, key=lambda update: [numbers_needed(update)[part] for part in PARTS], default=None)
 
 

@@ -22,7 +22,7 @@ _CATALOG = "https://www.catalog.update.microsoft.com/Search.aspx?q={}"
 
 def article(update: Update) -> str:
     """Return the address of an update's article, or "" if none is known."""
-    number = str(update.get("kb") or "").upper().removeprefix("KB")
+    number = str(update["kb"] or "").upper().removeprefix("KB")
     return _ARTICLE.format(number) if number.isdecimal() else ""
 
 
@@ -38,13 +38,13 @@ def catalog_search(kb: str | None, product: str) -> str:
 
 def link(update: Update) -> str:
     """Return the one address at which an update is found best, or "" if none is known."""
-    return catalog_search(update.get("kb"), str(update["product"])) if kind_of(update).one_of_many else article(update)
+    return catalog_search(update["kb"], str(update["product"])) if kind_of(update).one_of_many else article(update)
 
 
 def file_name(update: Update) -> str:
     """Return the file name of the package on Microsoft's page, or "" if it is unknown."""
-    given, begins = (update.get("package") or {}).get("file"), procedure_for(update).package
-    if given or not (begins and update.get("kb") and kind_of(update).one_of_many):
+    given, begins = update["package"]["file"], procedure_for(update).package
+    if given or not (begins and update["kb"] and kind_of(update).one_of_many):
         return str(given or "")
     return f"{begins}-{update['kb']}-x64-en.exe"
 
@@ -55,7 +55,7 @@ def lead(update: Update) -> str:
     A security update has two forms. The .msp comes first, because it never restarts Windows by itself.
     """
     found = ", ".join(filter(None, (file_name(update), article(update))))
-    if article(update) and kind_of(update).one_of_many and not (update.get("package") or {}).get("file"):
+    if article(update) and kind_of(update).one_of_many and not update["package"]["file"]:
         return f"the .msp from {link(update)}, or {found}"
     if found or not kind_of(update).by_build:
         return found
@@ -69,6 +69,6 @@ def to_download(updates: Iterable[Update]) -> str:
     """Return a sentence that names the downloads, each with how to find it."""
     named = []
     for update in updates:
-        title, where = str(update.get("title") or update["id"]), lead(update)
+        title, where = str(update["title"] or update["id"]), lead(update)
         named.append(f"{title} ({where})" if where else title)
     return f"Download from Microsoft: {'; '.join(named)}."

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..formats.host import Exchange, HostFacts
-from ..formats.update import Update
+from ..formats.update import FinalLevel, Update
 from . import security
 from .kinds import kind_of
 from .offered import unknown_updates
@@ -28,7 +28,7 @@ def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries)
     builds = [entry["result"]["build"] for entry in entries if kind_of(entry).by_build]
     # A security update contains the earlier ones that the server has left out.
     skipped = [entry for build in builds for entry in _between(catalogue, exchange["build"], build)]
-    texts = dict.fromkeys(filter(None, (entry.get("afterwards") for entry in (*skipped, *entries))))
+    texts = dict.fromkeys(filter(None, (entry["afterwards"] for entry in (*skipped, *entries))))
     return [*texts, *([HEALTH_CHECKER] if builds and exchange.get("role") != "tools" else [])]
 
 
@@ -42,7 +42,7 @@ def _between(catalogue: Entries, before: object, after: object) -> Iterator[Upda
 
 
 def still_lacking(
-    final: Mapping[str, Exchange], catalogue: Entries, found: Mapping[str, HostFacts] | None = None
+    final: Mapping[str, FinalLevel], catalogue: Entries, found: Mapping[str, HostFacts] | None = None
 ) -> tuple[dict[str, list[str]], list[str]]:
     """Return host -> the security updates that it lacks after a plan, and notices about them.
 

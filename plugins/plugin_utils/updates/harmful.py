@@ -49,7 +49,7 @@ def of_server(
 
 def of_run(harms: Mapping[str, Harm], updates: Sequence[Update | Article]) -> Iterator[tuple[str, str]]:
     """Yield the same for updates that a server will get."""
-    articles = {str(update.get("kb")) for update in updates}
+    articles = {str(update["kb"]) for update in updates}
     for harm in harms.values():
         for article, update in harm["updates"].items():
             if article in articles and update.get("repaired_by") not in articles:

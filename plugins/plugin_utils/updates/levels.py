@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from ..formats.host import Exchange
-from ..formats.update import Update
+from ..formats.update import LevelState, Update
 from . import cumulative, security
 from .kinds import NAMES, kind_of
 from .problems import Problems
@@ -61,20 +61,22 @@ class Level:
         return f"build {self.build}" if security.parts(self.build) else words_of(self.service_pack)
 
     @property
-    def words(self) -> dict[str, Any]:
+    def words(self) -> LevelState:
         """The level in the form of a plan's step."""
-        found = {"service_pack": self.service_pack, "build": self.build, "hotfixes": sorted(self.hotfixes)}
-        return found if self.suite is None else {**found, **dict(zip(SUITE_WORDS, self.suite, strict=True))}
+        state: LevelState = {"service_pack": self.service_pack, "build": self.build, "hotfixes": sorted(self.hotfixes)}
+        if self.suite is not None:
+            state["windows_service_pack"], state["suite_service_pack"] = self.suite
+        return state
 
 
 def check_update(update: Update, problems: Problems) -> None:
     """Add everything to ``problems`` that the planner does not understand in an entry of the catalogue."""
-    name, kind = str(update.get("id")), kind_of(update)
+    name, kind = str(update["id"]), kind_of(update)
     remedy = f"Correct the entry of {name} in the catalogue."
     if kind.name not in NAMES:
-        problems.add("", f"The update {name} is of the unknown kind {update.get('kind')!r}.", remedy)
+        problems.add("", f"The update {name} is of the unknown kind {update['kind']!r}.", remedy)
         return
-    product = str(update.get("product"))
+    product = str(update["product"])
     if kind.of_exchange == (product == WINDOWS):
         problems.add("", f"The update {name} is of the kind {kind.name}, and for the product {product!r}.", remedy)
     elif product not in (*PROCEDURES, WINDOWS):
@@ -83,11 +85,11 @@ def check_update(update: Update, problems: Problems) -> None:
             f"The update {name} is for {product!r}; only updates of Exchange {', '.join(PROCEDURES)} can be planned.",
             f"Choose an update of Exchange {', '.join(PROCEDURES)}.",
         )
-    result = update.get("result") or {}
+    result = update["result"]
     wanted = "build" if kind.by_build else kind.told_by
     if kind.has_package and result.get(wanted) in (None, ""):
         problems.add("", f"The update {name} does not say in its result which {wanted} it brings.", remedy)
-    for entry in update.get("from") or []:
+    for entry in update["from"]:
         for word in sorted(set(entry) - NEEDED_BEFORE):
             problems.add("", f"The update {name} has the unknown key {word!r} in `from`.", remedy)
     if kind.for_level and upgrades_virtual_servers(update) and not result.get("build"):
@@ -109,29 +111,29 @@ def upgrades_virtual_servers(update: Update) -> bool:
     if procedure.upgrade == "none":
         return False
     pack = kind_of(update).new_level
-    said = bool(update.get("upgrades_virtual_server", pack))
+    said = bool(update["upgrades_virtual_server"])
     return said or (pack and procedure.upgrade == "itself")
 
 
 def is_suite(update: Update) -> bool:
     """Return whether the update is a service pack of a whole suite, including Windows and the suite itself."""
-    return any(word in (update.get("result") or {}) for word in SUITE_WORDS)
+    return any(word in (update["result"]) for word in SUITE_WORDS)
 
 
 def for_edition(update: Update, exchange: Exchange) -> bool:
     """Return whether the update is for the server's edition. Without ``edition``, it is for all."""
-    return update.get("edition") in (None, exchange.get("edition"))
+    return update["edition"] in (None, exchange["edition"])
 
 
 def package_given(update: Update) -> bool:
     """Return whether the catalogue names the update's package, so that a run can install it as a prerequisite."""
-    return bool((update.get("package") or {}).get("path"))
+    return bool(update["package"]["path"])
 
 
 def hotfix_of(update: Update) -> str:
     """Return the number of a hotfix as KBnnnnnn, or the build of a security update without an article."""
     if kind_of(update).by_build:
-        return str(update.get("kb") or update["result"]["build"])
+        return str(update["kb"] or update["result"]["build"])
     number = str(update["result"]["hotfix"]).upper()
     return number if number.startswith("KB") else f"KB{number.lstrip('Q')}"
 
@@ -149,7 +151,7 @@ def has(update: Update, level: Level) -> bool:
         case "hotfix":
             return hotfix_of(update) in level.hotfixes
         case "tasks" | "restart":
-            return update.get("kb") in level.hotfixes
+            return update["kb"] in level.hotfixes
 
 
 def later_hotfixes(update: Update, hotfixes: Iterable[str]) -> list[str]:
@@ -185,11 +187,12 @@ def applies(update: Update, exchange: Exchange) -> bool:
         return False
     if not for_edition(update, exchange):
         return False
-    wanted, system = update.get("applies") or {}, exchange.get("os") or {}
-    if wanted.get("os") and system.get("name") not in wanted["os"]:
+    wanted, system = update["applies"], exchange.get("os") or {}
+    if not wanted:
+        return True
+    if system.get("name") not in wanted["os"]:
         return False
-    packs = wanted.get("os_service_pack")
-    return packs is None or int(system.get("service_pack") or 0) in packs
+    return int(system.get("service_pack") or 0) in wanted["os_service_pack"]
 
 
 def not_applicable_reason(update: Update, exchange: Exchange, host: str) -> tuple[str, str] | None:
@@ -239,7 +242,7 @@ def words_of(service_pack: int | None) -> str:
 
 def not_installable_reason(update: Update, level: Level) -> tuple[str, str] | None:
     """Return why a server of this level cannot get the update, and what to do, or None if it can."""
-    name, entries = update["id"], update.get("from") or []
+    name, entries = update["id"], update["from"]
     packs = [int(entry["service_pack"]) for entry in entries if "service_pack" in entry]
     if packs and level.service_pack < min(packs):
         return (
@@ -265,7 +268,7 @@ def not_installable_reason(update: Update, level: Level) -> tuple[str, str] | No
 
 def for_pack(update: Update, level: Level) -> bool:
     """Return whether the update is for the server's service pack, whatever else may be missing."""
-    packs = [int(entry["service_pack"]) for entry in update.get("from") or [] if "service_pack" in entry]
+    packs = [int(entry["service_pack"]) for entry in update["from"] if "service_pack" in entry]
     return not packs or level.service_pack in packs
 
 

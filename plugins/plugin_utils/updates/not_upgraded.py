@@ -38,7 +38,7 @@ def not_upgraded_reason(updates: Updates, product: str, build: object, role: str
     if has_update(newest, build) or str(newest["product"]) in products_after(whole, product):
         return None
     own = any(str(entry["product"]) == product for entry in whole)
-    if own and set(newest.get("upgrades") or {}) <= {str(newest["product"])}:
+    if own and set(newest["upgrades"]) <= {str(newest["product"])}:
         return None
     instead = _INSTEAD.get(str(role)) or procedure_of(product).succeeded
     return f"stays on Exchange {product.upper()}. It cannot be upgraded in place to {newest['title']}. {instead}"

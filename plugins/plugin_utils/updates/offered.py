@@ -28,13 +28,11 @@ class Unknown(NamedTuple):
 
 def unknown_updates(facts: HostFacts, catalogue: Mapping[str, Update], missing: Sequence[Update]) -> list[Unknown]:
     """Return them for a server, if this run has searched. ``missing``: the known security updates that it lacks."""
-    known = {entry.get("kb") for entry in catalogue.values()}
+    known = {entry["kb"] for entry in catalogue.values()}
     # What an earlier run has saved may have been installed since.
     offers = (row_of(facts, WINDOWS_UPDATES).get("answer") or {}).get("left_out") or ()
     # An offer has no build, and cannot be compared with an update without an article or newer than the collection.
-    unsure = [
-        entry.get("release") or entry["id"] for entry in missing if not (entry.get("kb") and entry.get("release"))
-    ]
+    unsure = [entry["release"] or entry["id"] for entry in missing if not (entry["kb"] and entry["release"])]
     doubt = f" {unsure[-1]} may already contain it." if unsure else ""
     result = []
     for offer in offers:

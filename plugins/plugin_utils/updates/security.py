@@ -108,7 +108,7 @@ def month(entry: Update) -> str:
 
 def _release_date(entry: Update) -> str:
     """Return an entry's release without its kind, so that later ones are greater."""
-    found = _RELEASE.fullmatch(str(entry.get("release") or ""))
+    found = _RELEASE.fullmatch(str(entry["release"] or ""))
     return f"{found[1]}-{found[2]}-{found[4] or 1}" if found else ""
 
 
@@ -125,7 +125,7 @@ def unfit(entries: Sequence[Update], build: object, cumulative: str | None) -> t
     """Return why none of the updates is for a server, and what to do. ``cumulative``: name of its cumulative update."""
     made_for = sorted({str(entry["cumulative_update"]) for entry in entries})
     alone = len(entries) == 1
-    names = " and ".join(dict.fromkeys(str((not alone and entry.get("release")) or entry["id"]) for entry in entries))
+    names = " and ".join(dict.fromkeys(str((not alone and entry["release"]) or entry["id"]) for entry in entries))
     own = (entries[0].get(SERVED) or {}).get(_cumulative_part(build))
     return (
         f"{names} is for {' and '.join(made_for)}; the server has {cumulative or 'another one'} (build {build}).",

@@ -29,7 +29,7 @@ def with_required(known: Mapping[str, Update], keys: Iterable[str], *, packaged:
     # The list grows during the loop, so that prerequisites of prerequisites are found, too.
     waiting = list(updates)
     for key in waiting:
-        for need in known[key].get("requires") or []:
+        for need in known[key]["requires"]:
             wanted = str(need["update"])
             if wanted not in updates and (not packaged or levels.package_given(known[wanted])):
                 updates[wanted] = {**known[wanted], "prerequisite": True}
@@ -50,7 +50,7 @@ def title_of(entries: Iterable[Update], builds: Iterable[object] | None = None) 
             for entry in entries
             if not kind_of(entry).one_of_many or any(security.for_cumulative(entry, build) for build in there)
         ] or entries
-    titles = (security.words_of_release(str(each.get("release") or "")) or each.get("title") for each in entries)
+    titles = (security.words_of_release(str(each["release"] or "")) or each["title"] for each in entries)
     return ", then ".join(dict.fromkeys(str(title)[:1].upper() + str(title)[1:] for title in titles))
 
 
@@ -80,14 +80,14 @@ class Updates:
         """Check the entries of the catalogue. ``prerequisite`` marks those that the operator has not named."""
         self.entries = tuple(entries)
         self.given = tuple(entry for entry in entries if not entry.get("prerequisite"))
-        self.by_id: dict[str, Update] = {str(entry.get("id")): entry for entry in entries}
+        self.by_id: dict[str, Update] = {str(entry["id"]): entry for entry in entries}
         for entry in entries:
             levels.check_update(entry, problems)
         if not self.given:
             problems.add("", "No update was specified.", "Specify at least one update from the catalogue.")
         for number, entry in enumerate(self.given):
-            if any(entry.get("id") == other.get("id") for other in self.given[:number]):
-                problems.add("", f"The update {entry.get('id')} is specified twice.", "Specify each update once.")
+            if any(entry["id"] == other["id"] for other in self.given[:number]):
+                problems.add("", f"The update {entry['id']} is specified twice.", "Specify each update once.")
         self._check_order(problems)
 
     def _check_order(self, problems: Problems) -> None:
@@ -95,11 +95,11 @@ class Updates:
 
         Service packs of a suite are left out, because they are for other servers or contain more.
         """
-        packs = [entry for entry in self.given if kind_of(entry).new_level and not entry.get("edition")]
+        packs = [entry for entry in self.given if kind_of(entry).new_level and not entry["edition"]]
         for number, entry in enumerate(packs):
             for later in packs[number + 1 :]:
-                numbers = [str((each.get("result") or {}).get("service_pack")) for each in (entry, later)]
-                if entry.get("product") == later.get("product") and numbers[0] >= numbers[1]:
+                numbers = [str(each["result"].get("service_pack")) for each in (entry, later)]
+                if entry["product"] == later["product"] and numbers[0] >= numbers[1]:
                     problems.add(
                         "",
                         f"{later['id']} is specified after {entry['id']}, which contains it.",
@@ -123,7 +123,7 @@ class Updates:
 
         Windows no longer lists a cumulative update once a later one has taken effect [I, wazuh/wazuh#14134].
         """
-        named = {each for entry in self.entries for each in (entry.get("kb"), entry["result"].get("hotfix"))}
+        named = {each for entry in self.entries for each in (entry["kb"], entry["result"].get("hotfix"))}
         return replace(level, hotfixes=level.hotfixes & named)
 
     @property
@@ -196,12 +196,12 @@ class Updates:
         The store upgrades them once, to the newest version, when it first mounts them. The catalogue contains an
         estimate.
         """
-        found = [int(self.by_id[key].get("database_minutes") or 0) for key in chain if self.by_id[key].get("databases")]
+        found = [int(self.by_id[key]["database_minutes"]) for key in chain if self.by_id[key]["databases"]]
         return max(found, default=None)
 
     def stores(self, chain: Iterable[str]) -> frozenset[str]:
         """Return the updates after which an older store can no longer mount the databases."""
-        return frozenset(key for key in chain if self.by_id[key].get("databases"))
+        return frozenset(key for key in chain if self.by_id[key]["databases"])
 
     def raises(self, chain: Sequence[str]) -> bool:
         """Return whether virtual servers have to be upgraded after one of these updates."""

@@ -23,6 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_st
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
 from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import plan_with_virtual_servers
 
 AT = "2026-11-22T02:41:00.000Z"
 # Every Exchange version and connection, with a stopped service, a server that is down, and a group that is offline.
@@ -75,7 +76,7 @@ def test_the_status_of_every_server_is_read(lab: Lab) -> None:
     servers = {"EVS1": {"owner": "N1", "state": "online"}, "EVS2": {"owner": "N2", "state": "offline"}}
     assert found["n1"]["cluster"] == {"name": "mail", "node": "N1", "service": "running", "virtual_servers": servers}
     record = Record(AT)
-    record.plan_made({"digest": "d", "steps": [], "outages": {"mail/EVS1": {}, "mail/EVS2": {}}, "turns": {}})
+    record.plan_made(plan_with_virtual_servers("mail/EVS1", "mail/EVS2"))
     for name, each in found.items():
         record.stands(name, each, AT)
     said = standing_lines(record.to_dict()["standing"])

@@ -17,10 +17,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.content import NOT_COVERED
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.unit.action.site import UPDATE, Site, servers
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
 SAY = [{"ansible.builtin.debug": {"msg": "a"}}]
 OTHER = [{"ansible.builtin.debug": {"msg": "b"}}]

@@ -23,9 +23,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import yaml_text
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import is_release, parts
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.test_edge import server
 from ansible_collections.mailops.exchange.tests.utils import next_month
 from ansible_collections.mailops.exchange.tests.utils.quick import last_release

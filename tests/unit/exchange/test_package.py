@@ -24,6 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
     Refused,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
 SHARE = "\\\\dc1\\updates\\"
 PACKAGE = SHARE + "E3SP2ENG.EXE"
@@ -175,7 +176,9 @@ def test_a_missing_package_setting_is_refused() -> None:
 
 def test_a_missing_package_is_reported_as_a_path_on_the_control_node(tmp_path: Path) -> None:
     def told(path: str | None) -> str:
-        return missing_here({"id": "exchange2003-sp2", "package": {"path": path, "file": "E3SP2ENG.EXE"}})
+        return missing_here(
+            complete_update({"id": "exchange2003-sp2", "package": {"path": path, "file": "E3SP2ENG.EXE"}})
+        )
 
     assert "/srv/E3SP2ENG.EXE is a path on the control node" in told("/srv/E3SP2ENG.EXE")
     assert [told(path) for path in (None, r"D:\E3SP2ENG.EXE", str(tmp_path))] == [""] * 3

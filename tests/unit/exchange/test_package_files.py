@@ -20,13 +20,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     shared_here,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import RegistryReading, RegistryValues
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
 DIGEST = "ab" * 32
 
 
 def update(path: str | None, **changes: Any) -> dict[str, Any]:
     package = {"path": path, "file": "E3SP2ENG.EXE", "size": 5, "sha256": DIGEST, "verify": "sha256"}
-    return {"id": "exchange2003-sp2", "package": package | changes}
+    return complete_update({"id": "exchange2003-sp2", "package": package | changes})
 
 
 def seen(

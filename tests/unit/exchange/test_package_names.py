@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import PackageInfo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest, parts
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
 KNOWN = load()
 # August and October 2026 for Exchange 2019 CU15, and an update that no catalogue will have.
@@ -110,7 +111,7 @@ def test_a_name_alone_adds_only_what_is_newer_than_the_catalogue(words: list[str
 
 def test_a_later_cumulative_update_in_a_name_takes_no_update_from_the_servers() -> None:
     def entry(build: str, release: str | None) -> dict[str, Any]:
-        return {"id": build, "product": "se", "release": release, "result": {"build": build}}
+        return complete_update({"id": build, "product": "se", "release": release, "result": {"build": build}})
 
     listed = [entry("15.2.2562.58", "exchange-2026-12-su"), entry("15.2.2956.7", "exchange-2026-11-su")]
     assert newest([*listed, entry("15.2.9999.1", None)]) == [*newest(listed), "15.2.9999.1"]

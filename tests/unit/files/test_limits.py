@@ -188,7 +188,7 @@ def test_a_specified_record_that_is_none_is_refused(tmp_path: Path, text: str) -
 def test_a_small_packed_plan_cannot_fill_the_memory() -> None:
     packed = b64encode(zlib.compress(b'{"a": [' + b"[]," * 1_000_000 + b"0]}")).decode()
     assert peak(lambda: unpack(packed)) < 32 * limits.MB
-    assert unpack(packed) == {}
+    assert unpack(packed) is None
 
 
 def test_a_link_counts_as_approved_file_only_if_the_operator_specifies_it(tmp_path: Path) -> None:

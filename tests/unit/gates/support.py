@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
 NOW = 1_795_381_200.0
 GIGABYTE = 2**30
@@ -236,6 +237,7 @@ def view_of(*arguments: Any, **given: Any) -> View:
     view = View(*arguments, **given)
     return replace(
         view,
+        updates=list(map(complete_update, view.updates)),
         hosts=read_hosts(view.hosts, "hosts"),
         controllers=read_hosts(view.controllers, "controllers"),
         dags=read_dag_facts(view.dags, "dags"),

@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import REMEDY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, view_of
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
 
 

@@ -19,8 +19,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import GATE_KEYS, PLAN_KEYS, Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import LEGEND
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import PHASES, make_step, step_words
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.utils import step_list
 
 from ..rolling.entries import SP2

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.durations import estimate, median_durations
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.entries import SP2
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import two_nodes
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import left_to_people
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan
 
 PLAN = {
     "due": ["n1: the Performance Optimizer.", "n2: the Performance Optimizer.", "n2: the Active Directory Connector."]
@@ -21,7 +22,7 @@ def test_only_of_hosts_that_were_updated() -> None:
     assert left_to_people(PLAN, [install("n2", "failed")], []) == []
     assert left_to_people(PLAN, [install("n1")], []) == ["n1: the Performance Optimizer."]
     assert left_to_people(PLAN, [install("n1"), install("n2")], []) == PLAN["due"]
-    assert left_to_people({}, [install("n1")], []) == []
+    assert left_to_people(no_plan(), [install("n1")], []) == []
 
 
 def test_what_an_action_has_said_itself_is_not_said_again() -> None:

@@ -31,7 +31,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plan
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import moment, stamp
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
 
 
@@ -182,7 +182,7 @@ def test_no_plan_inherits_the_approval_that_somebody_else_has_written(tmp_path: 
         (tmp_path / "plan.json").write_text(json.dumps({**plan, **claim}))
         (tmp_path / "plan.json").chmod(0o666)
         write(plan)
-        assert find_approved(plan_files(tmp_path), approved) == {}
+        assert find_approved(plan_files(tmp_path), approved) is None
         assert find_approved(plan_files(tmp_path), plan["digest"])["digest"] == plan["digest"]
 
 
@@ -238,7 +238,7 @@ def test_a_default_folder_owned_by_another_user_is_reported(
     monkeypatch.setattr(callback._display, "warning", said.append)
     monkeypatch.setattr(Path, "stat", of)
     for name in ("a", "b"):
-        callback._write_files({name: ""}, {})
+        callback._write_files({name: ""}, None)
     assert ["which belongs to user 54321" in each for each in said] == [True] * warned
 
 

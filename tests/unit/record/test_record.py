@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.scrub impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.service_gaps import BACK
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import duration, iso
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, World, two_nodes
 
 BEGIN = "2026-11-22T21:00:00.000Z"

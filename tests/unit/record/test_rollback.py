@@ -9,10 +9,13 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import backups_due, entries, together
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import recorded_step
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.durations import estimate, median_durations
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import backups_due, together
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_words
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2 as POOL_SP2
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP3_2000, two_nodes
 
@@ -137,12 +140,6 @@ def test_an_upgrade_for_a_hotfix_leaves_nothing_due() -> None:
     assert backups_due(plan, [step("upgrade_virtual_server", "n2", "EVS1", "mail")]) == []
 
 
-def test_entries_of_a_plan_with_one_update_and_with_several() -> None:
-    assert entries({"update": "a", "kind": "hotfix", "title": "A"}) == [{"id": "a", "kind": "hotfix", "title": "A"}]
-    assert [entry["id"] for entry in entries({"updates": ["a", "b"], "kind": "service_pack"})] == ["a", "b"]
-    assert entries({}) == []
-
-
 def cluster_run(product: str, *ends: tuple[str, str], back: str = "") -> dict[str, Any]:
     """Return the record of a run on two nodes whose steps succeeded until the first of ``ends``: (step, status)."""
     pack = SP3_2000 if product == "2000" else POOL_SP2
@@ -213,3 +210,25 @@ def test_a_cluster_that_is_done() -> None:
         and sum("backup" in text for text in found["due"]) == 1
         and "unchanged databases" not in found["rollback"][0]
     )
+
+
+@pytest.mark.parametrize("product", ["2000", "2003"])
+def test_the_record_counts_the_upgrade_of_a_virtual_server_alone(product: str) -> None:
+    """An earlier run has updated the nodes. A virtual server of Exchange 2000 upgrades itself as it comes online."""
+    pack = SP3_2000 if product == "2000" else POOL_SP2
+    plan = make_plan(two_nodes(product).estate(), [pack], {})
+    upgrade = next(step for step in plan["steps"] if step["step"] == "upgrade_virtual_server" or step.get("version"))
+
+    def record_of(planned: list[Any]) -> Any:
+        record = Record(BEGIN)
+        record.plan_made({**plan, "update": [pack["id"], "unused-hotfix"], "steps": planned})
+        result = {"changed": True, "step": recorded_step(upgrade), "started": BEGIN, "ended": "2026-11-22T21:10:00Z"}
+        record.step_done(upgrade["host"], result, BEGIN)
+        record.run_finished(BEGIN)
+        return record.to_dict()
+
+    stopped, done = record_of(plan["steps"]), record_of([upgrade])
+    assert (stopped["outcome"], done["outcome"]) == ("stopped", "done")
+    assert f"cannot be removed from {upgrade['host']}." in " ".join(stopped["rollback"])
+    assert pack["id"] in render(done) and "unused-hotfix" not in render(done)
+    assert estimate(upgrade, {}, median_durations([done])) == 600

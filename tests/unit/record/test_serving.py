@@ -21,9 +21,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.upcoming_s
     step_announcement,
     steps_by_time,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
 from ansible_collections.mailops.exchange.tests.unit.record.test_record import BEGIN, at, ended, result_of, rolled
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, SP3_2000, World, two_nodes
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import pl
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import WATCH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.interruption import last_words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, two_nodes
 
 PLAN = make_plan(two_nodes().estate(), [SP2], {})

@@ -13,6 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_st
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import plan_with_virtual_servers
 
 AT = "2026-11-22T02:41:00.000Z"
 
@@ -103,7 +104,7 @@ def test_many_servers_take_a_line() -> None:
 
 def test_terminal_page_and_record_have_it() -> None:
     record = Record(AT)
-    record.plan_made({"digest": "d", "steps": [], "outages": {"c/EVS1": {}}, "turns": {}})
+    record.plan_made(plan_with_virtual_servers("c/EVS1"))
     record.stands("n1", node("failed"), AT)
     record.run_finished(AT)
     found = record.to_dict()

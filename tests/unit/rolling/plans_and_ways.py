@@ -9,12 +9,13 @@ from collections.abc import Iterable
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.model import Cluster, Group, Host, Model
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.rolling.clusters.routes import (
     NoWay,
     find_route,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.levels import Level
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.least_outages import (
     Case,
     alone,

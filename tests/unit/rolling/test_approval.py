@@ -17,8 +17,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import find_approved
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, World, two_nodes
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld, two_groups
 
@@ -229,6 +229,6 @@ def test_write_access_to_the_folder_cannot_approve_a_plan(tmp_path: Path, world:
         {key: value for key, value in approved.items() if key != "proof"},
     ]
     for each in forged:
-        assert find_approved([written(plan, each, 0o666)], digest) == {}
+        assert find_approved([written(plan, each, 0o666)], digest) is None
     # The file of an earlier release does not contain the data from which its digest was made.
     assert find_approved([written(plan, forged[-1])], digest) == forged[-1]

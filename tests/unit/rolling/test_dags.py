@@ -10,8 +10,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import active_on, database, plain
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.fewest_moves import Group, any_group, fewest
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld, two_groups
 

@@ -14,8 +14,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import specification
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import options
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Options
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
 from . import test_edge, test_preparation
 from .support import SP2, two_nodes

@@ -12,7 +12,8 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
     FOR_SP2,
     HOTFIX,

@@ -9,8 +9,8 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 

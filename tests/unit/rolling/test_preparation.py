@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import persons
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.test_edge import KNOWN, server
 
 KEY = "exchange2019-cu15"

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import turn_steps
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import (
     FOR_SP2,
     HOTFIX,
@@ -346,13 +346,3 @@ def test_an_incomplete_state_file_is_completed() -> None:
     # The note was begun, but the installer never ran. So the installation completes the note.
     world.server("mbx2", 1)["backup_due"] = {"update": SP2["id"], "noted": False}
     assert words(make_plan(world.estate(), [SP2], {})["turns"]["mbx2"]["after"]) == ["note_backup_due"]
-
-
-def test_a_host_with_remaining_work_saves_a_missing_state_file() -> None:
-    world = World()
-    entry = world.server("mbx1", 2)
-    entry["installations"][SP2["id"]] = {"phase": "finished", "restart_pending": True}
-    del entry["backup_due"]
-    assert words(make_plan(world.estate(), [SP2], {})["steps"]) == ["restart_host", "verify_host", "note_backup_due"]
-    entry["installations"][SP2["id"]]["restart_pending"] = False
-    assert make_plan(world.estate(), [SP2], {})["changes"] is False

@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.waves imp
 
 
 def turn(host: str, role: str, of_set: str | None = None, *, install: bool = True) -> dict[str, Any]:
-    return {"host": host, "role": role, "set": of_set, "install": install, "wave": -1}
+    return {"host": host, "node": None, "role": role, "set": of_set, "install": install, "wave": -1}
 
 
 def kind(each: dict[str, Any]) -> tuple[str, bool]:

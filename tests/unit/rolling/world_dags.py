@@ -9,10 +9,10 @@ import copy
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
 KNOWN = load()
 UPDATES = with_required(KNOWN, update_keys("exchange-2026-10-su", KNOWN))

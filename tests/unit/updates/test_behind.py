@@ -12,9 +12,10 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import left_to_people
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
 KNOWN = {key: {**entry, "choices": dict.fromkeys(entry["choices"], False)} for key, entry in load().items()}
 ALL_ON_SE = ("exchangese-rtm", "exchange-2026-10-su")

@@ -19,14 +19,17 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory
     fitting,
     late,
 )
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
-UPDATE: dict[str, Any] = {
-    "id": "exchange2019-cu15",
-    "title": "Exchange 2019 CU15",
-    "directory": {"schema": 17003, "organization": 16763, "domain": 13243},
-    "package": {"path": r"\\fs\cu15\Setup.exe"},
-    "licence": "/Accept",
-}
+UPDATE: dict[str, Any] = complete_update(
+    {
+        "id": "exchange2019-cu15",
+        "title": "Exchange 2019 CU15",
+        "directory": {"schema": 17003, "organization": 16763, "domain": 13243},
+        "package": {"path": r"\\fs\cu15\Setup.exe"},
+        "licence": "/Accept",
+    }
+)
 NEW, OLD = (17003, 16763, 13243), (17002, 16762, 13242)
 HOME = "contoso.example"
 

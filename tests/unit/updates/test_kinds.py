@@ -13,10 +13,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.run import rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import receivers, rollback_words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import make_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import KINDS, heaviest, kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.rollback import rollback_plans
 from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, IIS_FIX, SP2, WITH_FIX, World
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld
 

@@ -11,11 +11,12 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import SERVED, last_packages
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 
 KNOWN = load()
 UPDATES = with_required(KNOWN, update_keys("exchange-2026-10-su", KNOWN))

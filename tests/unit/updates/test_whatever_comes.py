@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.cumulative_updates import new
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import is_newest, update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import find_way
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import OUT_OF_REACH, needs_contract
@@ -22,6 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security 
     is_newer_than_updates,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.updates.test_behind import server
 
 KNOWN = load()

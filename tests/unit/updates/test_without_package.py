@@ -13,12 +13,13 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import follow_up
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import World
 from ansible_collections.mailops.exchange.tests.unit.rolling.test_edge import OLD, server
 

@@ -127,9 +127,9 @@ def _own_copy(update: Update) -> Update:
 
 def programs(update: Update) -> set[str]:
     """Return the image names, in lower case, of the package and the processes of its installation."""
-    package = update.get("package") or {}
+    package = update["package"]
     files = [str(package[key]).replace("/", "\\") for key in ("file", "path") if package.get(key)]
-    return {name.lower() for name in (*(update.get("processes") or []), *(file.rpartition("\\")[2] for file in files))}
+    return {name.lower() for name in (*update["processes"], *(file.rpartition("\\")[2] for file in files))}
 
 
 def merge(below: Any, above: Any) -> Any:

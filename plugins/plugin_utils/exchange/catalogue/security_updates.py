@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cache
-from typing import Any
+from typing import Any, TypedDict
 
-from ...formats.update import InstallerLog, Update
+from ...formats.update import InstallerLog, Update, unknown_update
 from ...updates.kinds import kind_of, tells_build
 from ...updates.security import newest, parts, words_of_release
 from .builds import load_data
@@ -56,7 +56,7 @@ def _newest() -> dict[tuple[int, ...], dict[str, str]]:
     """Return the last security update of each cumulative update that still gets some, by three parts of the build."""
     entries: dict[str, Update] = {
         key: {
-            "id": key,
+            **unknown_update(key),
             "product": str(level(entry["result"]["build"])[0]),
             "release": entry["release"],
             "result": entry["result"],
@@ -113,8 +113,9 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
         "cumulative_update": for_what,
     }
     # A custom command may write its log to {log}.
-    started = {} if "command" in entry else _command_and_log(names, every["log"])
-    return {**every, **derived, **started, **entry}
+    if "command" not in entry:
+        derived |= _command_and_log(names, every["log"])
+    return {**every, **derived, **entry}
 
 
 def for_file(update: Update, path: str) -> Update:
@@ -125,7 +126,12 @@ def for_file(update: Update, path: str) -> Update:
     return {**update, **_command_and_log([path], update["log"])}
 
 
-def _command_and_log(names: Sequence[str], log: InstallerLog) -> Update:
+class _Start(TypedDict):
+    command: str | None
+    log: InstallerLog
+
+
+def _command_and_log(names: Sequence[str], log: InstallerLog) -> _Start:
     """Return ``command`` and ``log`` for the form of a package, which its names show."""
     every = load_data("security_updates.yml")["every"]
     form = "exe" if any(name.lower().endswith(".exe") for name in names) else "msp"

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from ...cmdlets import local_shell
+from ...formats.update import unknown_update
 from ...hosts.console.commands import quote
 from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
@@ -76,5 +77,5 @@ def _jobs(session: Session) -> Iterator[tuple[str, SetupJob]]:
     for path in session.run(_listing(session), changes=False).stdout.splitlines():
         folder, _separator, key = path.strip().rpartition("\\")[0].rpartition("\\")
         if folder.casefold() == session.place.casefold() and _KEY.fullmatch(key):
-            installer = Installer({"id": key}, session.place)
+            installer = Installer(unknown_update(key), session.place)
             yield key, SetupJob(session, installer.folder, installer.task, key)

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...formats.update import unknown_update
 from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.jobs import Job
@@ -56,7 +57,7 @@ def wait_for_wmi_recovery(session: Session) -> bool:
         return False
     jobs = {}
     for name in _started_updates(session):
-        installer = Installer({"id": name}, session.place)
+        installer = Installer(unknown_update(name), session.place)
         jobs[name] = Job(session, installer.folder, installer.task)
     phases = {name: job.observe().phase for name, job in jobs.items()}
     running = [name for name, phase in phases.items() if phase == "running"]

@@ -17,7 +17,7 @@ from ..steps import DATABASE_MOVES
 from .placement_rules import Move, PlacementRules, Stage
 
 
-def read_stages(approved: Plan, name: str, members: Mapping[str, str]) -> list[Stage]:
+def read_stages(approved: Plan | None, name: str, members: Mapping[str, str]) -> list[Stage]:
     """Return the approved moves before each turn of a group, and those home at the end.
 
     Empty without an approved plan. members: host -> member, for the members in the run.
@@ -25,9 +25,9 @@ def read_stages(approved: Plan, name: str, members: Mapping[str, str]) -> list[S
     if not approved:
         return []
     moves: dict[str, list[Move]] = {"": []}
-    order = [members[host] for wave in approved.get("waves") or () for host in wave if host in members]
-    for step in approved.get("steps") or ():
-        if step.get("cluster") == name and step["step"] in DATABASE_MOVES:
+    order = [members[host] for wave in approved["waves"] for host in wave if host in members]
+    for step in approved["steps"]:
+        if step["cluster"] == name and step["step"] in DATABASE_MOVES:
             turn = "" if step["phase"] == "finish" else members.get(step["host"], step["host"])
             moves.setdefault(turn, []).append((step["object"], step["node"]))
     return [Stage(member, tuple(moves.get(member, ()))) for member in [*order, ""]]

@@ -7,10 +7,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from ...dag.state import Dag
-from ..data_format import DatabaseMoves, Step
+from ..data_format import ActiveCopy, DagScope, DatabaseMoves, Step
 from ..model import Model
 from ..steps import DATABASE_MOVES, duration
 
@@ -41,7 +40,7 @@ def summarise_databases(found: Model, steps: Iterable[Step]) -> dict[str, Databa
     return told
 
 
-def active_copies(model: Model) -> dict[str, dict[str, dict[str, Any]]]:
+def active_copies(model: Model) -> dict[str, dict[str, ActiveCopy]]:
     """Return group -> database -> ``active``, for groups with a member in the run."""
     return {
         dag.name: {name: {"active": database.active} for name, database in dag.databases_in_use.items()}
@@ -49,7 +48,7 @@ def active_copies(model: Model) -> dict[str, dict[str, dict[str, Any]]]:
     }
 
 
-def scope(found: Model, final: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
+def scope(found: Model, final: Mapping[str, dict[str, ActiveCopy]]) -> dict[str, DagScope]:
     """Return what stays the same in the groups during a whole update: members, copies, and final places."""
     return {
         name: {"members": sorted(found.dags[name].members), "databases": databases} for name, databases in final.items()

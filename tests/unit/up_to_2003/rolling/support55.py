@@ -15,7 +15,8 @@ import pytest
 import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import World
 
 CATALOGUE = catalogue.load()

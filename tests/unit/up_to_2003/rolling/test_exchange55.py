@@ -15,7 +15,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_words
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule, turn_steps
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support55 import (
     FIX,
     SERVICES,

@@ -12,7 +12,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan, make_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
+from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.rolling.support55 import FIX, GROUP, SP3, SP4, World55
 

@@ -85,7 +85,7 @@ def _check_chains(draft: Draft, cluster: Cluster, problems: Problems) -> None:
     for host in (draft.model.hosts[name] for name in cluster.hosts.values()):
         for key in host.chain:
             entry = updates.by_id[key]
-            if not kind_of(entry).cluster55 or entry.get("restart") == "always":
+            if not kind_of(entry).cluster55 or entry["restart"] == "always":
                 problems.add(
                     host.name,
                     f"{key} cannot be installed automatically on an Exchange 5.5 cluster node: "

@@ -296,7 +296,7 @@ def _complete_turn(draft: Draft, turn: Turn) -> Turn:
 
 def _seconds_of(draft: Draft, key: str) -> int:
     """Return the approximate duration of an update's installation in seconds."""
-    minutes = draft.updates.by_id[key].get("minutes")
+    minutes = draft.updates.by_id[key]["minutes"]
     return int(float(minutes) * 60) if minutes else seconds("install_update")
 
 

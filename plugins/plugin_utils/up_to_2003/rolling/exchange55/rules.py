@@ -76,7 +76,7 @@ def check_install(model: Model, step: Step, updates: Updates) -> None:
         return
     cluster = model.clusters[host.cluster]
     need(bool(kind.cluster55), step, "no order is known in which a cluster of Exchange 5.5 gets it")
-    need(updates.by_id[key].get("restart") != "always", step, "5: the restart would move the group")
+    need(updates.by_id[key]["restart"] != "always", step, "5: the restart would move the group")
     for group in cluster.virtual_servers:
         active = model.host_of(cluster.name, group.owner)
         if kind.cluster55 == "offline":

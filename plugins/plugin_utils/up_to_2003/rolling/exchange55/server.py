@@ -114,7 +114,7 @@ def due(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
     state, pack = state_of(host), draft.updates.service_pack(PRODUCT)
     if pack is None:
         return texts
-    title = str(pack.get("title") or pack["id"])
+    title = str(pack["title"] or pack["id"])
     brought = pack["id"] in host.chain or host.phases.get(str(pack["id"])) == "finished"
     if host.cluster and host.cluster in working and brought:
         texts.append(optimizer_on_node(host.name, title))
