@@ -110,7 +110,8 @@ class SettingOverride(TypedDict):
     """A setting override."""
 
     name: NotRequired[str]
-    parameters: list[str]
+    parameters: list[object]
+    """As the cmdlet returns them, usually as texts."""
 
 
 class Routes(TypedDict):

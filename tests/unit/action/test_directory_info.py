@@ -13,6 +13,8 @@ import pytest
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action import directory_info
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 
 from .runner import run
 
@@ -33,6 +35,8 @@ def read(tmp_path: Path, request: pytest.FixtureRequest) -> Any:
                 **options,
             }
             result: dict[str, Any] = run(directory_info.ActionModule, arguments)
+            if "directory" in result:
+                assert read_as(DirectoryFacts, result["directory"], "directory") == result["directory"]
             return result
 
         yield ask

@@ -28,6 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_read
     read_backup_due,
     read_interfering,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import state_reader as cluster_read
 from ansible_collections.mailops.exchange.tests.unit.action.test_nlb import on
@@ -39,8 +40,12 @@ SP2 = "exchange2003-sp2"
 MOVING = ("started", "ended", "msg")
 
 
-def look(session: LabSession, **arguments: Any) -> dict[str, Any]:
-    return on(session, host_info.ActionModule, {"updates": [SP2], **arguments})
+def facts_of(session: LabSession, **arguments: Any) -> dict[str, Any]:
+    result = on(session, host_info.ActionModule, {"updates": [SP2], **arguments})
+    if "exchange" in result:
+        # The entry check has nothing to add to real facts, so it cannot change a digest.
+        assert read_host_facts(result, "facts") == result
+    return result
 
 
 def still(facts: dict[str, Any]) -> dict[str, Any]:
@@ -52,7 +57,7 @@ def still(facts: dict[str, Any]) -> dict[str, Any]:
 def test_the_facts_say_what_the_single_readings_say(name: str) -> None:
     world = world_of(CLUSTER)
     one, many = LabSession(world, name), LabSession(world, name)
-    found = look(one, lookback=192, settle=60)
+    found = facts_of(one, lookback=192, settle=60)
     assert found["failed"] is False and found["changed"] is False
     single = on(many, exchange_info.ActionModule, {"updates": [SP2]})
     for key in ("exchange", "packages", "installations", "note", "notices", "msg"):
@@ -75,13 +80,13 @@ def test_other_server_roles_are_detected() -> None:
         "hosts": {"sbs1": {"edition": "small_business"}, "mbx1": None},
     }
     world = world_of(estate)
-    assert look(LabSession(world, "sbs1"))["other_work"] == ["domain controller", "DNS server"]
-    assert look(LabSession(world, "mbx1"))["other_work"] == []
+    assert facts_of(LabSession(world, "sbs1"))["other_work"] == ["domain controller", "DNS server"]
+    assert facts_of(LabSession(world, "mbx1"))["other_work"] == []
 
 
 def test_without_gates_nothing_is_read_for_them() -> None:
     session = LabSession(world_of(CLUSTER), "mbx1")
-    assert look(session)["gate_facts"] is None
+    assert facts_of(session)["gate_facts"] is None
     assert not any("localgroup" in line or "tasklist" in line for line in session.lines)
 
 
@@ -89,21 +94,21 @@ def test_without_gates_nothing_is_read_for_them() -> None:
 def test_a_front_end_reports_its_pool_state(method: str, state: str | None) -> None:
     hosts: dict[str, Any] = {each: {"role": "front_end", "load_balanced": "web"} for each in ("fe1", "fe2")}
     session = LabSession(world_of({"update": SP2, "hosts": hosts}), "fe1")
-    found = look(session, set="web", method=method)["rotation"]
+    found = facts_of(session, set="web", method=method)["rotation"]
     assert found == on(session, nlb_info.ActionModule, {"set": "web", "method": method})["rotation"]
     assert found["state"] == state
 
 
 def test_the_pool_state_of_a_front_end_can_come_from_custom_tasks() -> None:
     hosts: dict[str, Any] = {"fe1": {"role": "front_end", "load_balanced": "web"}}
-    found = look(LabSession(world_of({"update": SP2, "hosts": hosts}), "fe1"), set="web", method="hook", said="out")
+    found = facts_of(LabSession(world_of({"update": SP2, "hosts": hosts}), "fe1"), set="web", method="hook", said="out")
     assert found["found"]["rotation"] == {"set": "web", "method": "hook", "state": "out"}
 
 
 @pytest.mark.parametrize("said", [None, True, False])
 def test_the_plan_gets_all_of_it_in_one_piece(said: bool | None) -> None:
     arguments = {} if said is None else {"front_end": said}
-    result = look(LabSession(world_of(CLUSTER), "n1"), lookback=192, **arguments)
+    result = facts_of(LabSession(world_of(CLUSTER), "n1"), lookback=192, **arguments)
     found = result["found"]
     assert found.pop("under_way") is False and found.pop("front_end", None) is said
     assert found == {part: seen for part, seen in result.items() if part in found}
@@ -128,7 +133,7 @@ def test_an_update_begun_by_an_earlier_run_is_reported_as_in_progress(
 
 
 def test_a_set_without_network_load_balancing_is_refused() -> None:
-    found = look(LabSession(world_of(CLUSTER), "mbx1"), set="web")
+    found = facts_of(LabSession(world_of(CLUSTER), "mbx1"), set="web")
     assert found["failed"] and "mailops_exchange_rotation: hook" in found["remedy"]
 
 
@@ -137,7 +142,7 @@ def test_an_unreadable_cluster_is_reported_with_the_other_facts(monkeypatch: pyt
         raise Unreadable("the table of nodes cannot be read")
 
     monkeypatch.setattr(cluster_read, "_combine", broken)
-    found = look(LabSession(world_of(CLUSTER), "n1"))
+    found = facts_of(LabSession(world_of(CLUSTER), "n1"))
     assert found["failed"] is False and found["cluster"] is None
     assert found["cluster_problem"] == "the table of nodes cannot be read."
     assert found["exchange"]["clustered"] is True and found["interfering"]["note"] is None
@@ -177,7 +182,7 @@ def test_a_store_of_exchange_2000_may_still_upgrade_its_databases(
 
     monkeypatch.setattr(cluster_read, "_read_consistently", reading)
     monkeypatch.setattr(composed, "read_exchange", lambda host: {**read(host), "product": product})
-    found = look(session, settle=900, database_timeout=14400)
+    found = facts_of(session, settle=900, database_timeout=14400)
     assert (found["failed"], found["cluster_problem"]) == (False, problem)
     if problem is None:
         assert found["cluster"]["groups"]["EVS1"]["state"] == ("unknown" if word == "unknown" else "online")
@@ -213,8 +218,8 @@ def test_pending_hooks_count_only_for_places_that_have_task_files() -> None:
     saved = on(session, hook_state.ActionModule, {"pending": [f"after_installation {SP2}", "after_wave 1", "always"]})
     assert (saved["changed"], len(saved["pending"])) == (False, 3)
     hooks = dict.fromkeys(("after_installation", "after_wave"), "own.yml")
-    assert look(session, hooks=hooks)["found"]["pending_hooks"] == [f"after_installation {SP2}", "after_wave 1"]
+    assert facts_of(session, hooks=hooks)["found"]["pending_hooks"] == [f"after_installation {SP2}", "after_wave 1"]
     assert (
         on(session, hook_state.ActionModule, {"finished": ["after_wave", "always"]})["pending"] == saved["pending"][:1]
     )
-    assert look(session)["found"]["pending_hooks"] == []
+    assert facts_of(session)["found"]["pending_hooks"] == []

@@ -19,6 +19,8 @@ from ansible_collections.mailops.exchange.lab.powershell.organization import Org
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import runspace_pool
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.organization import level
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.organization import OrganizationFacts
 from ansible_collections.mailops.exchange.tests.benchmarks import sizes
 
 from ..lab.exchange_site import ADMIN, PASSWORD, READER, Site, contoso, served
@@ -40,6 +42,8 @@ def read(site: Site, **options: Any) -> dict[str, Any]:
     """Run the action against the second server."""
     arguments = {"servers": [site.addresses["ex2"]], "port": site.http, "user": ADMIN, "password": PASSWORD}
     result: dict[str, Any] = run(organization_info.ActionModule, {**arguments, "transport": "negotiate", **options})
+    if "organization" in result:
+        assert read_as(OrganizationFacts, result["organization"], "organization") == result["organization"]
     return result
 
 
