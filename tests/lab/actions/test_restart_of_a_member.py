@@ -61,3 +61,13 @@ def test_the_restart_never_costs_other_members_their_quorum(
         session: Any = WindowsSession(way, host="ex1", clock=SteppedClock())
         result = run(host_restart.ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
         assert (here.boot_time != started, result.get("rule")) == (restarts, None if restarts else "quorum"), result
+
+
+def test_a_host_without_a_cluster_service_has_no_quorum_to_keep() -> None:
+    with Lab(complete({"speed": 0, "hosts": {"ex1": {"product": "2019"}}})) as lab, handed_over(lab):
+        here = lab.world.hosts["ex1"]
+        started = here.boot_time
+        way = Endpoint(here.address, here.port, user=rf"{lab.world.prefix}\exadmin", password=lab.password("exadmin"))
+        session: Any = WindowsSession(way, host="ex1", clock=SteppedClock())
+        result = run(host_restart.ActionModule, {"reason": "test", "cluster_node": "EX1", "web_port": 0}, session)
+        assert (result["failed"], here.boot_time != started) == (False, True), result
