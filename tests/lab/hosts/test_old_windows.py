@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.tests.conformance import test_files as files
 from ansible_collections.mailops.exchange.tests.conformance import test_jobs as jobs
 from ansible_collections.mailops.exchange.tests.conformance import test_logon as logon
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import session_to
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import session_to
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import begin, opened
 
 FOLDER = r"C:\work"

@@ -33,7 +33,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import state_reader as cluster_read
 from ansible_collections.mailops.exchange.tests.unit.action.test_nlb import on
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import example, running, session_to
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import example, running, session_to
 
 SP2 = "exchange2003-sp2"
 # These differ between any two reads.

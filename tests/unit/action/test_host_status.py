@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.s
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import standing_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import plan_with_virtual_servers
 
 AT = "2026-11-22T02:41:00.000Z"

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.mail_flow
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.directory.controller import Directory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 
 RECIPIENT = "mailtest@contoso.example"
 ESTATE = f"""

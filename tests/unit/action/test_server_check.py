@@ -21,7 +21,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.sessi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.test_mail_test import Link
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, written
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 
 ESTATE = """

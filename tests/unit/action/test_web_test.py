@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.tests.unit.action.runner import make
 from ansible_collections.mailops.exchange.tests.unit.action.test_mail_test import Link
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.lab.world_builder import install
 
 ESTATE = """

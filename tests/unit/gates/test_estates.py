@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import (
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import (
     judged,
     running,
     session_to,

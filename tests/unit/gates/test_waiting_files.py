@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.pending_ren
     describe_renames,
     pairs,
 )
-from ansible_collections.mailops.exchange.tests.unit.gates import looked
+from ansible_collections.mailops.exchange.tests.unit.gates import on_the_lab
 from ansible_collections.mailops.exchange.tests.unit.gates.support import judged, row
 from ansible_collections.mailops.exchange.tests.unit.gates.test_today import estate, update
 
@@ -59,8 +59,8 @@ def test_the_first_are_told_and_those_that_matter_before_the_others() -> None:
 
 
 def test_a_browsers_old_file_keeps_back_cumulative_updates_alone(tmp_path: Path) -> None:
-    written = looked.written("hosts: {ex1: {product: se, pending_restart: left_over}}")
-    with looked.running(tmp_path, written) as lab, looked.session_to(lab, "ex1") as session:
+    written = on_the_lab.written("hosts: {ex1: {product: se, pending_restart: left_over}}")
+    with on_the_lab.running(tmp_path, written) as lab, on_the_lab.session_to(lab, "ex1") as session:
         facts = read_facts(session)
     assert facts["pending_restart"] == [LEFT_OVER]
     older = {"product": "2019", "build": "15.2.1544.4", "cumulative_update": "CU14"}

@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer import install
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.hosts.rpc.smb import Wire
-from ansible_collections.mailops.exchange.tests.unit.gates.looked import CATALOGUE, running, session_to, written
+from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import CATALOGUE, running, session_to, written
 from ansible_collections.mailops.exchange.tests.unit.up_to_2003.hosts.rpc_support import Breaks
 
 # For each Windows version, the update and the host that it is for.
