@@ -30,7 +30,6 @@ from ..exchange.servers.exchange_info import (
 )
 from ..formats.host import BackupEvidence, PreflightFacts, SourceFile
 from ..formats.update import Update
-from ..gates import backup_evidence
 from ..gates.concurrent_work import LEFT_OVER
 from ..hosts import pending_renames
 from ..hosts.console import command_processor
@@ -40,7 +39,7 @@ from ..hosts.registry_fields import Key
 from ..hosts.session import RegistryReading, Session
 from ..legacy_loader import legacy_for_host
 from ..updates.windows_calls import ASKS_FOR_RESTART
-from . import drives
+from . import backup_evidence, drives
 
 T = TypeVar("T")
 

@@ -18,7 +18,6 @@ from ..exchange.state_files import backups_due
 from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
 from ..formats.state_files import SavedOwners
 from ..formats.update import Update
-from ..gates import backup_evidence
 from ..gates.interfering import interfering as pick
 from ..gates.interfering import runs_on
 from ..hosts.models import Event, Service
@@ -26,6 +25,7 @@ from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
 from ..updates.kinds import kind_of
 from ..updates.security import for_cumulative, parts
+from . import backup_evidence
 
 _EVENTS = 3000
 _SLACK = 600

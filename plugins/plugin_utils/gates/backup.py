@@ -5,16 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import datetime
 from itertools import filterfalse
 
 from ..dag.names import short
-from ..formats.host import PreflightFacts
+from ..formats.host import DatabaseBackup, EngineBackups, PreflightFacts
 from ..formats.organization import MailboxDatabase
 from ..updates.kinds import kind_of
 from ..updates.problems import not_read
-from . import backup_evidence
 from .model import (
     FAILED,
     INFORMATION,
@@ -154,7 +153,7 @@ def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str])
     remedy = _STORE_AND_DIRECTORY if own else _STORE
     parts = [view.facts(host)["backup"] for host in reached]
     unread = [str(part["problem"]) for part in parts if part["problem"]]
-    backups = backup_evidence.together(part["engine"] for part in parts if part["engine"])
+    backups = together(part["engine"] for part in parts if part["engine"])
     known = _own_databases(view, reached) if own else _known_databases(view, servers)
     if known is not None and not known:
         # Events of databases that no longer exist prove nothing.
@@ -183,6 +182,25 @@ def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str])
     words = "the database" if count == 1 else f"all {count} databases"
     sure = "" if known is not None else ", as far as the events name them"
     return Finding(row, PASSED, f"{words} backed up, the oldest {hours(max(ages))} ago{sure}", members=members)
+
+
+def together(parts: Iterable[EngineBackups]) -> dict[str, DatabaseBackup]:
+    """Merge the databases from the evidence of several nodes.
+
+    The result has the newest backup of each, and whether a later one failed. A virtual server is backed up on its
+    current node, so its events may be on several nodes. Failures of two storage groups with the same name cannot be
+    told apart. Then both count as spoiled.
+    """
+    parts = list(parts)
+    newest: dict[str, DatabaseBackup] = {}
+    for part in parts:
+        for key, entry in part["databases"].items():
+            if key not in newest or entry["age"] < newest[key]["age"]:
+                newest[key] = entry.copy()
+    for entry in newest.values():
+        later = [part["failed"][entry["group"]] for part in parts if entry["group"] in part["failed"]]
+        entry["spoiled"] = entry["spoiled"] or any(age <= entry["age"] for age in later)
+    return newest
 
 
 def _modern_databases(view: View, host: str) -> Iterator[Finding]:

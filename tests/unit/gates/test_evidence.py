@@ -11,8 +11,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import backup_evidence
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup_evidence import together
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import backup_evidence
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup import together
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
 
 HOUR = 3600.0

@@ -23,8 +23,8 @@ from collections.abc import Iterable
 from functools import cache
 
 from ..formats.host import DatabaseBackup, EngineBackups
+from ..gates.model import read_data
 from ..hosts.models import Event
-from .model import read_data
 
 ENGINE_SOURCES = ("ESE", "ESE BACKUP", "ESE97", "ESE98", "ESENT")
 """Source names of the engine on 2000 and 2003 [R], and on 5.5 (ESE97) [V, KB 311396]."""
@@ -63,25 +63,6 @@ def databases(events: Iterable[Event], now: float) -> EngineBackups:
     ]
     failed = {name: max(now - group.failed_at, 0.0) / 3600 for name, group in groups.items() if group.failed_at}
     return {"databases": newest, "failed": failed, "running": sorted(running)}
-
-
-def together(parts: Iterable[EngineBackups]) -> dict[str, DatabaseBackup]:
-    """Merge the databases from the evidence of several nodes.
-
-    The result has the newest backup of each, and whether a later one failed. A virtual server is backed up on its
-    current node, so its events may be on several nodes. Failures of two storage groups with the same name cannot be
-    told apart. Then both count as spoiled.
-    """
-    parts = list(parts)
-    newest: dict[str, DatabaseBackup] = {}
-    for part in parts:
-        for key, entry in part["databases"].items():
-            if key not in newest or entry["age"] < newest[key]["age"]:
-                newest[key] = entry.copy()
-    for entry in newest.values():
-        later = [part["failed"][entry["group"]] for part in parts if entry["group"] in part["failed"]]
-        entry["spoiled"] = entry["spoiled"] or any(age <= entry["age"] for age in later)
-    return newest
 
 
 def system_state(events: Iterable[Event], now: float) -> float | None:
