@@ -67,7 +67,8 @@ def test_levels(service_pack: int) -> None:
     assert marks["service_pack"] == service_pack
     full = read_exchange(session)
     assert full["store_version"].split(".")[2] == str(full["build"])
-    assert {key: full[key] for key in marks} == marks
+    keys = ("product", "service_pack", "build", "hotfixes", "earlier_hotfixes")
+    assert [full[key] for key in keys] == [marks[key] for key in keys]
 
 
 def test_a_node_and_a_small_business_server() -> None:

@@ -346,9 +346,10 @@ def _level(product: str | None, setup: Key) -> tuple[int | None, int | None]:
 
 
 def read_marks(session: Session) -> Exchange:
-    """Return only ``product``, ``service_pack``, ``build`` and ``hotfixes``, in one round trip, to prove an update.
+    """Return ``product``, ``service_pack``, ``build`` and ``hotfixes``, in one round trip, to prove an update.
 
-    Unlike ``read_exchange`` this reads no services, so the host must be known to have Exchange.
+    The other keys may be empty. Unlike ``read_exchange`` this reads no services, so the host must be known to have
+    Exchange.
     """
     updates, flat = _update_keys()
     marks = _marks(session.registry_read([SETUP_KEY], trees=[updates], subkeys=flat), installed=True)
