@@ -109,7 +109,7 @@ def pending_restart(view: View) -> Iterator[Finding]:
 
 def _has_survived(view: View, host: str, pending: Iterable[str]) -> bool:
     """Return whether the last restart has left all these reasons, and no setup of the run stops for them."""
-    old = view.readable_hosts[host].get(SURVIVED) or ()
+    old = view.readable_hosts[host].get(SURVIVED, [])
     return bool(old) and {*pending} <= {*old, LEFT_OVER} and not _blocked_by_files(view, host)
 
 
@@ -136,7 +136,7 @@ def setup_running(view: View) -> Iterator[Finding]:
             yield unread(view, host, "processes", "the processes could not be read")
             continue
         usual = MODERN_INSTALLERS if view.is_modern(host) else INSTALLERS
-        wanted = {*usual, *(name for update in view.chain(host) for name in update.get("processes") or [])}
+        wanted = {*usual, *(name for update in view.chain(host) for name in update["processes"])}
         busy = running(processes, wanted)
         unsure = running(processes, UNSURE_INSTALLERS) if view.is_modern(host) else []
         if unsure and not busy and not view.state(host).installing:

@@ -104,7 +104,7 @@ def _package_bytes(view: View, host: str) -> int:
     """
     rows = view.readable_hosts[host]["packages"]
     wanted = [
-        int(update["package"].get("size") or view.file_of(host, update).get("size") or 0)
+        int(update["package"]["size"] or view.file_of(host, update).get("size") or 0)
         for update in view.chain(host)
         if rows.get(update["id"], {}).get("needed") and not rows[update["id"]].get("staged")
     ]

@@ -294,7 +294,7 @@ def _web_management(view: View, host: str) -> Finding | None:
     certificates of Exchange, WMSVC].
     """
     services = {name.casefold(): each for name, each in (view.facts(host).get("services") or {}).items()}
-    service = services.get("wmsvc") or {}
+    service = services.get("wmsvc", {})
     if (service.get("start_type"), service.get("state")) != ("auto", "stopped"):
         return None
     return Finding(

@@ -6,14 +6,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import cache
 from shlex import quote
-from typing import Any
 
 from ..dag.names import short
 from ..formats.host import StagedPackage
-from ..formats.update import Update
+from ..formats.update import Package, Update
 from ..updates import levels
 from ..updates.downloads import to_download
 from ..updates.kinds import kind_of
@@ -149,7 +148,7 @@ def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] |
     key = str(update["id"])
     staged = view.readable_hosts[host]["packages"].get(key, {})
     given = update["package"]
-    path = str(staged.get("path") or given.get("path") or "")
+    path = str(staged.get("path") or given["path"] or "")
     if not path and view.by_job(update):
         return (
             f"no package is specified for {key}",
@@ -165,7 +164,7 @@ def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] |
         )
     if problem := staged.get("problem"):
         return str(problem["what"]), str(problem["remedy"]), True
-    if given.get("verify") == "sha256" and not given.get("sha256"):
+    if given["verify"] == "sha256" and not given["sha256"]:
         return (
             f"the SHA-256 of the package of {key} is not known",
             "Specify package.sha256 in a catalogue file, or set package.verify to size there.",
@@ -174,8 +173,8 @@ def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] |
     wrong = _wrong_source(view, host, staged, update) or _wrong_file(staged, given, key)
     if wrong:
         return (*wrong, True)
-    name = re.split(r"[\\/]", str(given.get("path") or path))[-1] or str(given.get("file") or "")
-    return _wrong_name(view, host, name, str(update.get("product")))
+    name = re.split(r"[\\/]", str(given["path"] or path))[-1] or str(given["file"] or "")
+    return _wrong_name(view, host, name, str(update["product"]))
 
 
 def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) -> tuple[str, str] | None:
@@ -208,7 +207,7 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
             f"the package of {key} was not found: {path}",
             "Put the file there, or correct package.path in the catalogue file.",
         )
-    proofs = ((seen["size"], given.get("size"), "bytes"), (seen.get("sha256"), given.get("sha256"), "as its SHA-256"))
+    proofs = ((seen["size"], given["size"], "bytes"), (seen.get("sha256"), given["sha256"], "as its SHA-256"))
     for actual, listed, words in proofs:
         wanted = str(listed or "").lower()
         if wanted and actual is not None and str(actual).lower() != wanted:
@@ -219,14 +218,14 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
     return None
 
 
-def _wrong_file(staged: StagedPackage, given: Mapping[str, Any], key: str) -> tuple[str, str] | None:
+def _wrong_file(staged: StagedPackage, given: Package, key: str) -> tuple[str, str] | None:
     """Return what is wrong with a package that is run from its source. The run's own copies are replaced."""
     if staged.get("needed") or staged.get("staged") or staged.get("size") is None:
         return None
-    if given.get("size") not in (None, staged["size"]):
+    if given["size"] not in (None, staged["size"]):
         what = f"the package of {key} has {staged['size']} bytes, the catalogue says {given['size']}"
     else:
-        what = f"the package of {key} has the SHA-256 {staged.get('sha256')}, the catalogue says {given.get('sha256')}"
+        what = f"the package of {key} has the SHA-256 {staged.get('sha256')}, the catalogue says {given['sha256']}"
     return what, "Do not use this file: download it again, or correct the catalogue."
 
 

@@ -23,7 +23,7 @@ def release_notes(view: View) -> Iterator[Finding]:
     given = [update for update in given if kind_of(update).has_package]
     if not given:
         return
-    keys = list(dict.fromkeys(str(update.get("release") or update["id"]) for update in given))
+    keys = list(dict.fromkeys(str(update["release"] or update["id"]) for update in given))
     articles = list(dict.fromkeys(filter(None, map(release_notes_of, given))))
     where = f" ({join_names(articles)})" if articles else ""
     yield Finding(
@@ -70,7 +70,7 @@ def directory(view: View) -> Iterator[Finding]:
         cluster.name
         for cluster in view.open_clusters()
         for host in cluster.members
-        if host in view.open and any(update.get("upgrades_virtual_server") for update in view.chain(host))
+        if host in view.open and any(update["upgrades_virtual_server"] for update in view.chain(host))
     ]
     clusters = list(dict.fromkeys(needing))
     # The requirements of cumulative updates have a gate of their own, directory_prepared.

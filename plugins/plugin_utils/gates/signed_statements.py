@@ -176,7 +176,7 @@ def of_releases(statements: Sequence[Statement], updates: Sequence[Update]) -> l
     packages: dict[str, list[str]] = {}
     for update in updates:
         several = (NEWEST, FOLDER) if kind_of(update).one_of_many else (FOLDER,)
-        for name in filter(None, (update.get("release"), *several)):
+        for name in filter(None, (update["release"], *several)):
             packages.setdefault(str(name), []).append(str(update["id"]))
     return [
         replace(each, updates=tuple(key for name in each.updates for key in packages.get(name.lower(), [name])))
