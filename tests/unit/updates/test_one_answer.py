@@ -13,6 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates import packages_and_levels
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.estate import read_estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
@@ -86,7 +87,7 @@ def planned(found: dict[str, Any], keys: list[str], known: dict[str, dict[str, A
     problems = Problems()
     updates = Updates(with_required(known, keys), problems)
     order, problems = bool(problems.found), Problems()
-    host = read_estate({"hosts": {"mbx1": found}}, updates, problems).hosts.get("mbx1")
+    host = read_estate(with_complete_facts({"hosts": {"mbx1": found}}), updates, problems).hosts.get("mbx1")
     # Only problems of the server count, not those of its cluster.
     about = [each for each in problems.found if "cluster" not in each["what"].lower()]
     return [*(host.chain if host else ())], bool(about) or order
