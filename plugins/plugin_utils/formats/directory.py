@@ -87,7 +87,7 @@ class AccountLogon(TypedDict, total=False):
 
 
 class DirectoryFacts(TypedDict):
-    """What Active Directory has about Exchange."""
+    """The data of Exchange in Active Directory."""
 
     servers: dict[str, DirectoryServer]
     """By the name in capitals. Of a cluster, only the virtual servers have entries."""

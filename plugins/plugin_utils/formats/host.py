@@ -349,7 +349,7 @@ class SourceFile(TypedDict, total=False):
 
 
 class SetupPrerequisites(TypedDict):
-    """What updates of Exchange 2013 and later need on a host, apart from Exchange itself."""
+    """The prerequisites of updates of Exchange 2013 and later on a host, apart from Exchange itself."""
 
     framework: int | None
     """The release number of .NET Framework, or None without it."""

@@ -108,9 +108,9 @@ from .rolling.data_format import Step
 
 
 def read(step: Step, facts: HostFacts, update: Update) -> None:
-    print(step["host"], step.get("node"), (facts.get("exchange") or {}).get("build"), update["kb"])
+    print(step["host"], step.get("node"), facts["exchange"]["build"], update["kb"])
     print(step["hots"], step.get("noed"))
-    print(facts["exchnage"], (facts.get("exchange") or {}).get("biuld"))
+    print(facts["exchnage"], facts["exchange"].get("biuld"))
     print(update["titel"], update.get("kbb"))
 """,
         encoding="utf-8",
