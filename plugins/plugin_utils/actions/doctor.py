@@ -253,7 +253,7 @@ def package_share(session: Session, share: str | None, user: str | None, passwor
 
 def packages(updates: Sequence[Update]) -> Finding | None:
     """Check that there is a package for each update of the host, or return None if no update is known."""
-    paths = {str(each.get("id")): str(each["package"]["path"] or "") for each in updates if kind_of(each).has_package}
+    paths = {each["id"]: str(each["package"]["path"] or "") for each in updates if kind_of(each).has_package}
     if not paths:
         return None
     title = "Catalogue"
@@ -261,7 +261,7 @@ def packages(updates: Sequence[Update]) -> Finding | None:
         return Finding("catalogue", title, "failed", away, WHOSE_PATH)
     if missing := [key for key, path in paths.items() if not path]:
         wanted = [each for each in updates if each["id"] in missing]
-        by_job = any(each.get("command") for each in wanted)
+        by_job = any(each["command"] for each in wanted)
         remedy = (
             f"{to_download(wanted)} Save it in a folder listed in mailops_exchange_catalogue, or set package.path"
             " and package.sha256 in a catalogue file."

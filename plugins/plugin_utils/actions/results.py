@@ -14,7 +14,7 @@ from ..formats.results import Result
 from ..hosts import redaction
 from ..hosts.clock import Clock, RehearsalClock
 from ..record.times import stamp
-from ..rolling.data_format import Step
+from ..rolling.data_format import Step, read_step
 
 RECORDED: Final = (
     "index",
@@ -146,7 +146,7 @@ def after_repetition(result: Mapping[str, Any], step: Step | None) -> dict[str, 
 
 def predict_step(step: Step) -> dict[str, Any]:
     """Return the result that the plan predicts for one of its steps."""
-    before, after = step.get("before") or {}, step.get("after") or {}
+    before, after = step["before"], step["after"]
     return {
         # The plan also knows changes that the keywords of a state do not show, such as single resources of a group.
         "changed": bool(step.get("changed", before != after)),
@@ -159,7 +159,7 @@ def predict_step(step: Step) -> dict[str, Any]:
 def predict_steps(steps: Iterable[Step]) -> list[dict[str, Any]]:
     """Return the predicted results of several steps, each with its step, as the change record expects them."""
     times = Times(Clock()).end()
-    return [{**predict_step(step), "step": recorded_step(step), **times} for step in steps]
+    return [{**predict_step(read_step(step, "steps")), "step": recorded_step(step), **times} for step in steps]
 
 
 def recorded_step(step: Step) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from .host_names import for_person, inventory_name
 INVENTORY, CONFIGURATION, PACKAGES, AUTHORITY = "inventory.yml", "ansible.cfg", "packages", "authority.pem"
 """The names of the files in the folder."""
 AT_FIRST = """\
-# What the first command begins with: it rewrites this file.
+# What the first command begins with: it writes this file anew.
 [defaults]
 stdout_callback = mailops.exchange.terminal
 # there is no inventory yet

@@ -30,7 +30,7 @@ def update_keys(written: str, known: Mapping[str, Update]) -> list[str]:
     Raises Refused like ``update_key``, and for a release that was withdrawn.
     """
     plain = _plain(written)
-    releases = {key: str(entry["release"]) for key, entry in known.items() if entry.get("release")}
+    releases = {key: str(entry["release"]) for key, entry in known.items() if entry["release"]}
     keys = [key for key, release in releases.items() if _plain(release) == plain]
     if is_newest(written):
         # Packages that are newer than the catalogue have no release.
@@ -83,7 +83,7 @@ def update_key(written: str, known: Mapping[str, Update]) -> str:
     if written in known:
         return written
     keys = [key for key in known if _plain(key) == _plain(written)]
-    keys = keys or [key for key, entry in known.items() if means(written, key, entry.get("kb"))]
+    keys = keys or [key for key, entry in known.items() if means(written, key, entry["kb"])]
     if len(keys) == 1:
         return keys[0]
     if keys:
@@ -91,7 +91,7 @@ def update_key(written: str, known: Mapping[str, Update]) -> str:
         raise Refused(f"{written} is the KB article of several updates", remedy=remedy)
     like = nearest(written, _of_its_month(written, known))
     if like is None and _plain(written)[:1] in ("k", "q"):
-        article = nearest(written, sorted({kb for entry in known.values() if (kb := entry.get("kb"))}))
+        article = nearest(written, sorted({kb for entry in known.values() if (kb := entry["kb"])}))
         if article:
             raise Refused(
                 f"the catalogue has no update {written}", remedy=f"{did_you_mean(article)}It knows {_list(known)}"
@@ -126,10 +126,10 @@ def _of_its_month(written: str, names: Iterable[str]) -> list[str]:
 def _of_product(written: str, like: str | None, known: Mapping[str, Update]) -> str:
     """Return the updates for the product that was named or is likely meant, or else all updates."""
     named = _PRODUCT.search(written.casefold())
-    product = known[like].get("product") if like else None
+    product = known[like]["product"] if like else None
     if product is None and named:
         product = "5.5" if named[0] in ("55", "5.5") else named[0]
-    keys = [key for key, entry in known.items() if product is not None and entry.get("product") == product]
+    keys = [key for key, entry in known.items() if product is not None and entry["product"] == product]
     if not keys:
         return f"It has {_list(known)}; specify a catalogue file with your own entries"
     return f"For Exchange {str(product).upper()} it has {_list(keys)}; a catalogue file can add others"

@@ -345,7 +345,8 @@ def test_the_catalogue(lab: Lab, monkeypatch: pytest.MonkeyPatch) -> None:
     assert "sp9" in checks["catalogue"]["seen"] and result["failed"] is True
     checks, result = examine(endpoint(lab), {"updates": ["exchange2003-sp2"]})
     assert (checks["catalogue"]["result"], result["failed"]) == ("warning", False)
-    path = {"package": {"path": "\\\\dc1\\updates\\E3SP2ENG.EXE"}}
+    entry = load()["exchange2003-sp2"]
+    path = {**entry, "package": {**entry["package"], "path": "\\\\dc1\\updates\\E3SP2ENG.EXE"}}
     monkeypatch.setattr(ActionModule, "known_updates", lambda self, options, keys: {"exchange2003-sp2": path})
     checks = examine(endpoint(lab), {"updates": ["exchange2003-sp2"]})[0]
     assert checks["catalogue"]["result"] == "ok"

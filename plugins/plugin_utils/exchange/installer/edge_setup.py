@@ -29,7 +29,7 @@ def account_for(kind: Kind, own: Account) -> Account:
 
 def adapt_update(update: Update) -> Update:
     """Return the update with the command line for such a server. Without a web server, there is nothing to protect."""
-    if not update.get("command"):
+    if not update["command"]:
         return update.copy()
     words = [word for word in str(update["command"]).split(" ") if not word.startswith(_PROTECTION)]
     return {**update, "command": " ".join(words)}

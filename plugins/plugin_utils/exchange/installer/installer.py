@@ -62,7 +62,7 @@ class Installer:
     @property
     def log_to_read(self) -> str | None:
         """The installer's log for messages: its path, or its folder if the installer chooses the name."""
-        folder = self.update["log"].get("folder")
+        folder = self.update["log"]["folder"]
         if is_msu(self.update) and not (folder or self.log):
             return "the Setup event log (source WUSA)"
         return f"the newest file in {folder}" if folder else self.log

@@ -78,7 +78,7 @@ def find_success(events: Sequence[Event], update: Update) -> float | None:
     The events name it by KB article and build: "Security Update for Exchange Server 2019 Cumulative Update 12
     (KB5019758) 15.2.1118.20" [V, learn.microsoft.com/answers/questions/1158449].
     """
-    names = "|".join(re.escape(str(name)) for name in (update.get("kb"), update["result"]["build"]) if name)
+    names = "|".join(re.escape(str(name)) for name in (update["kb"], update["result"]["build"]) if name)
     own = (event for event in events if re.search(rf"\b(?:{names})\b", "\n".join((*event.strings, event.text))))
     last = next(own, None)
     return last.time if last and last.id == _INSTALLED else None
