@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from itertools import groupby
-from typing import Any
+from typing import Any, NotRequired, TypedDict
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan, Step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_steps import all_steps
@@ -16,19 +16,30 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps imp
 _PREPARATIONS = "prepare_directory stage_package note_owners export_schema_maps save_tuning note_databases"
 
 
-def turn_parts(plan: Plan, name: str, found: Any, now: Step) -> list[dict[str, Any]]:
+class Part(TypedDict):
+    """A task file of the role, and what it is for."""
+
+    file: str
+    label: str
+    host: NotRequired[str]
+    steps: NotRequired[list[Step]]
+    word: NotRequired[str]
+    """Instead of ``host`` and ``steps``: the name of a preparation."""
+
+
+def turn_parts(plan: Plan, name: str, found: Any, now: Step) -> list[Part]:
     """Return the one part that updates a server, or skips it, with all of its steps."""
     return [{"file": "main.yml", "host": name, "steps": all_steps(plan["turns"][name]), "label": "Update the server"}]
 
 
-def prepare_parts(plan: Plan, own: Collection[str], pages: bool) -> list[dict[str, Any]]:
+def prepare_parts(plan: Plan, own: Collection[str], pages: bool) -> list[Part]:
     """Return a part for each kind of preparation in the plan. Its file pages the operator itself."""
     planned = {step["step"] for steps in plan["prepare"].values() for step in steps}
     words = filter(planned.__contains__, _PREPARATIONS.split())
     return [{"file": _file(word, own), "word": word, "label": title(word)} for word in words]
 
 
-def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list[dict[str, Any]]:
+def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list[Part]:
     """Return a part for consecutive steps of a failback that have the same file, and one for each custom step."""
     mine = [step for step in steps if step["step"] != "remove_databases_note" or step["host"] == name]
     groups = groupby(mine, lambda step: (_file(step["step"], own), step["step"] in own and step["index"]))

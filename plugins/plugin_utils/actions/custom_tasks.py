@@ -21,7 +21,7 @@ from ansible.errors import AnsibleError
 from ..exchange.catalogue.check import TASK_FILES
 from ..formats.update import Update
 from ..hosts.errors import Refused
-from ..rolling.places import BALANCER, HOOK, STEP, UPDATE, Place, Strategy
+from ..rolling.places import BALANCER, HOOK, STEP, UPDATE, Place, Strategy, last_hooks
 from ..settings.check import Given
 from ..settings.scopes import value_of
 from . import task_files
@@ -126,11 +126,10 @@ class CustomTasks:
         uses, verdict = list(uses), Verdict()
         readings = [self.read(file) for file in dict.fromkeys(use.file for use in uses)]
         notified = {_handler(each.what) for one in readings for each in one.findings if each.kind is Kind.NOTIFY}
-        has_after_run = any(use.place == Place(HOOK, "after_run") for use in uses)
+        last = last_hooks({use.place.name for use in uses if use.place.kind == HOOK})
         for use in uses:
             runs = strategy(use)
-            # It is the last hook of its play only if there is no after_run.
-            if runs is Strategy.LAST and use.place.name == "after_wave" and has_after_run:
+            if runs is Strategy.LAST and use.place.name not in last:
                 runs = Strategy.LINEAR
             for finding in self.read(use.file).findings if runs else ():
                 if always and (finding.conditions or finding.handler or finding.kind is Kind.NOTIFY):

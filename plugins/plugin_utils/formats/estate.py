@@ -6,36 +6,36 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from .dag import DagFacts, read_dag_facts
 from .directory import DirectoryFacts
-from .host import Exchange, HostFacts, read_hosts
+from .host import DirectoryServer, Exchange, HostFacts, read_hosts
 from .incoming import read_as
+from .organization import Routes
 
 
-class AbsentHost(TypedDict, total=False):
+class AbsentHost(TypedDict):
     """A host of the inventory that is not in the run."""
 
     front_end: bool | None
     """None if that is unknown."""
-    limited_out: bool
+    limited_out: NotRequired[bool]
     set: str | None
     """Its load-balanced pool."""
     exchange: Exchange | None
     """Of a front-end that could be read."""
 
 
-class Estate(TypedDict, total=False):
+class Estate(TypedDict):
     """The planner's input. Hosts have their names in the inventory."""
 
     hosts: Mapping[str, HostFacts]
     dags: Mapping[str, DagFacts]
-    routes: Mapping[str, Any]
-    """``hub_sites`` and ``send_connectors``, as ``organization_info`` returns them."""
-    directory: Mapping[str, Any] | None
-    """As ``directory_info`` returns it."""
-    inventory: Mapping[str, AbsentHost | None]
+    routes: Routes
+    directory: DirectoryFacts | None
+    """None if it was not read."""
+    inventory: Mapping[str, AbsentHost]
     absent: Mapping[str, object]
     absent_sets: Mapping[str, str | None]
     """With ``absent``: ``inventory`` as the role passes it, before ``rolling_plan`` has read it."""
@@ -49,5 +49,14 @@ def with_complete_facts(estate: Estate, where: str = "estate") -> Estate:
         **estate,
         "hosts": read_hosts(given.get("hosts"), f"{where}.hosts"),
         "dags": read_dag_facts(given.get("dags"), f"{where}.dags"),
+        "routes": read_as(Routes, given.get("routes"), f"{where}.routes"),
+        "inventory": read_as(dict[str, AbsentHost], given.get("inventory"), f"{where}.inventory"),
+        "absent": read_as(dict[str, object], given.get("absent"), f"{where}.absent"),
+        "absent_sets": read_as(dict[str, Any], given.get("absent_sets"), f"{where}.absent_sets"),
         "directory": read_as(DirectoryFacts, directory, f"{where}.directory") if directory else None,
     }
+
+
+def directory_servers(estate: Estate) -> dict[str, DirectoryServer]:
+    """Return the servers of Active Directory by their computer names. Empty if it was not read."""
+    return estate["directory"]["servers"] if estate["directory"] else {}

@@ -184,6 +184,18 @@ class Update(_From):
     """The last security update in the catalogue for each cumulative update: 15.2.1258 -> its key."""
 
 
+class PlannedUpdate(TypedDict):
+    """An update of a plan in short."""
+
+    id: str
+    kind: str
+    product: str
+    title: str
+    kb: NotRequired[str]
+    """Plans of version 1.0.0 lack it."""
+    prerequisite: bool
+
+
 def unknown_update(key: str) -> Update:
     """Return an update of which only the key is known, such as that of a job that an earlier run has left."""
     texts = {"id": key, "title": key, "kind": "", "product": "", "restart": "asked", "package": {"verify": "sha256"}}

@@ -9,8 +9,7 @@ AWX shows a fixed text on the page of an approval. So the job before the approva
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Iterator, Sequence
 
 from ..files import printable
 from ..formats.articles import Article
@@ -21,6 +20,7 @@ from ..updates.task_updates import WINDOWS_UPDATES
 from . import rehearsal_report, window_fit
 from .data_format import Schedule
 from .expected_outages import events, format_estimate, format_offset, outages, summarise_names
+from .rehearsal_report import Report
 from .rollback import receivers
 from .service_gaps import without_server
 
@@ -29,7 +29,7 @@ def request_approval(
     plan: Plan,
     schedule: Schedule,
     gates: Sequence[CheckResult],
-    rehearsal: Mapping[str, Any],
+    rehearsal: Report,
     window: tuple[str, str, float],
     *,
     rehearsal_required: bool = False,

@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Any
+from typing import NotRequired, TypedDict
 
 from ..rolling.data_format import Plan, Step
 from ..updates.procedures import ADDONS, PROCEDURES
-from .data_format import Schedule
+from .data_format import OperatorTime, Period, Schedule, ScheduledOutage
 from .times import duration
 
 MANY = 6
@@ -19,12 +19,35 @@ MANY = 6
 MOVING = "no mailbox access during the switchover"
 
 
-def outages(plan: Plan, schedule: Schedule) -> list[dict[str, Any]]:
-    """Return the expected outages in the order of their beginning: ``name``, ``what`` (users miss), ``outages``.
+class Affected(TypedDict):
+    """A pool, a server, a virtual server or a database with its expected outages."""
+
+    name: str
+    what: str
+    """What its users miss."""
+    outages: list[ScheduledOutage]
+    seconds: NotRequired[float]
+    """Their sum, which is added last."""
+
+
+class OutageEvent(Period):
+    """One outage, or several at the same time, in words."""
+
+    words: str
+
+
+class ManualStep(OperatorTime):
+    """The work of an operator, in words."""
+
+    words: str
+
+
+def outages(plan: Plan, schedule: Schedule) -> list[Affected]:
+    """Return the expected outages in the order of their beginning.
 
     A load-balanced set of which a member always serves has a row without outages.
     """
-    rows: list[dict[str, Any]] = []
+    rows: list[Affected] = []
     for name, found in schedule["sets"].items():
         members = plan["load_balanced"][name]
         what = f"{_web(plan, members)}: the whole load-balanced pool is being updated"
@@ -54,20 +77,20 @@ def _web(plan: Plan, members: Sequence[str]) -> str:
     return f"no Outlook Web Access{' and no mobile access' if mobile else ''}"
 
 
-def events(rows: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """Return single outages in the order of their beginning: ``from``, ``to``, ``words``.
+def events(rows: Sequence[Affected]) -> list[OutageEvent]:
+    """Return single outages in the order of their beginning.
 
     Servers that are away for the same reason at the same time are one event, and so are databases that move directly
     one after the other.
     """
-    together: dict[tuple[Any, ...], list[str]] = {}
+    together: dict[tuple[float, float, str], list[str]] = {}
     for row in rows:
         if row["what"] == MOVING:
             continue
         for each in row["outages"]:
             test = " (failover test, failback)" if each["part"] == "finish" else ""
             together.setdefault((each["from"], each["to"], row["what"] + test), []).append(row["name"])
-    found = [
+    found: list[OutageEvent] = [
         {
             "from": begin,
             "to": end,
@@ -78,7 +101,7 @@ def events(rows: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     return sorted([*found, *_moving(rows)], key=lambda event: (event["from"], event["to"], event["words"]))
 
 
-def _moving(rows: Sequence[Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
+def _moving(rows: Sequence[Affected]) -> Iterator[OutageEvent]:
     """Yield the moves of databases. Moves in the same group that directly follow each other are one event."""
     moves = [
         (row["name"].partition("/")[0], each["from"], each["to"], row["name"])
@@ -100,8 +123,8 @@ def _moving(rows: Sequence[Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
         yield {"from": run[0][1], "to": run[-1][2], "words": words}
 
 
-def persons(plan: Plan, schedule: Schedule) -> Iterator[dict[str, Any]]:
-    """Yield the work of the operator: ``at`` (about), ``host`` (where), ``words``."""
+def persons(plan: Plan, schedule: Schedule) -> Iterator[ManualStep]:
+    """Yield the work of the operator."""
     titles = {entry["id"]: entry["title"] for entry in plan["entries"]}
     for person in schedule["persons"]:
         yield {**person, "words": _by_hand(plan["steps"][person["index"]], titles)}

@@ -94,7 +94,7 @@ def failure_lines(who: str, what: str, result: Mapping[str, Any]) -> list[str]:
     return [*lines, *problem_lines(problems, who)]
 
 
-def problem_lines(problems: Sequence[Mapping[str, Any]], known: str = "") -> list[str]:
+def problem_lines(problems: Sequence[Mapping[str, str]], known: str = "") -> list[str]:
     """Return problems as lines, each with its remedy. Consecutive problems with the same remedy share it.
 
     known: the host that is already named above them.
@@ -106,7 +106,7 @@ def problem_lines(problems: Sequence[Mapping[str, Any]], known: str = "") -> lis
     return lines
 
 
-def problem_prefix(problem: Mapping[str, Any], known: str = "") -> str:
+def problem_prefix(problem: Mapping[str, str], known: str = "") -> str:
     """Return what precedes the sentence of a problem: its host, unless that is ``known``, and its rule."""
     host, rule = problem.get("host") or "", problem.get("rule") or ""
     host = "" if host == known else host

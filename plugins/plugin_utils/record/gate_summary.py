@@ -6,8 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from ..formats.checks import CheckResult
 from .data_format import CheckSummary
@@ -43,14 +42,11 @@ def summarise_gates(gates: Sequence[CheckResult], at: str | None) -> CheckSummar
     }
 
 
-def verdict_words(verdict: Mapping[str, Any]) -> str:
+def verdict_words(verdict: CheckSummary) -> str:
     """Return the verdict for a sentence."""
     if verdict["verdict"] is None:
         return NOT_JUDGED
     counts = [f"{verdict['passed']} OK"]
-    counts += [
-        f"{len(verdict[key])} {word}"
-        for key, word in (("closed", "failed"), ("overridden", "overridden"), ("warnings", "with a warning"))
-        if verdict[key]
-    ]
+    others = {"failed": verdict["closed"], "overridden": verdict["overridden"], "with a warning": verdict["warnings"]}
+    counts += [f"{len(rows)} {word}" for word, rows in others.items() if rows]
     return f"{'passed' if verdict['verdict'] == 'open' else 'FAILED'} ({', '.join(counts)})"

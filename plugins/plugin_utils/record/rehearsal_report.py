@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, TypedDict
 
+from ..formats.checks import CheckResult
+from ..formats.incoming import read_as
 from ..rolling.approval import plan_differences
 from ..rolling.data_format import Plan
 from ..rolling.digest import same_steps
@@ -20,9 +22,50 @@ _SHOWN = 12
 """How many differences between two plans the terminal shows. The report has all of them."""
 
 
+class Night(TypedDict, total=False):
+    """One run of the lab."""
+
+    outcome: str | None
+    mishap: str | None
+    """The injected fault."""
+    without_mail: list[str]
+    not_back: list[str]
+    violations: list[Any]
+    """What the referee has reported."""
+    problems: list[dict[str, str]]
+    hooks: list[str]
+    """Failures of custom tasks."""
+
+
+class Nights(TypedDict, total=False):
+    """The result of the lab."""
+
+    seed: int
+    hooks: bool
+    """Whether custom tasks could run."""
+    nights: list[Night]
+    """The first one has no injected fault."""
+
+
+class Report(TypedDict, total=False):
+    """The report of a rehearsal. Empty if there was none, and only ``unproved`` if its file does not count."""
+
+    digest: str | None
+    ended: str
+    outcome: str | None
+    same_plan: bool
+    differences: list[str]
+    closed_gates: list[CheckResult]
+    seed: int | None
+    nights: list[Night]
+    not_modelled: list[str]
+    unproved: str
+    """The path of a report that another user can have written."""
+
+
 def report(
-    plan: Plan | None, model: Plan | None, nights: Mapping[str, Any], *, ended: str, closed: Sequence[Mapping[str, Any]]
-) -> dict[str, Any]:
+    plan: Plan | None, model: Plan | None, nights: Nights, *, ended: str, closed: Sequence[CheckResult]
+) -> Report:
     """Return the report. plan: that of the real servers. model: that of their model. Each is None if there is none.
 
     nights: result of the lab. closed: gates that are closed now, and that the rehearsal ignores.
@@ -34,7 +77,15 @@ def report(
         "outcome": played[0]["outcome"] if played else None,
         "same_plan": bool(plan and model and same_steps(plan.get("digest"), model.get("digest"))),
         "differences": _differences(plan, model),
-        "closed_gates": [{key: row.get(key) for key in ("id", "host", "observed", "remedy")} for row in closed],
+        "closed_gates": [
+            {
+                "id": row["id"],
+                "host": row.get("host", ""),
+                "observed": row.get("observed", ""),
+                "remedy": row.get("remedy", ""),
+            }
+            for row in closed
+        ],
         "seed": nights.get("seed"),
         "nights": played,
     }
@@ -48,7 +99,7 @@ def _differences(plan: Plan | None, model: Plan | None) -> list[str]:
     return plan_differences(plan, model)
 
 
-def of_hooks(nights: Mapping[str, Any], given: Mapping[str, Any]) -> list[str]:
+def of_hooks(nights: Nights, given: Mapping[str, Any]) -> list[str]:
     """Return sentences about custom task files that were not played."""
     if not any(given.values()):
         return []
@@ -63,13 +114,13 @@ def of_hooks(nights: Mapping[str, Any], given: Mapping[str, Any]) -> list[str]:
     ]
 
 
-def has_succeeded(found: Mapping[str, Any]) -> bool:
+def has_succeeded(found: Report) -> bool:
     """Return whether the night without a mishap has ended as it should."""
     night = (found.get("nights") or [{}])[0]
     return found.get("outcome") == "done" and not night.get("not_back") and not night.get("violations")
 
 
-def lines(found: Mapping[str, Any], plan: Plan | None, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
+def lines(found: Report, plan: Plan | None, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
     """Return the report for the terminal. night: what the record of the night says."""
     steps = len(plan["steps"]) if plan else 0
     said = [f"DRESS REHEARSAL  {found['outcome'] or 'the run did not start'}"]
@@ -94,7 +145,7 @@ def lines(found: Mapping[str, Any], plan: Plan | None, left_out: Sequence[str], 
     return said
 
 
-def _failed_checks(found: Mapping[str, Any]) -> list[str]:
+def _failed_checks(found: Report) -> list[str]:
     """Return a line for each failed preflight check. Hosts with the same finding share it."""
     hosts: dict[tuple[str, str], list[str]] = {}
     for row in found["closed_gates"]:
@@ -102,7 +153,7 @@ def _failed_checks(found: Mapping[str, Any]) -> list[str]:
     return [f"  - {gate}, {summarise_names(names)}: {observed}" for (gate, observed), names in hosts.items()]
 
 
-def _after(night: Mapping[str, Any]) -> list[str]:
+def _after(night: Night) -> list[str]:
     """Return whether all users have mail after a night with a mishap, and what an operator has to do."""
     if night["without_mail"]:
         mail = f"Without mail at the end: {', '.join(night['without_mail'])}."
@@ -118,7 +169,7 @@ def file_of(folder: Path, digest: str) -> Path:
     return folder / f"rehearsal-{digest[:16]}.json"
 
 
-def last_of(folder: Path, digest: str, *, shared: bool = False) -> dict[str, Any]:
+def last_of(folder: Path, digest: str, *, shared: bool = False) -> Report:
     """Return the report of the last rehearsal of a plan. Empty if there was none.
 
     If another user can have written the file, the result has only its path (``unproved``). Otherwise any user who can
@@ -131,13 +182,14 @@ def last_of(folder: Path, digest: str, *, shared: bool = False) -> dict[str, Any
     if shared or not ours:
         return {"unproved": str(file_of(folder, digest))}
     try:
-        in_words(found)
+        saved = read_as(Report, found, "the report")
+        in_words(saved)
     except WRONG_FORM:
         return {}
-    return found
+    return saved
 
 
-def in_words(found: Mapping[str, Any]) -> str:
+def in_words(found: Report) -> str:
     """Return when the last rehearsal of a plan was, and how it ended."""
     if not found:
         return "There was no dress rehearsal of this plan."

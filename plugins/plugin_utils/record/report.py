@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import UTC
 from functools import cache
-from typing import Any
+from typing import Any, TypedDict
 
 from jinja2 import Environment
 
 from ..formats.checks import CheckResult
 from ..rolling.steps import title
 from ..updates.windows_notices import left_out
-from .data_format import ChangeRecord, RecordedHost, RecordedStep, ServerLevel
+from .data_format import ChangeRecord, RecordedHost, RecordedOutage, RecordedStep, ServerLevel
 from .databases import groups_of, merge_databases, place
 from .environment import create_environment
 from .failure_status import PUT_BACK, standing_lines
@@ -37,6 +37,51 @@ SENTENCES = {
     "stopped": "The update was started, but is not complete.",
     "refused": "The update was not started.",
 }
+
+
+class CheckRow(CheckResult):
+    """A preflight check on the page."""
+
+    shown: str
+    """Its result, or that it is overridden or confirmed."""
+
+
+class _StepRow(RecordedStep):
+    number: int | str
+    took: str
+    result: str
+    change: str
+
+
+class _Part(TypedDict):
+    name: str
+    reason: str
+    steps: list[_StepRow]
+
+
+class _Outage(RecordedOutage):
+    seconds: float
+    took: str
+
+
+class _Outages(TypedDict):
+    name: str
+    moves: int | str
+    outages: list[_Outage]
+    lasts: str
+    """The words for an outage without an end."""
+    total: str
+    unknown: str
+
+
+class _HostRow(TypedDict):
+    name: str
+    product: str
+    before: str
+    after: str
+    predicted: bool
+    differs: bool
+    fixes: list[str]
 
 
 @cache
@@ -74,7 +119,7 @@ def render(record: ChangeRecord) -> str:
             },
             moved=list_final_locations(record),
             due=together(record["due"]),
-            notes=_notes(record),
+            notes=_notices(record),
             mail=mail_lines(record["mail"]),
             gates=gate_rows(record["gates"]),
             standing=standing_lines(record["standing"]),
@@ -84,10 +129,10 @@ def render(record: ChangeRecord) -> str:
     )
 
 
-def gate_rows(gates: list[CheckResult]) -> list[dict[str, Any]]:
+def gate_rows(gates: list[CheckResult]) -> list[CheckRow]:
     """Return the gates for the page, first those that need a person. Equal results of several hosts share a row."""
     order = ("failed", "warning", "information")
-    rows = [
+    rows: list[CheckRow] = [
         {**row, "shown": "overridden" if row["overridden"] is not None else row["result"]}
         for result in order
         for row in gates
@@ -105,15 +150,15 @@ def gate_rows(gates: list[CheckResult]) -> list[dict[str, Any]]:
     return _of_several_hosts(rows)
 
 
-def _of_several_hosts(rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def _of_several_hosts(rows: list[CheckRow]) -> list[CheckRow]:
     """Combine rows that only differ in their host."""
-    found: dict[str, dict[str, Any]] = {}
+    found: dict[str, CheckRow] = {}
     for row in rows:
         same = repr({**row, "host": bool(row["host"])})
         if same in found:
             found[same]["host"] += f", {row['host']}"
         else:
-            found[same] = dict(row)
+            found[same] = row.copy()
     return list(found.values())
 
 
@@ -177,7 +222,7 @@ def _alike(states: Any) -> str:
     return found.pop().replace("_", " ") if len(found) == 1 else ""
 
 
-def _step_row(step: RecordedStep) -> dict[str, Any]:
+def _step_row(step: RecordedStep) -> _StepRow:
     # Records of earlier versions have no ``words``. After a failure, a group comes online on a node that can have it,
     # whichever host sends the command.
     where = (step.get("after") or {}).get("owner") if step.get("phase") == PUT_BACK else None
@@ -194,10 +239,10 @@ def _step_row(step: RecordedStep) -> dict[str, Any]:
     }
 
 
-def _parts(record: ChangeRecord) -> list[dict[str, Any]]:
+def _parts(record: ChangeRecord) -> list[_Part]:
     """Return the steps in parts: the preparations, each turn, and the end of each group."""
     turns = {turn["host"]: turn for turn in record["turns"]}
-    parts: dict[tuple[str, str], dict[str, Any]] = {}
+    parts: dict[tuple[str, str], _Part] = {}
     for step in record["steps"]:
         phase, host = step.get("phase"), step["host"]
         if phase == "prepare":
@@ -222,19 +267,19 @@ def _parts(record: ChangeRecord) -> list[dict[str, Any]]:
     return list(parts.values())
 
 
-def _away(record: ChangeRecord) -> list[dict[str, Any]]:
+def _away(record: ChangeRecord) -> list[_Outages]:
     """Return the outages in words: of load-balanced sets, servers, virtual servers and databases."""
     named = {f"{name} ({', '.join(each['hosts'])})": each for name, each in record["sets"].items()}
-    rows, databases = [], merge_databases(record["databases"])
+    rows, databases = list[_Outages](), merge_databases(record["databases"])
     for name, server in {**named, **record["servers"], **record["virtual_servers"], **databases}.items():
-        outages: list[dict[str, Any]] = []
+        outages: list[_Outage] = []
         for outage in server["outages"]:
             end = outage["to"] or record["ended"] or outage["from"]
             took = seconds_between(outage["from"], end)
             outages.append({"phase": "", **outage, "seconds": took, "took": duration(took)})
         lasts = "still offline" if name in record["virtual_servers"] else "not confirmed back in service"
         total = duration(sum(outage["seconds"] for outage in outages))
-        moves = server.get("moves", "")
+        moves: int | str = server.get("moves", "")
         unknown = describe_unmeasured(server["unmeasured"]) if server.get("unmeasured") else ""
         rows.append(
             {"name": name, "moves": moves, "outages": outages, "lasts": lasts, "total": total, "unknown": unknown}
@@ -242,14 +287,14 @@ def _away(record: ChangeRecord) -> list[dict[str, Any]]:
     return rows
 
 
-def _notes(record: ChangeRecord) -> list[str]:
+def _notices(record: ChangeRecord) -> list[str]:
     """Return the notices of the plan, and the updates that were left out although it did not know them."""
     planned = list(record["plan"].get("notices") or ())
     found = [(name, left_out(each)) for name, entry in record["hosts"].items() for each in entry.get("left_out") or ()]
     return [*planned, *(f"{name}: {text}" for name, text in found if not any(text in each for each in planned))]
 
 
-def _host_row(name: str, entry: RecordedHost) -> dict[str, Any]:
+def _host_row(name: str, entry: RecordedHost) -> _HostRow:
     """Return a host with its level before and after the run (or as predicted), and whether they differ."""
     before, after = entry["before"], entry.get("predicted") or entry["after"]
     return {

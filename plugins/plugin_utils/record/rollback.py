@@ -10,9 +10,9 @@ The texts on what it would take are in ``updates/rollback.py``.
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import Any
 
 from ..formats.checks import CheckResult
+from ..formats.update import PlannedUpdate, Update
 from ..rolling.data_format import Plan, Step
 from ..updates.kinds import kind_of
 from ..updates.rollback import join_names, rollback_plans
@@ -33,7 +33,7 @@ def rollback_of_plan(plan: Plan, gates: Sequence[CheckResult]) -> list[str]:
 
 
 def rollback_words(
-    updates: Sequence[Mapping[str, Any]],
+    updates: Sequence[Update | PlannedUpdate],
     hosts: Mapping[str, Collection[str]] | None = None,
     gates: Sequence[CheckResult] = (),
     kept: Sequence[str] = (),

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from datetime import UTC, timedelta
-from typing import Any
+from typing import NotRequired, TypedDict, final
 
 from ..rolling.steps import step_words, title
 from .data_format import Activity, RecordedOutage, RecordedStep
@@ -37,7 +37,65 @@ LEGEND = (
 """Colours and their texts. The ``kind`` of a step in rolling/data/steps.yml is one of them."""
 
 
-def picture(record: Activity, *, relative: bool = False) -> dict[str, Any] | None:
+class Bar(TypedDict):
+    """A step or an outage in a lane."""
+
+    x: float
+    y: float
+    width: float
+    height: float
+    kind: str
+    """Its colour: see ``LEGEND``."""
+    title: str
+    failed: bool
+    text: NotRequired[str]
+    """Of an outage: its duration, if the bar is wide enough."""
+
+
+@final
+class Lane(TypedDict):
+    """The row of a server, a pool, a virtual server or a database."""
+
+    label: str
+    title: str
+    y: float
+    text_y: float
+    height: float
+    bars: list[Bar]
+
+
+@final
+class Heading(TypedDict):
+    """The row above the lanes of one kind."""
+
+    heading: str
+    y: float
+
+
+class Tick(TypedDict):
+    """A label of the axis."""
+
+    x: float
+    text: str
+
+
+class Picture(TypedDict):
+    """The whole timeline."""
+
+    width: float
+    height: float
+    gutter: float
+    left: float
+    right: float
+    top: float
+    bottom: float
+    ticks: list[Tick]
+    rows: list[Heading | Lane]
+    day: str
+    legend: list[dict[str, str]]
+
+
+def picture(record: Activity, *, relative: bool = False) -> Picture | None:
     """Return axis, lanes and bars of the timeline, or None if there is nothing to draw.
 
     relative: whether times count from midnight of an imaginary first day, like those of a plan.
@@ -56,11 +114,11 @@ def picture(record: Activity, *, relative: bool = False) -> dict[str, Any] | Non
     for server in (*serving.values(), *databases.values(), *servers.values()):
         times += [time for outage in server["outages"] for time in (outage["from"], outage["to"]) if time]
     scale = _Scale(min(times), max(times))
-    rows: list[dict[str, Any]] = []
+    rows: list[Heading | Lane] = []
     y = TOP
     heading = f"{'Load-balanced pools and virtual' if sets else 'Virtual'} servers"
     for kind, found in ((heading, serving), ("Databases", databases)):
-        rows += [{"heading": kind, "y": y + 15}] if found else []
+        rows += [Heading(heading=kind, y=y + 15)] if found else []
         y += HEADING if found else 0
         for name, server in found.items():
             rows.append(_lane(name, y, [_outage(name, outage, scale, y) for outage in server["outages"]]))
@@ -70,9 +128,9 @@ def picture(record: Activity, *, relative: bool = False) -> dict[str, Any] | Non
     for host in _hosts(record, steps):
         bars = [_bar(step, scale, y) for step in steps if _place(step) == host]
         away = [_outage(host, outage, scale, y) for outage in (servers.get(host) or {"outages": []})["outages"]]
-        rows.append(_lane(host, y, bars + [{**line, "y": y + 18, "height": 2.5, "text": ""} for line in away]))
+        rows.append(_lane(host, y, bars + [line | {"y": y + 18, "height": 2.5, "text": ""} for line in away]))
         y += LANE
-    used = {drawn["kind"] for row in rows for drawn in row.get("bars", [])}
+    used = {drawn["kind"] for row in rows if "bars" in row for drawn in row["bars"]}
     return {
         "width": WIDTH,
         "height": y + 30,
@@ -100,22 +158,22 @@ def _place(step: RecordedStep) -> str:
     return str(step.get("place") or step["host"])
 
 
-def _lane(name: str, y: float, bars: list[dict[str, Any]]) -> dict[str, Any]:
+def _lane(name: str, y: float, bars: list[Bar]) -> Lane:
     # Keep both ends of a name: hosts differ at the beginning, numbered nodes and virtual servers at the end.
     label = name if len(name) <= LABEL else f"{name[: LABEL - 16]}…{name[-15:]}"
     return {"label": label, "title": name, "y": y, "text_y": y + 14.5, "height": LANE, "bars": bars}
 
 
-def _bar(step: RecordedStep, scale: _Scale, y: float) -> dict[str, Any]:
+def _bar(step: RecordedStep, scale: _Scale, y: float) -> Bar:
     took = duration(seconds_between(step["started"], step["ended"]))
     said = step.get("words") or f"{title(step['step'])}: {step['object']}"
     words = f"{said} ({took}{', failed' if step['status'] != 'ok' else ''})"
     # The record may be of a later release, which has further steps.
-    kind = step_words().get(step["step"], {}).get("kind", "check")
+    kind = step_words()[step["step"]]["kind"] if step["step"] in step_words() else "check"
     return scale.stretch(step["started"], step["ended"], y, kind=kind, title=words, failed=step["status"] != "ok")
 
 
-def _outage(name: str, outage: RecordedOutage, scale: _Scale, y: float) -> dict[str, Any]:
+def _outage(name: str, outage: RecordedOutage, scale: _Scale, y: float) -> Bar:
     end = outage["to"] or scale.end
     took = duration(seconds_between(outage["from"], end))
     words = f"{name} was unavailable for {took}" + ("" if outage["to"] else ", and still is at the end of the record")
@@ -135,11 +193,19 @@ class _Scale:
         share = min(1.0, seconds_between(self.begin, time) / self.span)
         return round(GUTTER + share * (WIDTH - RIGHT - GUTTER), 2)
 
-    def stretch(self, begin: str, end: str, y: float, **more: Any) -> dict[str, Any]:
+    def stretch(self, begin: str, end: str, y: float, *, kind: str, title: str, failed: bool) -> Bar:
         """Return a bar from one time to another, wide enough to be visible."""
         x = self.x(begin)
         width = max(2.0, round(self.x(max(begin, end)) - x, 2))
-        return {"x": min(x, WIDTH - RIGHT - width), "y": y + 4, "width": width, "height": BAR, **more}
+        return {
+            "x": min(x, WIDTH - RIGHT - width),
+            "y": y + 4,
+            "width": width,
+            "height": BAR,
+            "kind": kind,
+            "title": title,
+            "failed": failed,
+        }
 
     def day(self) -> str:
         """Return the day or days, for the axis."""
@@ -150,13 +216,13 @@ class _Scale:
             return f"{first:%d}-{last:%d %B %Y}"
         return f"{first:%d %b} - {last:%d %b %Y}"
 
-    def ticks(self) -> list[dict[str, Any]]:
+    def ticks(self) -> list[Tick]:
         """Return the labels of the axis: round times, at most ten."""
         apart = next((tick for tick in TICKS if self.span / tick <= 9), TICKS[-1])
         first = moment(self.begin).astimezone(UTC)
         midnight = first.replace(hour=0, minute=0, second=0, microsecond=0)
         number = int((first - midnight).total_seconds() // apart) + 1
-        marks: list[dict[str, Any]] = []
+        marks: list[Tick] = []
         while True:
             at = midnight + timedelta(seconds=number * apart)
             x = self.x(at.isoformat())

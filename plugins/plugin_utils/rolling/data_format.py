@@ -10,7 +10,7 @@ from typing import Any, NotRequired, TypedDict
 
 from ..formats.articles import Article
 from ..formats.incoming import read_as
-from ..formats.update import FinalLevel, LevelState
+from ..formats.update import FinalLevel, LevelState, PlannedUpdate
 
 
 class InTurn(TypedDict, total=False):
@@ -162,18 +162,6 @@ class Pool(TypedDict):
     hosts: list[str]
     wave: NotRequired[int | None]
     """None if no member has a turn."""
-
-
-class PlannedUpdate(TypedDict):
-    """An update of the plan in short."""
-
-    id: str
-    kind: str
-    product: str
-    title: str
-    kb: NotRequired[str]
-    """Plans of version 1.0.0 lack it."""
-    prerequisite: bool
 
 
 class OutageCount(TypedDict):

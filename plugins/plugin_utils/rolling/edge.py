@@ -45,7 +45,7 @@ def apart(
 def _sites(model: Model, directory: Mapping[str, DirectoryServer]) -> dict[str, str | None]:
     """Return every known Edge Transport server with its site, including those outside of the run."""
     sites = {host.computer: host.site for host in model.hosts.values() if host.edge}
-    return sites | {name: entry.get("site") for name, entry in directory.items() if entry.get("role") == "edge"}
+    return sites | {name: entry["site"] for name, entry in directory.items() if entry["role"] == "edge"}
 
 
 def place(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *, canary: bool) -> None:

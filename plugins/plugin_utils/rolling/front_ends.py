@@ -7,10 +7,9 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import Any
 
 from ..formats.estate import AbsentHost, Estate
-from ..formats.host import Exchange, HostFacts
+from ..formats.host import DirectoryServer, Exchange, HostFacts
 from ..updates import levels
 from ..updates.kinds import kind_of
 from ..updates.problems import Problems
@@ -27,19 +26,19 @@ def short_name(name: str) -> str:
     return name.split(".")[0].upper()
 
 
-def is_front_end(facts: HostFacts, entry: Mapping[str, Any], *, clustered: bool) -> bool:
+def is_front_end(facts: HostFacts, entry: DirectoryServer | None, *, clustered: bool) -> bool:
     """Return whether a server is a front-end: by the operator's setting, else by the directory, else by its set."""
     if clustered:
         return False
     told = facts.get("front_end")
     if told is None:
-        told = entry.get("front_end") if entry else bool(facts.get("rotation"))
+        told = entry["front_end"] if entry else bool(facts["rotation"])
     return bool(told)
 
 
 def read_rotation(name: str, facts: HostFacts, front_end: bool, problems: Problems) -> tuple[str | None, str | None]:
     """Return the load-balanced set of a host, and its state there. Both may be None; see ``Host.rotation``."""
-    seen = facts.get("rotation") or {}
+    seen = facts["rotation"] or {}
     if not seen.get("set"):
         return None, None
     group, method, state = str(seen["set"]), str(seen.get("method") or "none"), str(seen.get("state") or "unknown")
@@ -61,7 +60,7 @@ def check_front_ends(
     model: Model,
     estate: Estate,
     updates: Updates,
-    directory: Mapping[str, Any] | None,
+    directory: Mapping[str, DirectoryServer],
     done: Iterable[str],
     problems: Problems,
 ) -> None:
@@ -77,29 +76,28 @@ def check_front_ends(
     wanting = {host.product for host in back}
     if not wanting:
         return
-    known = directory or {}
-    places = [_organization(model, host, known) for host in back]
-    here = {host.computer for host in model.hosts.values()} | {short_name(name) for name in estate.get("hosts") or {}}
+    places = [_organization(model, host, directory) for host in back]
+    here = {host.computer for host in model.hosts.values()} | {short_name(name) for name in estate["hosts"]}
     told = {short_name(name) for name in done}
-    inventory = estate.get("inventory") or {}
-    absent = {short_name(name): name for name, row in sorted(inventory.items()) if (row or {}).get("front_end")}
+    inventory = estate["inventory"]
+    absent = {short_name(name): name for name, row in sorted(inventory.items()) if row["front_end"]}
     called = {short_name(name): name for name in sorted(inventory)}
-    for name, entry in sorted(known.items()):
-        if entry.get("front_end") and str(entry.get("product")) in wanting:
+    for name, listed in sorted(directory.items()):
+        if listed["front_end"] and listed["product"] in wanting:
             absent.setdefault(short_name(name), called.get(short_name(name), name))
     for computer, name in sorted(absent.items()):
-        entry = known.get(computer) or {}
-        elsewhere = None not in places and entry.get("organization") not in (None, *places)
+        entry = directory.get(computer)
+        elsewhere = None not in places and entry and entry["organization"] not in (None, *places)
         if computer in here or elsewhere:
             continue
-        read = (inventory.get(name) or {}).get("exchange")
+        read = inventory[name]["exchange"] if name in inventory else None
         if read:
             _check_read(name, read, wanting, updates, problems)
         if read or computer in told:
             continue
-        for product in sorted(wanting & {str(entry.get("product") or product) for product in wanting}):
+        for product in sorted(wanting & {(entry and entry["product"]) or product for product in wanting}):
             _check_absent(name, entry, product, updates, problems)
-    if not all(_names(model, host) & set(known) for host in back):
+    if not all(_names(model, host) & set(directory) for host in back):
         # The directory was not read, belongs to another forest, or shows this account nothing. So it may not show
         # front-ends, either.
         _check_unknown([name for name in sorted(inventory) if short_name(name) not in here | told], inventory, problems)
@@ -109,7 +107,7 @@ def check_sets(
     model: Model,
     estate: Estate,
     updates: Updates,
-    directory: Mapping[str, Any] | None,
+    directory: Mapping[str, DirectoryServer],
     done: Iterable[str],
     problems: Problems,
 ) -> None:
@@ -134,11 +132,12 @@ def check_sets(
         if host.balanced and host.rotation and begins and PROCEDURES[host.product].sets_together:
             going.setdefault(host.balanced, []).append(host)
     told = {short_name(name) for name in done}
-    for name, row in sorted((estate.get("inventory") or {}).items()):
-        members = going.get(str((row or {}).get("set") or ""), [])
-        read, entry = (row or {}).get("exchange"), (directory or {}).get(short_name(name)) or {}
+    for name, row in sorted(estate["inventory"].items()):
+        members = going.get(row["set"] or "", [])
+        read, entry = row["exchange"], directory.get(short_name(name))
         for product in sorted({host.product for host in members}):
-            other = str((read or entry).get("product") or product) != product
+            shown = read or entry
+            other = shown is not None and (shown["product"] or product) != product
             there = short_name(name) in told or _has_all(entry, product, updates)
             if other or (not _needs(read, updates) if read else there):
                 continue
@@ -146,7 +145,7 @@ def check_sets(
             into = f"Add {name} to the run (--limit may be excluding it), or exclude the whole pool"
             problems.add(
                 name,
-                f"{name} is in the load-balanced pool {(row or {})['set']} with {here}, but is not part of this run: "
+                f"{name} is in the load-balanced pool {row['set']} with {here}, but is not part of this run: "
                 "the members of a pool are updated together, so that no user sees two versions.",
                 # A server that was read shows its version itself, and is not dead. So these settings would not help.
                 f"{into}." if read else f"{into}{_unless_told(name)}",
@@ -167,15 +166,19 @@ def _needs(exchange: Exchange, updates: Updates) -> list[str]:
     level = updates.level_of(exchange)
     return [
         str(entry["id"])
-        for entry in updates.of(str(exchange.get("product")))
+        for entry in updates.of(str(exchange["product"]))
         if kind_of(entry).of_exchange and levels.for_edition(entry, exchange) and not levels.has(entry, level)
     ]
 
 
-def _has_all(entry: Mapping[str, Any], product: str, updates: Updates) -> bool:
+def _has_all(entry: DirectoryServer | None, product: str, updates: Updates) -> bool:
     """Return whether the directory shows that a server has every update of this run for its product."""
     pack = updates.service_pack(product)
-    has = pack is not None and int(entry.get("service_pack") or 0) >= int(pack["result"]["service_pack"])
+    has = (
+        pack is not None
+        and entry is not None
+        and int(entry["service_pack"] or 0) >= int(pack["result"]["service_pack"])
+    )
     return has and not updates.hotfixes(product)
 
 
@@ -187,9 +190,9 @@ def _names(model: Model, host: Host) -> set[str]:
     return {group.network_name.upper() for group in servers if group.network_name}
 
 
-def _organization(model: Model, host: Host, directory: Mapping[str, Any]) -> str | None:
+def _organization(model: Model, host: Host, directory: Mapping[str, DirectoryServer]) -> str | None:
     """Return the organisation of a server, or None if the directory does not show it."""
-    found = {(directory.get(name) or {}).get("organization") for name in _names(model, host)}
+    found = {directory[name]["organization"] if name in directory else None for name in _names(model, host)}
     return found.pop() if len(found) == 1 else None
 
 
@@ -199,7 +202,7 @@ def _exchange(chain: Sequence[str], updates: Updates) -> bool:
 
 def _check_read(name: str, exchange: Exchange, wanting: Collection[str], updates: Updates, problems: Problems) -> None:
     """Refuse a front-end outside of the run that lacks updates, by what was read from it."""
-    if exchange.get("product") not in wanting:
+    if exchange["product"] not in wanting:
         return
     needs = _needs(exchange, updates)
     if needs:
@@ -211,7 +214,7 @@ def _check_read(name: str, exchange: Exchange, wanting: Collection[str], updates
         )
 
 
-def _check_absent(name: str, entry: Mapping[str, Any], product: str, updates: Updates, problems: Problems) -> None:
+def _check_absent(name: str, entry: DirectoryServer | None, product: str, updates: Updates, problems: Problems) -> None:
     """Refuse a front-end outside of the run that is not known to have the updates of a product."""
     pack, hotfixes = updates.service_pack(product), updates.hotfixes(product)
     into = f"Update {name} first, or add it to the run (--limit may be excluding it)"
@@ -223,10 +226,10 @@ def _check_absent(name: str, entry: Mapping[str, Any], product: str, updates: Up
             f"{into}{_unless_told(name)}",
             "front-ends",
         )
-    elif pack and int(entry.get("service_pack") or 0) < int(pack["result"]["service_pack"]):
+    elif pack and entry and int(entry["service_pack"] or 0) < int(pack["result"]["service_pack"]):
         problems.add(
             name,
-            f"The front-end server {name} has {levels.words_of(entry.get('service_pack'))} and is not part of this "
+            f"The front-end server {name} has {levels.words_of(entry['service_pack'])} and is not part of this "
             f"run; {RULE}.",
             f"{into}; if it is permanently down, set mailops_exchange_dead_members: [{name}].",
             "front-ends",
@@ -241,11 +244,9 @@ def _check_absent(name: str, entry: Mapping[str, Any], product: str, updates: Up
         )
 
 
-def _check_unknown(names: Sequence[str], inventory: Mapping[str, AbsentHost | None], problems: Problems) -> None:
+def _check_unknown(names: Sequence[str], inventory: Mapping[str, AbsentHost], problems: Problems) -> None:
     """Refuse hosts that --limit leaves out if they may be front-ends."""
-    unknown = [
-        name for name in names if (row := inventory[name] or {}).get("limited_out") and row.get("front_end") is None
-    ]
+    unknown = [name for name in names if inventory[name].get("limited_out") and inventory[name]["front_end"] is None]
     if unknown:
         problems.add(
             "",
@@ -258,13 +259,13 @@ def _check_unknown(names: Sequence[str], inventory: Mapping[str, AbsentHost | No
         )
 
 
-def without_dead(inventory: Mapping[str, AbsentHost | None], dead: Iterable[str]) -> dict[str, AbsentHost | None]:
+def without_dead(inventory: Mapping[str, AbsentHost], dead: Iterable[str]) -> dict[str, AbsentHost]:
     """Return the hosts outside of the run, without those that never come back.
 
     dead: servers that the operator calls dead. One that responds all the same counts like the others.
     """
     gone = {short_name(name) for name in dead}
-    return {name: row for name, row in inventory.items() if short_name(name) not in gone or (row or {}).get("exchange")}
+    return {name: row for name, row in inventory.items() if short_name(name) not in gone or row["exchange"]}
 
 
 def sets_apart(hosts: Iterable[Host]) -> set[str]:
@@ -284,8 +285,8 @@ def set_members(hosts: Iterable[Host]) -> dict[str, list[str]]:
 def members_anywhere(model: Model, estate: Estate) -> dict[str, list[str]]:
     """Return load-balanced set -> its members in the run and in the rest of the inventory, sorted."""
     members = set_members(model.hosts.values())
-    for name, row in sorted((estate.get("inventory") or {}).items()):
-        group = (row or {}).get("set")
-        if group in members and name not in members[group]:
+    for name, row in sorted(estate["inventory"].items()):
+        group = row["set"]
+        if group and group in members and name not in members[group]:
             members[group].append(name)
     return {group: sorted(names) for group, names in members.items()}

@@ -12,7 +12,7 @@ from typing import Any
 from ..updates import levels, security
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
-from .data_format import Step, Turn
+from .data_format import InTurn, Step, StepDetails, Turn
 from .draft import Draft
 from .model import Cluster, Host
 from .planners import planner_of
@@ -125,7 +125,7 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
     restarted = ""
     asking: list[str] = []
     first = kind_of(draft.updates.by_id[host.chain[0]] if host.chain else {})
-    due: dict[str, Any] = {}
+    due: StepDetails = {}
     if host.restart_pending and first.by_tasks:
         # What interrupted tasks have started may still be at work, and they are followed by a restart anyway.
         asking, due = ["always"], {"restart_due": True}
@@ -137,7 +137,7 @@ def install_chain(draft: Draft, name: str) -> list[Step]:
     for key in host.chain:
         entry = draft.updates.by_id[key]
         if restarted and host.cluster:
-            sure: dict[str, Any] = {} if restarted == "certain" else {"unpredictable": True}
+            sure: InTurn = {} if restarted == "certain" else {"unpredictable": True}
             why = "The restart has started it." if sure == {} else "A restart, if there is one, starts it."
             steps.append(draft.service("stop_cluster_service", name, why, update=key, **sure))
         steps.append(install_update(draft, name, key, **due))

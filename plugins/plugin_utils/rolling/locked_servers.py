@@ -13,8 +13,9 @@ from collections.abc import Collection, Iterable, Mapping
 from itertools import product
 
 from ..formats.dag import MemberFacts
-from ..formats.estate import Estate
-from ..formats.host import Exchange, HostFacts
+from ..formats.estate import Estate, directory_servers
+from ..formats.host import DirectoryServer, Exchange, HostFacts, no_exchange, no_facts
+from ..formats.incoming import read_as
 from ..updates.procedures import PROCEDURES
 from .data_format import Plan
 from .front_ends import short_name
@@ -34,7 +35,7 @@ def servers_to_lock(working: Iterable[str], estate: Estate, waves: Collection[It
     the inventory outside of the run, and their load-balanced sets. waves: hosts that are updated at the same time.
     """
     found = estate["hosts"]
-    names = {host: _computer(host, found) for host in [*found, *(estate.get("absent") or {})]}
+    names = {host: _computer(host, found) for host in [*found, *estate["absent"]]}
     places = {host: _places(host, name, estate) for host, name in names.items()}
     taken = {host for host in working if host in names}
     touched = {place for host in taken for place in places[host] | _witnessed_groups(names[host], estate)}
@@ -43,36 +44,36 @@ def servers_to_lock(working: Iterable[str], estate: Estate, waves: Collection[It
 
 
 def _computer(host: str, hosts: Mapping[str, HostFacts]) -> str:
-    return short_name(str(_exchange(host, hosts).get("computer_name") or host))
+    return short_name(str(_exchange(host, hosts)["computer_name"] or host))
 
 
 def _exchange(host: str, hosts: Mapping[str, HostFacts]) -> Exchange:
-    return (hosts.get(host) or {}).get("exchange") or {}
+    return hosts[host]["exchange"] if host in hosts and "exchange" in hosts[host] else no_exchange()
 
 
 def _places(host: str, name: str, estate: Estate) -> set[Place]:
     """Return the groups, clusters, sets and sites in which other servers take over from a server."""
-    seen: HostFacts = estate["hosts"].get(host) or {}
-    entry = ((estate.get("directory") or {}).get("servers") or {}).get(name) or {}
-    balanced = (seen.get("rotation") or {}).get("set") or (estate.get("absent_sets") or {}).get(host)
+    seen = estate["hosts"].get(host) or no_facts()
+    entry = directory_servers(estate).get(name) or read_as(DirectoryServer, {}, name)
+    balanced = (seen["rotation"] or {}).get("set") or estate["absent_sets"].get(host)
     exchange = _exchange(host, estate["hosts"])
-    role, dags = exchange.get("role") or entry.get("role"), estate.get("dags") or {}
+    role, dags = exchange["role"] or entry["role"], estate["dags"]
     member: MemberFacts = next((dag["members"][name] for dag in dags.values() if name in dag["members"]), MemberFacts())
-    own = {group for group, dag in dags.items() if name in dag["members"]} | {*filter(None, [entry.get("dag")])}
+    own = {group for group, dag in dags.items() if name in dag["members"]} | {*filter(None, [entry["dag"]])}
     found = {("dag", str(group)) for group in own}
     found |= {("cluster", cluster) for cluster, nodes in _clusters(estate).items() if name in nodes}
     if balanced:
         found.add(("set", str(balanced)))
     if role == "client_access":
-        found.add((role, str(entry.get("site") or "")))
+        found.add((role, str(entry["site"] or "")))
     elif role == "edge":
         # Only a subscription shows the site. If each site has only one server, all of them stand in for each other.
         found.add((role, ""))
-    elif own or (role == "mailbox" and PROCEDURES[str(exchange.get("product") or entry.get("product"))].member):
+    elif own or (role == "mailbox" and PROCEDURES[str(exchange["product"] or entry["product"])].member):
         # Servers without a group, or alone in theirs, are updated one after the other across all sites.
-        alone = [group for group in own if len((dags.get(group) or {}).get("members") or ()) == 1]
+        alone = [group for group in own if group in dags and len(dags[group]["members"]) == 1]
         found |= {("alone", "")} if alone or not own else set()
-        site = member.get("site") or entry.get("site")
+        site = member.get("site") or entry["site"]
         # A dead member does not serve its site.
         if site and not (member.get("dead") and member.get("node") == "down"):
             found.add(("site", str(site)))
@@ -98,18 +99,14 @@ def _always_served(places: Mapping[str, set[Place]], waves: Collection[Iterable[
 
 def _witnessed_groups(name: str, estate: Estate) -> set[Place]:
     """Return the groups whose witness server this is. It must not be away together with a member."""
-    return {
-        ("dag", group)
-        for group, dag in (estate.get("dags") or {}).items()
-        if short_name(str(dag.get("witness") or "")) == name
-    }
+    return {("dag", group) for group, dag in estate["dags"].items() if short_name(str(dag["witness"] or "")) == name}
 
 
 def _clusters(estate: Estate) -> dict[str, set[str]]:
     """Return the nodes of each cluster of Exchange 2003 and earlier, by their computer names."""
     found: dict[str, set[str]] = {}
     for seen in estate["hosts"].values():
-        cluster = (seen or {}).get("cluster") or {}
-        if cluster.get("name"):
+        cluster = seen["cluster"]
+        if cluster and cluster["name"]:
             found.setdefault(str(cluster["name"]), set()).update(str(node).upper() for node in cluster["nodes"])
     return found

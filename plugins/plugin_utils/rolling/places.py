@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -50,6 +51,14 @@ class Place(NamedTuple):
     def reads(self) -> bool:
         """True if it runs while the servers are read, before there is a plan."""
         return self[:2] in ((BALANCER, "state"), (UPDATE, "check"), (UPDATE, "client"))
+
+
+def last_hooks(hooks: Collection[str]) -> tuple[str, str]:
+    """Return the hooks that may end their play after the last server, because nothing follows them in it.
+
+    ``hooks``: those that have custom tasks.
+    """
+    return "after_run" if "after_run" in hooks else "after_wave", "always"
 
 
 def strategy_of(place: Place, host: str, plan: Plan) -> Strategy | None:

@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any
 
 from ..formats.host import Exchange, HostFacts
+from ..formats.update import PlannedUpdate
 from ..updates.procedures import PROCEDURES
 from ..updates.security import parts
-from .data_format import Order, PlannedUpdate, RoleInputs, Turn
+from .data_format import Order, RoleInputs, Turn
 from .model import Cluster, Model
 from .planners import planner_of
 
@@ -42,12 +42,12 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
         turn["beside"] = _peers(cluster, name) if cluster else []
 
 
-def derive_role_inputs(plan: Order, found: Model, end: Model, directory: Mapping[str, Any] | None) -> RoleInputs:
+def derive_role_inputs(plan: Order, found: Model, end: Model, shown: Collection[str]) -> RoleInputs:
     """Return what the roles need besides the steps.
 
-    found, end: the model before and after the plan.
+    found, end: the model before and after the plan. shown: the servers of Active Directory.
     """
-    shown, clusters = (directory or {}).get("servers") or {}, found.clusters.values()
+    clusters = found.clusters.values()
     alone = [end.hosts[name] for name, turn in plan["turns"].items() if turn["install"] and not turn["cluster"]]
     return {
         "peers": {host: _peers(cluster, host) for cluster in clusters for host in cluster.hosts.values()},
@@ -90,7 +90,7 @@ def _wave(host: str, turns: Mapping[str, Turn]) -> int | None:
 
 
 def _full_name(exchange: Exchange) -> str:
-    return ".".join(filter(None, (exchange["computer_name"], exchange.get("domain")))).lower()
+    return ".".join(filter(None, (exchange["computer_name"], exchange["domain"]))).lower()
 
 
 def _peers(cluster: Cluster, host: str) -> list[str]:

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from graphlib import TopologicalSorter
-from typing import Any
+from typing import Any, TypedDict
 
-from ..formats.host import HostFacts
+from ..formats.host import HostFacts, no_facts
 from ..updates.server_state import server_state
 from .data_format import Step, Turn
 from .steps import step_words, task_of
@@ -22,9 +22,17 @@ _INSTALLING = ("install_update", "restart_host")
 _CONNECTOR = ("upgrade_connector", "compare_schema_maps")
 
 
+class Section(TypedDict):
+    """A part of an update: one custom step, or the steps between two of them."""
+
+    custom: bool
+    of: dict[str, Todo]
+    """By host."""
+
+
 def role_steps(
     turns: Sequence[Turn], custom: Collection[str], facts: HostFacts | None = None, stage: str = ""
-) -> list[dict[str, Any]]:
+) -> list[Section]:
     """Return the sections of an update. In each, ``of`` has ``exchange_roll_todo`` for each host: step name -> step.
 
     There is one section, unless a site replaces steps (``custom``). Each of these is a section with ``custom``.
@@ -47,7 +55,7 @@ def role_steps(
             continue
         for turn, step in present:
             if _of_installation(step):
-                _add_installation(sections[-1]["of"], turn, step, facts or {})
+                _add_installation(sections[-1]["of"], turn, step, facts or no_facts())
             else:
                 _add(sections[-1]["of"][turn["host"]], turn, step)
     for turn in turns:
@@ -104,7 +112,7 @@ def _in_order(rows: Sequence[Sequence[tuple[str, str, int]]]) -> list[tuple[str,
     return list(order.static_order())
 
 
-def _section(hosts: Collection[str], *, custom: bool) -> dict[str, Any]:
+def _section(hosts: Collection[str], *, custom: bool) -> Section:
     return {"custom": custom, "of": {host: {} for host in hosts}}
 
 
@@ -135,7 +143,7 @@ def _add(todo: Todo, turn: Turn, step: Step) -> None:
     todo[name] = [*todo.get(name, ()), step] if repeats else step
 
 
-def _add_follow_ups(sections: Sequence[dict[str, Any]], turn: Turn, step: Step) -> None:
+def _add_follow_ups(sections: Sequence[Section], turn: Turn, step: Step) -> None:
     """Add the service packs after which a backup or the Performance Optimizer is due, before services are stopped."""
     due = {}
     if step["phase"] not in ("leave", "free") or step["step"] == "stop_services":
@@ -182,7 +190,11 @@ def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, facts: 
 
 def _in_progress(update: str, facts: HostFacts) -> bool:
     """Return whether Setup runs, has ended unobserved, or has broken off."""
-    installation = (facts.get("installations") or {}).get(update) or {}
+    installation = facts["installations"].get(update) or {}
     phase = installation.get("phase")
     unobserved = phase in ("finished", "interrupted") and not installation.get("reported") and server_state(facts).out
-    return bool(phase in ("armed", "running") or unobserved or (facts.get("exchange") or {}).get("unfinished_setup"))
+    return bool(
+        phase in ("armed", "running")
+        or unobserved
+        or ("exchange" in facts and facts["exchange"].get("unfinished_setup"))
+    )

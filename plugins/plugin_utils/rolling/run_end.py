@@ -11,6 +11,7 @@ from typing import Any, Literal, TypedDict
 from ..formats.checks import CheckResult
 from ..formats.host import HostFacts
 from .data_format import Plan, Step
+from .places import HOOK, last_hooks
 from .progress import GATES, Hosts, Progress, progress, unique
 from .run_start import saving_host
 from .run_state import ALWAYS, ended_the_play
@@ -32,7 +33,7 @@ class End(TypedDict):
     """No part of the plan is open."""
     version: dict[str, Any]
     """What the server has to show. Empty if it is not checked."""
-    in_directory: dict[str, Any]
+    in_directory: dict[str, int | str | None]
     """Name -> service pack, or since Exchange 2013 the build. Virtual servers were checked at their upgrade."""
     hooks: list[str]
     """The last hooks that are due."""
@@ -71,10 +72,11 @@ def due_at_end(
     problems = unique(*(_problems(hosts, host, hooks) for host in everybody))
     stopped = bool(seen["open"] or seen["dropped"] or problems or hosts.run.refusal or "refusal" in plan)
     pending = pending_hooks({host: hosts.host_facts(host, "pending_hooks") for host in hosts.play})
-    last = [place for place in _last_hooks(hosts, seen, pending["after_run"], complete=complete) if place in hooks]
+    last = [place for place in _due_hooks(hosts, seen, pending["after_run"], complete=complete) if place in hooks]
     savers = {"after_wave": [wave[0] for wave in plan["waves"][-1:]]}
     clear = complete and not (stopped or "always" in last or rehearsal)
-    others = [host for host in hosts.play if host in hosts.there and not alone]
+    others = dict.fromkeys(host for host in hosts.play if host in hosts.there and not alone)
+    is_first = next(iter(others), name) == name
     finished = seen["held"] == "" and hosts.own.failback != "done" and not seen["unstarted"]
     failback = plan["finish"][plan["members"][name]]["steps"] if finished and name in plan["members"] else ()
     own, refusal = _problems(hosts, name, hooks), hosts.run.refusal or _left_out(plan, hosts.fact(name, GATES))
@@ -93,9 +95,7 @@ def due_at_end(
         "all_problems": problems or ["The run is not complete: see its output and its change record."][:stopped],
         "clears": clear,
         "jobs": _jobs(hosts) if clear else [],
-        "release": [
-            host for host in hosts.run.locked if host == name or (host not in others and others[:1] in ([], [name]))
-        ],
+        "release": [host for host in hosts.run.locked if host == name or (host not in others and is_first)],
         "cut_short": " ".join(unique(*(_ended_plays(hosts, host, hooks) for host in everybody))),
         "problems": " ".join(filter(None, [*own, refusal])) if own else "",
         "still_open": refusal or _still_open(hosts, seen, waiting, closed=closed, explained=bool(problems)),
@@ -133,7 +133,7 @@ def _ended_plays(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:
     """Return a problem for the custom tasks that have ended a play on a host, unless nothing follows them in it."""
     state, last = hosts.state(host), [ALWAYS]
     if state.status in ("planned", "updated"):
-        last += ["hook after_run"] if "after_run" in hooks else ["hook after_wave"]
+        last += [f"{HOOK} {name}" for name in last_hooks(hooks)]
     return [ended_the_play(place, host) for place in state.custom if place not in last]
 
 
@@ -175,7 +175,7 @@ def _expected_version(hosts: Hosts) -> dict[str, Any]:
     return expected
 
 
-def _last_hooks(hosts: Hosts, seen: Progress, caught_up: Collection[str], *, complete: bool) -> list[str]:
+def _due_hooks(hosts: Hosts, seen: Progress, caught_up: Collection[str], *, complete: bool) -> list[str]:
     """Return the places that are due. ``caught_up``: the servers on which an earlier run has left ``after_run``."""
     left = hosts.planned and any(hosts.host_facts(host, "pending_hooks")["pending_hooks"] for host in hosts.play)
     begun = hosts.those(unique(hosts.play, hosts.planned), lambda each: each.always_begun)
@@ -189,14 +189,14 @@ def _last_hooks(hosts: Hosts, seen: Progress, caught_up: Collection[str], *, com
 
 def pending_hooks(hosts: Mapping[str, HostFacts]) -> dict[str, list[str]]:
     """Return place -> the hosts on which that hook of a wave or run is pending. ``hosts``: the data of each host."""
-    places = {host: {name.split()[0] for name in each.get("pending_hooks") or ()} for host, each in hosts.items()}
+    places = {host: {name.split()[0] for name in each["pending_hooks"]} for host, each in hosts.items()}
     return {place: [host for host in hosts if place in places[host]] for place in ("after_wave", "after_run", "always")}
 
 
 def _jobs(hosts: Hosts) -> list[str]:
     found, steps = hosts.host_facts(hosts.name), _own_steps(hosts)
     # An installer that has ended while no run was watching is in no plan.
-    jobs = found.get("installations") or {} if (found.get("at_work") or {}).get("over", True) else {}
+    jobs = found["installations"] if (found.get("at_work") or {}).get("over", True) else {}
     ended = (key for key, job in jobs.items() if job["phase"] not in ("none", "running"))
     return unique((step["object"] for step in steps if step["step"] == "install_update"), ended)
 

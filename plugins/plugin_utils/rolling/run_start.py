@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
-from typing import Any, TypedDict
+from collections.abc import Collection
+from typing import TypedDict
 
 from ..formats.host import HostFacts
 from ..updates.server_state import server_state
@@ -37,13 +37,13 @@ class Start(TypedDict):
     """What interrupted runs have left is deleted."""
     to_save: list[str]
     """The hooks that end this run, if this host saves them."""
-    catch_up: dict[str, Any]
+    catch_up: dict[str, bool | int]
     """Hooks that an earlier run has left on this updated server: place -> true, or the wave of ``after_wave``."""
     keeps_plan: bool
     """The host is the first or the last one of the plan."""
     steps: dict[str, list[Step]]
     """Name -> the preparations of that name."""
-    savings: list[Mapping[str, Any]]
+    savings: list[Step]
     """Those of them that save something of Exchange 2003 or earlier."""
     stops: bool
     """The start or the preparations have failed in a playbook that may not reach its end."""
@@ -55,7 +55,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     everybody = [hosts.host_facts(host, "maintenance", "rotation", "under_way") for host in hosts.play]
     found, order = hosts.host_facts(name), [host for wave in plan["waves"] for host in wave]
     under_way = plan["begun"] or any(
-        server_state(each).maintained or is_out_of_pool(each.get("rotation")) for each in everybody
+        server_state(each).maintained or is_out_of_pool(each["rotation"]) for each in everybody
     )
     to_lock = hosts.run.to_lock if plan["changes"] and not rehearsal and (under_way or not closed) else ()
     steps: dict[str, list[Step]] = {each: [] for each in _PREPARATIONS + _SAVINGS}
@@ -68,7 +68,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
             *(Lock(host=host, only_read=True) for host in to_lock if host not in hosts.play),
             *(Lock(host=host, only_read=False) for host in to_lock),
         ],
-        "leftovers": bool(found.get("leftovers")) and not rehearsal and (bool(hosts.run.locked) or not closed),
+        "leftovers": bool(found["leftovers"]) and not rehearsal and (bool(hosts.run.locked) or not closed),
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves],
         "catch_up": {} if name in plan["turns"] else _catch_up(found, everybody),
         "keeps_plan": name in order[:1] + order[-1:],
@@ -83,9 +83,9 @@ def saving_host(plan: Plan) -> list[str]:
     return [step["host"] for step in plan["steps"][:1]] if plan["changes"] else []
 
 
-def _catch_up(facts: HostFacts, everybody: Collection[Mapping[str, Any]]) -> dict[str, Any]:
-    due: dict[str, Any] = {}
-    for hook in facts.get("pending_hooks") or ():
+def _catch_up(facts: HostFacts, everybody: Collection[HostFacts]) -> dict[str, bool | int]:
+    due: dict[str, bool | int] = {}
+    for hook in facts["pending_hooks"]:
         place, _space, detail = hook.partition(" ")
         if place in ("after_installation", "after_turn"):
             due[place] = True

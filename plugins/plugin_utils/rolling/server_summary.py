@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, TypedDict
 
-from ..formats.host import Exchange, HostFacts
+from ..formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
 from ..updates.server_state import server_state
 
 
@@ -39,15 +39,15 @@ class Summary(TypedDict):
     """A full backup or the Performance Optimizer was due after an earlier service pack."""
 
 
-def summarise(facts: HostFacts, listed: Mapping[str, Any] | None = None) -> Summary:
+def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = None) -> Summary:
     """Return the answers. ``listed``: the servers of the directory."""
-    exchange, state = facts.get("exchange") or {}, server_state(facts)
+    exchange, state = facts.get("exchange") or no_exchange(), server_state(facts)
     away = state.offline or state.leaving or state.lacking
     without_mail = bool(away and (facts.get("at_work") or {}).get("over", True))
     # Exchange does not work until a cumulative update that has broken off is complete.
     phases = ("running", "interrupted", "finished") if exchange.get("unfinished_setup") else ("running",)
-    jobs = {key: job for key, job in (facts.get("installations") or {}).items() if job}
-    entry = (listed or {}).get(str(exchange.get("computer_name")).upper(), {})
+    jobs = {key: job for key, job in facts["installations"].items() if job}
+    entry = (listed or {}).get(str(exchange["computer_name"]).upper())
     return {
         "modern": is_modern(exchange),
         "without_mail": without_mail,
@@ -57,9 +57,9 @@ def summarise(facts: HostFacts, listed: Mapping[str, Any] | None = None) -> Summ
         "installing": any(job["phase"] == "running" for job in jobs.values()),
         "busy": any(job["phase"] in ("armed", "running") for job in jobs.values()),
         "restart_pending": any(job.get("restart_pending") for job in jobs.values()),
-        "saved_health": (facts.get("unwell") or {}).get("before") or {},
-        "database_files": [each["file"] for each in entry.get("databases") or ()],
-        "backup_open": bool((facts.get("backup_due") or {}).get("noted") or facts.get("optimizer_by_hand")),
+        "saved_health": (facts["unwell"].get("before") if facts["unwell"] else None) or {},
+        "database_files": [each["file"] for each in entry.get("databases") or ()] if entry else [],
+        "backup_open": bool((facts["backup_due"] or {}).get("noted") or facts["optimizer_by_hand"]),
     }
 
 
@@ -77,10 +77,10 @@ def _why_not_wait(facts: HostFacts, *, without_mail: bool) -> str:
 
 def is_modern(exchange: Exchange) -> bool:
     """Return whether a server has Exchange 2013 or later, whose builds are texts of four parts."""
-    return isinstance(exchange.get("build"), str)
+    return isinstance(exchange["build"], str)
 
 
 def stopped_services(facts: HostFacts) -> list[str]:
     """Return the automatic services of Exchange that did not run when the server was read."""
-    services = (facts.get("exchange") or {}).get("services") or {}
+    services = facts["exchange"]["services"] if "exchange" in facts else {}
     return [name for name, each in services.items() if each["start_type"] == "auto" and each["state"] != "running"]

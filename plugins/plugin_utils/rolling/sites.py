@@ -51,15 +51,15 @@ def read_routes(model: Model, estate: Estate) -> list[frozenset[str]]:
     site, of sites that are reached from the internet, of hub sites, and the sources of each Send connector. Outside of
     the run only DAG members that are known to be in service count, because the directory also lists dead servers.
     """
-    routes = estate.get("routes") or {}
+    routes = estate["routes"]
     hosts = {host.computer: host for host in model.hosts.values() if is_mailbox_server(host)}
     sites = _serving_elsewhere(model.hosts, model.dags, {}) | {name: host.site for name, host in hosts.items()}
     outer = {host.site for host in hosts.values() if host.outer}
     found = [
         {*sites},
         *({name for name, site in sites.items() if site == own} for own in sorted({*filter(None, sites.values())})),
-        *({name for name, site in sites.items() if site in some} for some in (outer, routes.get("hub_sites") or ())),
-        *({*sites} & {*sources} for sources in (routes.get("send_connectors") or {}).values()),
+        *({name for name, site in sites.items() if site in some} for some in (outer, routes["hub_sites"])),
+        *({*sites} & {*sources} for sources in routes["send_connectors"].values()),
     ]
     return [frozenset(hosts[name].name for name in names) for names in found if names and names <= hosts.keys()]
 
@@ -73,7 +73,7 @@ def _serving_elsewhere(
     hosts: Mapping[str, Host], dags: Mapping[str, Dag], directory: Mapping[str, DirectoryServer]
 ) -> dict[str, str | None]:
     """Return the Mailbox servers outside of the run by their computer names, with their sites."""
-    found = {name: entry.get("site") for name, entry in directory.items() if entry.get("role") == "mailbox"}
+    found = {name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox"}
     others = {host.computer for host in hosts.values()}
     for dag in dags.values():
         found |= {name: member.site for name, member in dag.members.items()}

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from functools import cache
 from pathlib import Path
-from typing import Any, Unpack
+from typing import Any, NotRequired, TypedDict, Unpack
 
 import yaml
 
@@ -23,10 +23,25 @@ DATABASE_MOVES = frozenset({"move_database", "move_database_home"})
 """Steps that activate another copy of a mailbox database."""
 
 
+class StepWord(TypedDict):
+    """An entry of ``data/steps.yml``, whose head explains the keys."""
+
+    title: str
+    says: str
+    does: str
+    seconds: int
+    kind: str
+    state: str
+    task: NotRequired[str]
+    repeats: NotRequired[bool]
+    tasks: NotRequired[str]
+    in_place: NotRequired[str]
+
+
 @cache
-def step_words() -> dict[str, dict[str, Any]]:
+def step_words() -> dict[str, StepWord]:
     """Return the closed list: step word -> its fields, which the head of the file explains."""
-    loaded: dict[str, dict[str, Any]] = yaml.load(
+    loaded: dict[str, StepWord] = yaml.load(
         (Path(__file__).parent / "data" / "steps.yml").read_text(encoding="utf-8"),
         Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader),
     )
@@ -35,7 +50,7 @@ def step_words() -> dict[str, dict[str, Any]]:
 
 def title(word: str) -> str:
     """Return the title of a step word, or the word itself if it is unknown."""
-    return str(step_words().get(word, {}).get("title", word))
+    return step_words()[word]["title"] if word in step_words() else word
 
 
 def task_of(word: str) -> str:

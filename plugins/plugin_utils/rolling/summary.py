@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ..formats.update import PlannedUpdate
 from ..updates.levels import WINDOWS
 from ..updates.updates import Updates, title_of
 from . import host_turns
 from .approval import started_units
 from .dags import database_summary
-from .data_format import ActiveCopies, ExpectedOutage, FinalGroup, Order, PlannedUpdate, Summary
+from .data_format import ActiveCopies, ExpectedOutage, FinalGroup, Order, Summary
 from .draft import Draft
 from .model import Group, Host, Model
 from .options import shown_options

@@ -94,12 +94,12 @@ def _language(seen: ObservedServers) -> str:
 
 
 def _numbers(seen: ObservedServers) -> list[str]:
-    return [str((each.get("facts") or {}).get("language") or "")[-2:] for each in seen.usable_hosts.values()]
+    return [str(seen.preflight_facts(name).get("language") or "")[-2:] for name in seen.usable_hosts]
 
 
 def _domain(seen: ObservedServers) -> str:
     """Return the domain of most servers. Edge Transport servers have none."""
-    found = [str(domain) for each in seen.usable_hosts.values() if (domain := each["exchange"].get("domain"))]
+    found = [str(domain) for each in seen.usable_hosts.values() if (domain := each["exchange"]["domain"])]
     first, _dot, rest = (max(found, key=found.count) if found else "contoso.example").partition(".")
     return f"{first[:LONGEST]}.{rest or 'example'}"
 
@@ -177,7 +177,7 @@ def _account(seen: ObservedServers) -> Written:
 
 def _connector(seen: ObservedServers, names: Names) -> Written:
     for name, found in seen.usable_hosts.items():
-        connector = found.get("connector") or {}
+        connector = found["connector"] or {}
         if connector.get("installed"):
             written: Written = {"host": names.hosts[name]}
             if connector.get("custom_maps"):
@@ -198,7 +198,7 @@ def _authentication(seen: ObservedServers) -> Written:
     ends = [each["ends"] for each in certificates if each["thumbprint"] == told or USE in each["services"]]
     if not ends:
         return {"missing": True}
-    now = max(float((found.get("facts") or {}).get("time") or 0) for found in seen.usable_hosts.values())
+    now = seen.time
     left = hours(min((datetime.fromisoformat(each).timestamp() - now) / 3600 for each in ends)) or 0
     return {"ends": left} if left < FIVE_YEARS - 24 else {}
 
@@ -221,7 +221,7 @@ def _organizations(seen: ObservedServers, names: Names) -> Written:
 
 def _of_cluster(facts: HostFacts, servers: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the directory's entry of a virtual server that a node may own."""
-    groups = ((facts.get("cluster") or {}).get("groups") or {}).values()
+    groups = facts["cluster"]["groups"].values() if facts["cluster"] else ()
     named = [servers.get(str(group["network_name"]).upper()) for group in groups if group["virtual_server"]]
     return next(filter(None, named), {})
 

@@ -19,8 +19,8 @@ def clusters(seen: ObservedServers, names: Names) -> dict[str, Written]:
     """Return the server clusters by their names, as the first running node sees them."""
     found: dict[str, Written] = {}
     for each in seen.usable_hosts.values():
-        view = each.get("cluster") or {}
-        if view.get("service") == "running" and view.get("name") and view["name"] not in found:
+        view = each["cluster"]
+        if view and view.get("service") == "running" and view["name"] and view["name"] not in found:
             found[view["name"]] = _drop_unknown(_cluster(seen, names, view))
     return found
 
@@ -29,10 +29,10 @@ def down(seen: ObservedServers, names: Names) -> dict[str, str]:
     """Return the nodes that are not up, with their state in the words of the estate."""
     states: dict[str | None, str] = {}
     for each in seen.usable_hosts.values():
-        nodes = (each.get("cluster") or {}).get("nodes") or {}
+        nodes = each["cluster"]["nodes"] if each["cluster"] else {}
         states |= {names.of(node): row["state"] for node, row in nodes.items()}
         # Nodes of an availability group.
-        states |= {names.of(node): state for node, state in (each.get("nodes") or {}).items()}
+        states |= {names.of(node): state for node, state in (each["nodes"] or {}).items()}
     return {name: state for name, state in states.items() if name and state in ("paused", "down")}
 
 
@@ -93,8 +93,8 @@ def _drop_unknown(written: Written) -> Written:
 def left_out(seen: ObservedServers, names: Names) -> dict[str, list[str]]:
     """Return the groups and clusters with computers that are missing in the estate, and these computers."""
     found = {name: list(dag["members"]) for name, dag in seen.dags.items() if names.all_of(dag["members"])}
-    views = [view for each in seen.usable_hosts.values() if (view := each.get("cluster") or {}).get("name")]
-    found |= {view["name"]: list(view["nodes"]) for view in views}
+    views = [view for each in seen.usable_hosts.values() if (view := each["cluster"])]
+    found |= {view["name"]: list(view["nodes"]) for view in views if view["name"]}
     missing = {name: [each for each in computers if not names.of(each)] for name, computers in found.items()}
     return {name: computers for name, computers in missing.items() if computers}
 

@@ -57,6 +57,15 @@ class ObservedServers:
         """The hosts with sufficient data: they have Exchange, and the cluster of a node was read."""
         return {name: each for name, each in self.hosts.items() if not self.missing(name)}
 
+    def preflight_facts(self, host: str) -> Found:
+        """Return the facts that the preflight checks have read of a host. Empty if they have read none."""
+        return self.hosts[host].get("facts") or {}
+
+    @property
+    def time(self) -> float:
+        """The latest time that a server has reported, in epoch seconds."""
+        return max(float(self.preflight_facts(name).get("time") or 0) for name in self.usable_hosts)
+
     def missing(self, host: str) -> str:
         """Return why a host cannot be in the estate, or "" if it can."""
         found = self.hosts[host]
@@ -76,7 +85,7 @@ class Names:
         self.controllers: dict[str, str] = {}
         self._of: dict[str, str] = {}
         for name, found in seen.usable_hosts.items():
-            computer = str(found["exchange"].get("computer_name") or name.partition(".")[0])
+            computer = str(found["exchange"]["computer_name"] or name.partition(".")[0])
             self.hosts[name] = self._name(name, computer)
             self._of[computer.upper()] = self.hosts[name]
         for name in seen.controllers:

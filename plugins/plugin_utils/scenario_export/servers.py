@@ -31,7 +31,7 @@ _OFF_AT_FIRST = ("POP3Svc", "IMAP4Svc", "NntpSvc")
 def server(seen: ObservedServers, names: Names, name: str) -> Written:
     """Return the host of the estate. ``name``: its name in the inventory."""
     found = seen.hosts[name]
-    exchange, facts = found["exchange"], found.get("facts") or {}
+    exchange, facts = found["exchange"], seen.preflight_facts(name)
     system = exchange["os"]["name"]
     written: Written = {"os": "windows11" if system == "workstation" else system}
     if name != names.hosts[name]:
@@ -73,7 +73,9 @@ def _nodes(seen: ObservedServers, found: Found) -> list[Found]:
     """Return the facts of the nodes in the same cluster."""
     cluster = (found.get("cluster") or {}).get("name")
     nodes = [
-        each for each in seen.usable_hosts.values() if cluster and (each.get("cluster") or {}).get("name") == cluster
+        each
+        for each in seen.usable_hosts.values()
+        if cluster and each["cluster"] and each["cluster"]["name"] == cluster
     ]
     return [each.get("facts") or {} for each in nodes]
 
@@ -83,20 +85,20 @@ def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
     found = seen.hosts[name]
     exchange = found["exchange"]
     written: Written = {"service_pack": exchange["service_pack"] or 0}
-    if exchange.get("edition"):
+    if exchange["edition"]:
         written["edition"] = exchange["edition"]
-    if exchange.get("suite_service_pack"):
+    if exchange["suite_service_pack"]:
         written["suite_service_pack"] = exchange["suite_service_pack"]
     entry = (seen.directory.get("servers") or {}).get(exchange["computer_name"]) or {}
     said = found.get("front_end")
     if (entry.get("front_end") if said is None else said) and PROCEDURES[str(exchange["product"])].front_end:
         written["role"] = "front_end"
-    if exchange["clustered"] and (cluster := (found.get("cluster") or {}).get("name")):
+    if exchange["clustered"] and found["cluster"] and (cluster := found["cluster"]["name"]):
         written["cluster"] = cluster
-    path = str((found.get("facts") or {}).get("install_path") or "C:")
+    path = str(seen.preflight_facts(name).get("install_path") or "C:")
     if path[:1].upper() != "C":
         written["exchange_drive"] = path[0].upper()
-    own = found.get("exchange55") or {}
+    own = found["exchange55"] or {}
     if addons := list(own.get("addons") or {}):
         written["addons"] = addons
     if watched := names.all_of(own.get("monitors") or []):
@@ -135,7 +137,7 @@ def _plain_service(name: str, found: Found) -> Any:
 def _modern_server(seen: ObservedServers, names: Names, name: str) -> Written:
     """Return what only a server with Exchange 2013 or later has."""
     found = seen.hosts[name]
-    exchange, facts = found["exchange"], found.get("facts") or {}
+    exchange, facts = found["exchange"], seen.preflight_facts(name)
     computer = exchange["computer_name"]
     told = (seen.organization.get("servers") or {}).get(computer) or {}
     entry = (seen.directory.get("servers") or {}).get(computer) or {}
@@ -230,7 +232,7 @@ def _modern_backups(seen: ObservedServers, exchange: Found) -> Written:
     running = {"running": True} if any(each.get("backup_running") for each in own) else {}
     if any(not each["last_full_backup"] for each in own):
         return {**running, "databases": None}
-    now = max(float((found.get("facts") or {}).get("time") or 0) for found in seen.usable_hosts.values())
+    now = seen.time
     oldest = min(datetime.fromisoformat(each["last_full_backup"]).timestamp() for each in own)
     return {**running, "databases": hours((now - oldest) / 3600)}
 

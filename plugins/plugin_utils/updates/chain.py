@@ -8,10 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
-from ..formats.host import Exchange, HostFacts
-from ..formats.update import Update
+from ..formats.host import Exchange, HostFacts, Windows
+from ..formats.update import Requirement, Update
 from . import cumulative, levels, security, task_updates
 from .kinds import kind_of
 from .levels import Level
@@ -41,7 +40,7 @@ class Needs:
     """Required updates that the operator has to provide, with problem and remedy. They are also among the problems."""
 
 
-def _no_exchange(system: Mapping[str, Any]) -> tuple[str, str]:
+def _no_exchange(system: Windows) -> tuple[str, str]:
     """Return what is wrong with a host on which no Exchange was found, and what to do.
 
     Windows Server 2008 R2 and 2012 can also run Exchange 2013 and 2016 [V, the vendor's matrix], but this collection
@@ -63,9 +62,9 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
     """
     exchange = facts.get("exchange")
     if not exchange or not exchange.get("installed"):
-        problems.add(name, *_no_exchange((exchange or {}).get("os") or {}))
+        problems.add(name, *_no_exchange(exchange["os"] if exchange else {}))
         return None
-    product = str(exchange.get("product"))
+    product = str(exchange["product"])
     if has_no_update_for(updates, product):
         if exchange.get("unfinished_setup"):
             problems.add(name, *cumulative.broken_off(str(exchange["unfinished_setup"])))
@@ -77,7 +76,7 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
             "Remove it from this run or add its update.",
         )
         return None
-    alone = exchange.get("role") == "tools"
+    alone = exchange["role"] == "tools"
     untouched = "maintenance" in facts and not server_state(facts).maintained
     if exchange.get("unfinished_setup") == "upgrade" and untouched and not alone:
         # A run puts the server into maintenance first and notes that. Without such a state file, the upgrade was not
@@ -116,8 +115,8 @@ def _before_hook(facts: HostFacts) -> frozenset[str]:
     """Return the updates whose installer has ended without a reported failure, and whose hook has not finished."""
     return frozenset(
         key
-        for key, row in (facts.get("installations") or {}).items()
-        if f"after_installation {key}" in (facts.get("pending_hooks") or ())
+        for key, row in facts["installations"].items()
+        if f"after_installation {key}" in facts["pending_hooks"]
         and (row or {}).get("phase") == "finished"
         and not row.get("reported")
     )
@@ -129,7 +128,7 @@ def _level(facts: HostFacts, updates: Updates, phases: Mapping[str, str]) -> Lev
     Until then only Exchange shows the new version. The service pack is not installed again because of that.
     """
     level = updates.level_of(facts["exchange"])
-    for key, installation in sorted((facts.get("installations") or {}).items()):
+    for key, installation in sorted(facts["installations"].items()):
         entry = updates.by_id.get(key)
         waits = phases.get(key) == "finished" and (installation or {}).get("restart_pending")
         if entry and waits and levels.is_suite(entry) and level.service_pack >= int(entry["result"]["service_pack"]):
@@ -143,7 +142,7 @@ def _level(facts: HostFacts, updates: Updates, phases: Mapping[str, str]) -> Lev
 def _phases(name: str, facts: HostFacts, updates: Updates, problems: Problems) -> dict[str, str]:
     """Return the phase of each update's installation, and add problems that an operator has to check first."""
     phases = {}
-    for key, installation in sorted((facts.get("installations") or {}).items()):
+    for key, installation in sorted(facts["installations"].items()):
         if key not in updates.by_id:
             continue
         phase = phases[key] = str((installation or {}).get("phase") or "none")
@@ -336,9 +335,9 @@ class Chain:
             f"Remove {entry['id']} from this run, or specify the hotfix for the new service pack, after {pack}.",
         )
 
-    def _require(self, entry: Update, need: Mapping[str, Any]) -> bool:
+    def _require(self, entry: Update, need: Requirement) -> bool:
         """Add a missing prerequisite to the chain. Return False if that is impossible."""
-        if need.get("on", "any") == "cluster" and not self.exchange.get("clustered"):
+        if need["on"] == "cluster" and not self.exchange.get("clustered"):
             return True
         wanted = self.updates.by_id.get(str(need["update"]))
         if wanted is None:

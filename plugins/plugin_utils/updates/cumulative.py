@@ -71,7 +71,7 @@ def find_way(
         leading = [entry for entry in left if leads_from(entry, product, build)]
         if not leading:
             # Name the update that the server could get if it were newer.
-            own = [entry for entry in left if product in (entry["upgrades"])]
+            own = [entry for entry in left if product in entry["upgrades"]]
             return way, no_upgrade_path(max(own or left, key=_build), product, build)
         step = max(leading, key=_build)
         way.append(step)
@@ -82,7 +82,7 @@ def is_due(entries: Sequence[Update], exchange: Exchange) -> bool:
     """Return whether a server still needs a cumulative update among ``entries``."""
     whole = [entry for entry in entries if kind_of(entry).whole]
     unfinished = bool(exchange.get("unfinished_setup"))
-    return bool(find_way(whole, str(exchange.get("product")), exchange.get("build"), unfinished=unfinished)[0])
+    return bool(find_way(whole, str(exchange["product"]), exchange["build"], unfinished=unfinished)[0])
 
 
 def no_upgrade_path(update: Update, product: str, build: object) -> tuple[str, str]:

@@ -13,8 +13,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
+from ..formats.directory import DomainController, Preparation
+from ..formats.host import Exchange
 from ..formats.update import Update
 from .cumulative import PARTS
 from .kinds import kind_of
@@ -30,9 +31,6 @@ _FRAGILE = "Server 2025"
 
 KB5068861 of November 2025 and later updates repair it [V, Exchange Team Blog].
 """
-
-Controller = Mapping[str, Any]
-"""``name`` (full), ``site``, ``domain``, ``numbers`` (by ``PARTS``, or None if unknown) and ``problem`` (why)."""
 
 
 @dataclass(frozen=True)
@@ -124,7 +122,7 @@ def newest(updates: Iterable[Update]) -> Update | None:
     return max(asking, key=lambda update: [numbers_needed(update)[part] for part in PARTS], default=None)
 
 
-def find_due(update: Update, found: Mapping[str, Any]) -> Due | None:
+def find_due(update: Update, found: Preparation) -> Due | None:
     """Return the remaining preparation for an update, or None if all relevant domain controllers show that it is done.
 
     ``found``: ``preparation`` of directory_info. If it names no controllers, the one that was asked stands for all. If
@@ -132,19 +130,20 @@ def find_due(update: Update, found: Mapping[str, Any]) -> Due | None:
     """
     master, wanted = found.get("master") or {}, numbers_needed(update)
     home = str(master.get("domain") or "")
-    asked = {"name": "the one that was asked", "domain": home, "numbers": {part: found.get(part) for part in PARTS}}
-    controllers: Sequence[Controller] = found.get("controllers") or []
+    own = {"schema": found["schema"], "organization": found["organization"], "domain": found["domain"]}
+    asked: DomainController = {"name": "the one that was asked", "domain": home, "numbers": own}
+    controllers = found.get("controllers") or []
     told = [each for each in controllers if each["numbers"] is not None]
     if not told:
-        if found.get("unknown"):
+        if found["unknown"]:
             return None
         told = [asked]
     # A domain without any number has no objects of Exchange.
-    domains = {each["domain"] for each in told if each["numbers"]["domain"] is not None} or {home}
+    domains = {each["domain"] for each in told if _number(each, "domain") is not None} or {home}
 
     def numbers(part: str, domain: str | None = None) -> list[int]:
         counted = domains if part == "domain" and domain is None else {domain}
-        return [each["numbers"][part] or 0 for each in told if part != "domain" or each["domain"] in counted]
+        return [_number(each, part) or 0 for each in told if part != "domain" or each["domain"] in counted]
 
     undone = [domain for domain in sorted(domains) if max(numbers("domain", domain), default=0) < wanted["domain"]]
     parts = [part for part in ("schema", "organization") if max(numbers(part)) < wanted[part]]
@@ -164,25 +163,26 @@ def find_due(update: Update, found: Mapping[str, Any]) -> Due | None:
     )
 
 
-def late(update: Update, found: Mapping[str, Any]) -> dict[str, str]:
+def late(update: Update, found: Preparation) -> dict[str, str]:
     """Return the relevant domain controllers that do not show it yet, each with what it shows; see ``find_due``."""
     due = find_due(update, found)
     told = {each["name"]: each for each in found.get("controllers") or []}
     silent = {name: str(each["problem"]) for name, each in told.items() if each["numbers"] is None}
     if due is None:
         return silent
-    return {name: _missing_numbers(due, told[name]["numbers"]) if name in told else "" for name in due.behind} | silent
+    return {name: _missing_numbers(due, told[name]) if name in told else "" for name in due.behind} | silent
 
 
-def _missing_numbers(due: Due, numbers: Mapping[str, int | None]) -> str:
+def _missing_numbers(due: Due, controller: DomainController) -> str:
     """Return the numbers of a domain controller that are too low, as text."""
+    numbers = {part: _number(controller, part) for part in PARTS}
     parts = [part for part in PARTS if (numbers[part] or 0) < due.required_numbers[part]]
     return ", ".join(f"{part} {numbers[part] or 'none'} instead of {due.required_numbers[part]}" for part in parts)
 
 
 def counting(
-    controllers: Sequence[Controller], sites: Iterable[str | None], master: str, only: Iterable[str] = ()
-) -> list[Controller]:
+    controllers: Sequence[DomainController], sites: Iterable[str | None], master: str, only: Iterable[str] = ()
+) -> list[DomainController]:
     """Return the relevant domain controllers: those from which Exchange and its setup read.
 
     These are the schema master, and all in sites with Exchange servers. If such a site has no controller, any may be
@@ -197,7 +197,7 @@ def counting(
     return [each for each in controllers if each["site"] in used or each["name"] == master]
 
 
-def fitting(due: Due, servers: Mapping[str, Mapping[str, Any]], sites: Mapping[str, str | None]) -> list[str]:
+def fitting(due: Due, servers: Mapping[str, Exchange], sites: Mapping[str, str | None]) -> list[str]:
     """Return the hosts of the run on which it can be done, best first.
 
     A computer with only the management tools comes last, because it may lack required features of Windows. ``servers``:
@@ -206,19 +206,23 @@ def fitting(due: Due, servers: Mapping[str, Mapping[str, Any]], sites: Mapping[s
 
     def at_home(host: str) -> bool:
         own = servers[host]
-        site = sites.get(str(own.get("computer_name") or "").upper()) or own.get("site")
-        return site == due.site and str(own.get("domain") or "").lower() == due.home
+        site = sites.get(str(own["computer_name"] or "").upper()) or own.get("site")
+        return site == due.site and str(own["domain"] or "").lower() == due.home
 
     # An Edge Transport server has no domain.
-    members = [host for host in sorted(servers) if servers[host].get("domain")]
-    members.sort(key=lambda host: servers[host].get("role") == "tools")
+    members = [host for host in sorted(servers) if servers[host]["domain"]]
+    members.sort(key=lambda host: servers[host]["role"] == "tools")
     there = [host for host in members if at_home(host)]
     return there if due.needs_schema_master else [*there, *(host for host in members if host not in there)]
 
 
-def _lacks(controller: Controller, wanted: Mapping[str, int], used: Iterable[str]) -> bool:
+def _number(controller: DomainController, part: str) -> int | None:
+    return controller["numbers"][part] if controller["numbers"] else None
+
+
+def _lacks(controller: DomainController, wanted: Mapping[str, int], used: Iterable[str]) -> bool:
     parts = [part for part in PARTS if part != "domain" or controller["domain"] in used]
-    return any((controller["numbers"][part] or 0) < wanted[part] for part in parts)
+    return any((_number(controller, part) or 0) < wanted[part] for part in parts)
 
 
 def numbers_needed(update: Update) -> dict[str, int]:

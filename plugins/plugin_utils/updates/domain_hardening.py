@@ -13,8 +13,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
+from ..formats.directory import DirectoryFacts, Preparation
 from ..formats.update import Update
 from .directory_requirements import find_due, newest, numbers_needed
 from .kinds import kind_of
@@ -80,18 +80,19 @@ class RemainingPreparation:
 
 
 def remaining_preparation(
-    directory: Mapping[str, Any] | None, chains: Mapping[str, Updates]
+    directory: DirectoryFacts | None, chains: Mapping[str, Updates]
 ) -> RemainingPreparation | None:
     """Return the hardening that remains or may remain, or None if there is none.
 
     ``directory``: as directory_info returns it. ``chains``: the hosts of the run that are in a domain, each with the
     updates that it gets.
     """
-    found = (directory or {}).get("preparation") or {}
+    if not directory or not (found := directory["preparation"]):
+        return None
     own = {
         host: parts(chain[-1]["result"]["build"]) for host, each in chains.items() if (chain := _modern_updates(each))
     }
-    domains = [each for each in found.get("domains") or [] if each["exchange"] is not False]
+    domains = [each for each in found.get("domains", []) if each["exchange"] is not False]
     # The run prepares the directory for its cumulative updates first, which may include the hardening.
     done = _hardened_by_run(found, [update for chain in chains.values() for update in chain])
     due = tuple(each["name"] for each in domains if each["hardened"] is False and each["name"] not in done)
@@ -101,9 +102,9 @@ def remaining_preparation(
         return None
     line = max(build[:2] for build in own.values())
     others = {
-        str(each.get("name")): parts(each.get("full_build"))[:2]
-        for each in ((directory or {}).get("servers") or {}).values()
-        if each.get("role") != "edge"
+        str(each.get("name")): parts(each["full_build"])[:2]
+        for each in directory["servers"].values()
+        if each["role"] != "edge"
     }
     newer = {name: build for name, build in others.items() if build > line}
     return RemainingPreparation(
@@ -116,7 +117,7 @@ def remaining_preparation(
     )
 
 
-def preparation_reminders(directory: Mapping[str, Any] | None, chains: Mapping[str, Updates]) -> list[str]:
+def preparation_reminders(directory: DirectoryFacts | None, chains: Mapping[str, Updates]) -> list[str]:
     """Return the manual work after the run: a text for each host on which it can be done ("HOST: what and why")."""
     found = remaining_preparation(directory, chains)
     if found is None or not found.domains:
@@ -129,7 +130,7 @@ def _modern_updates(chain: Updates) -> list[Update]:
     return [update for update in chain if kind_of(update).by_build]
 
 
-def _hardened_by_run(found: Mapping[str, Any], updates: Updates) -> set[str]:
+def _hardened_by_run(found: Preparation, updates: Updates) -> set[str]:
     """Return the domains that the run hardens by preparing them for a cumulative update."""
     update = newest(updates)
     does = update is not None and numbers_needed(update)["organization"] >= _DONE_BY_SETUP

@@ -27,19 +27,19 @@ def identity(exchange: Exchange | None) -> tuple[str, str] | None:
 
     Two domains may each have a computer with the same name.
     """
-    found = exchange or {}
-    name = str(found.get("computer_name") or "").upper()
-    return (name, str(found.get("domain") or "").casefold()) if name else None
+    if not exchange or not exchange["computer_name"]:
+        return None
+    return exchange["computer_name"].upper(), (exchange["domain"] or "").casefold()
 
 
-def same_computers(hosts: Mapping[str, HostFacts | None]) -> list[tuple[list[str], str]]:
+def same_computers(hosts: Mapping[str, HostFacts]) -> list[tuple[list[str], str]]:
     """Return the names of each computer that has several, with a sentence on it.
 
     ``hosts``: inventory name -> its data, with ``exchange`` if it was read.
     """
     names: dict[tuple[str, str], list[str]] = {}
     for name, found in sorted(hosts.items()):
-        computer = identity((found or {}).get("exchange"))
+        computer = identity(found.get("exchange"))
         if computer:
             names.setdefault(computer, []).append(name)
     return [
@@ -49,9 +49,7 @@ def same_computers(hosts: Mapping[str, HostFacts | None]) -> list[tuple[list[str
     ]
 
 
-def elsewhere(
-    inventory: Mapping[str, AbsentHost | None], hosts: Mapping[str, HostFacts | None]
-) -> dict[str, AbsentHost | None]:
+def elsewhere(inventory: Mapping[str, AbsentHost], hosts: Mapping[str, HostFacts]) -> dict[str, AbsentHost]:
     """Return the hosts that are not in the run, without further names of computers that are."""
-    here = {identity((found or {}).get("exchange")) for found in hosts.values()} - {None}
-    return {name: row for name, row in inventory.items() if identity((row or {}).get("exchange")) not in here}
+    here = {identity(found.get("exchange")) for found in hosts.values()} - {None}
+    return {name: row for name, row in inventory.items() if identity(row["exchange"]) not in here}

@@ -29,7 +29,7 @@ def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries)
     # A security update contains the earlier ones that the server has left out.
     skipped = [entry for build in builds for entry in _between(catalogue, exchange["build"], build)]
     texts = dict.fromkeys(filter(None, (entry["afterwards"] for entry in (*skipped, *entries))))
-    return [*texts, *([HEALTH_CHECKER] if builds and exchange.get("role") != "tools" else [])]
+    return [*texts, *([HEALTH_CHECKER] if builds and exchange["role"] != "tools" else [])]
 
 
 def _between(catalogue: Entries, before: object, after: object) -> Iterator[Update]:

@@ -10,13 +10,36 @@ The list is in ``exchange/data/harmful_updates.yml``. A catalogue file can add t
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NotRequired, TypedDict
 
 from ..formats.articles import Article
 from ..formats.update import Update
 from .security import version_tuple
 
-Harm = Mapping[str, Any]
+_Builds = TypedDict("_Builds", {"from": str}, total=False)
+
+
+class HarmfulUpdate(_Builds):
+    """A KB article that does harm, ``from`` one build ``until`` the first one without the problem."""
+
+    until: str
+    repaired_by: NotRequired[str | None]
+
+
+class Workaround(TypedDict, total=False):
+    """What helps until an update repairs the harm."""
+
+    do: str
+    registry: dict[str, str | int]
+    """The ``value`` and its ``data`` that show it on a server."""
+
+
+class Harm(TypedDict):
+    """An entry of ``harmful_updates.yml``."""
+
+    harm: str
+    updates: dict[str, HarmfulUpdate]
+    meanwhile: NotRequired[Workaround]
 
 
 def number(build: object) -> tuple[int, ...]:
@@ -57,13 +80,13 @@ def of_run(harms: Mapping[str, Harm], updates: Sequence[Update | Article]) -> It
 
 
 def _has_workaround(harm: Harm, registry: Mapping[str, Any]) -> bool:
-    seen = (harm.get("meanwhile") or {}).get("registry")
+    seen = harm.get("meanwhile", {}).get("registry")
     return seen is not None and registry.get(str(seen["value"]).lower()) == seen["data"]
 
 
-def _way_out(harm: Harm, update: Update) -> str:
+def _way_out(harm: Harm, update: HarmfulUpdate) -> str:
     ways = [f"Install {update['repaired_by']} or a later update"] if update.get("repaired_by") else []
-    meanwhile = str((harm.get("meanwhile") or {}).get("do") or "")
+    meanwhile = str(harm.get("meanwhile", {}).get("do") or "")
     ways += [f"{'until then ' if ways else ''}{meanwhile}"] if meanwhile else []
     text = "; ".join(ways) or "See the update's KB article"
     return f"{text[:1].upper()}{text[1:]}."

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import Any, Final
+from typing import Final
 
 from ..formats.host import Exchange
-from ..formats.update import LevelState, Update
+from ..formats.update import LevelState, StartLevel, Update
 from . import cumulative, security
 from .kinds import NAMES, kind_of
 from .problems import Problems
@@ -47,11 +47,11 @@ class Level:
     @classmethod
     def of(cls, exchange: Exchange, *, suite: bool = False) -> Level:
         """Return the level of a server. ``suite``: include the service packs of Windows and the suite."""
-        fixes = frozenset(str(fix).upper() for fix in exchange.get("hotfixes") or [])
-        windows = int((exchange.get("os") or {}).get("service_pack") or 0)
-        more = (windows, int(exchange.get("suite_service_pack") or 0)) if suite else None
-        pack, unfinished = int(exchange.get("service_pack") or 0), bool(exchange.get("unfinished_setup"))
-        return cls(pack, exchange.get("build"), fixes, more, unfinished)
+        fixes = frozenset(str(fix).upper() for fix in exchange["hotfixes"])
+        windows = int(exchange["os"].get("service_pack") or 0)
+        more = (windows, int(exchange["suite_service_pack"] or 0)) if suite else None
+        pack, unfinished = int(exchange["service_pack"] or 0), bool(exchange.get("unfinished_setup"))
+        return cls(pack, exchange["build"], fixes, more, unfinished)
 
     @property
     def description(self) -> str:
@@ -117,7 +117,7 @@ def upgrades_virtual_servers(update: Update) -> bool:
 
 def is_suite(update: Update) -> bool:
     """Return whether the update is a service pack of a whole suite, including Windows and the suite itself."""
-    return any(word in (update["result"]) for word in SUITE_WORDS)
+    return any(word in update["result"] for word in SUITE_WORDS)
 
 
 def for_edition(update: Update, exchange: Exchange) -> bool:
@@ -181,13 +181,13 @@ def applies(update: Update, exchange: Exchange) -> bool:
     """
     kind = kind_of(update)
     if kind.whole:
-        own = str(update["product"]) == str(exchange.get("product"))
-        return own or cumulative.leads_from(update, exchange.get("product"), exchange.get("build"))
-    if kind.of_exchange and str(update["product"]) != str(exchange.get("product")):
+        own = str(update["product"]) == str(exchange["product"])
+        return own or cumulative.leads_from(update, exchange["product"], exchange["build"])
+    if kind.of_exchange and str(update["product"]) != str(exchange["product"]):
         return False
     if not for_edition(update, exchange):
         return False
-    wanted, system = update["applies"], exchange.get("os") or {}
+    wanted, system = update["applies"], exchange["os"]
     if not wanted:
         return True
     if system.get("name") not in wanted["os"]:
@@ -272,7 +272,7 @@ def for_pack(update: Update, level: Level) -> bool:
     return not packs or level.service_pack in packs
 
 
-def _lacking(entry: Mapping[str, Any], level: Level) -> str:
+def _lacking(entry: StartLevel, level: Level) -> str:
     """Return what the server lacks of an entry of ``from``, or "" if nothing."""
     if int(level.build or 0) < int(entry.get("build") or 0):
         return f"at least build {entry['build']}"

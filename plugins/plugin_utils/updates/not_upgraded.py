@@ -49,9 +49,9 @@ def why_left(updates: Updates, exchange: Exchange, build: object) -> str | None:
 
     ``exchange``: the data of exchange_info. ``build``: see ``not_upgraded_reason``.
     """
-    product = str(exchange.get("product"))
+    product = str(exchange["product"])
     return (
-        not_upgraded_reason(updates, product, build, exchange.get("role"))
+        not_upgraded_reason(updates, product, build, exchange["role"])
         or left_without(updates.given, product, build)
         or " ".join(_unfit(updates, exchange, build) or ())
         or None
@@ -63,20 +63,20 @@ def unserved_reason(updates: Updates, exchange: Exchange) -> tuple[str, str] | N
 
     That stops no other server. But if no server of a run can get anything, the run is refused.
     """
-    product, build = str(exchange.get("product")), exchange.get("build")
+    product, build = str(exchange["product"]), exchange["build"]
     if not has_no_update_for(updates, product):
         return _unfit(updates, exchange, build)
-    reason = not_upgraded_reason(updates, product, build, exchange.get("role"))
+    reason = not_upgraded_reason(updates, product, build, exchange["role"])
     return (f"The server {reason}", "Specify an update that applies to this server.") if reason else None
 
 
 def _unfit(updates: Updates, exchange: Exchange, build: object) -> tuple[str, str] | None:
     """Return why none of the security updates is for a server's cumulative update, and what to do, or None."""
-    made = [entry for entry in updates.of(str(exchange.get("product"))) if kind_of(entry).one_of_many]
+    made = [entry for entry in updates.of(str(exchange["product"])) if kind_of(entry).one_of_many]
     # The newest cumulative update may not have any security update yet.
     if not made or made[0].get(LOOKED_AT) or choose(made, build) or is_newer_than_updates(made, build):
         return None
-    return unfit(made, build, exchange.get("cumulative_update"))
+    return unfit(made, build, exchange["cumulative_update"])
 
 
 def has_no_update_for(updates: Updates, product: str) -> bool:

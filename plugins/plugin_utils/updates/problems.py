@@ -6,25 +6,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
-
+from ..formats.host import HostFacts
 from .rules import Name
 
 
-def not_read(found: Mapping[str, Any] | None) -> tuple[str, str]:
+def not_read(found: HostFacts | None) -> tuple[str, str]:
     """Return why a host was not read, and what to do, in the words of the original error.
 
     ``found``: the host's data with ``unreachable`` and ``remedy``. It is empty if the host has dropped out of the run
     before.
     """
-    reason = (found or {}).get("unreachable")
+    reason = found.get("unreachable") if found else None
     if not reason:
         return "an earlier task failed for it", "Follow the message of that task, and rerun."
     # Ansible puts these words before the message of the connection.
     said = str(reason if isinstance(reason, str) else "it returned nothing").removeprefix("Task failed: ")
     again = "Fix this and rerun, or remove the host from this run."
-    return said, str((found or {}).get("remedy") or again)
+    return said, (found and found.get("remedy")) or again
 
 
 def problem(host: str, what: str, remedy: str, rule: Name | None = None) -> dict[str, str]:

@@ -11,8 +11,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
 
+from ..formats.update import PlannedUpdate, Update
 from .kinds import KINDS, Kind, kind_of
 from .procedures import procedure_for
 
@@ -49,7 +49,7 @@ class RollbackPlan:
 
 
 def rollback_plans(
-    updates: Sequence[Mapping[str, Any]],
+    updates: Sequence[Update | PlannedUpdate],
     hosts: Mapping[str, Collection[str]] | None,
     tools: Collection[str] = (),
 ) -> list[RollbackPlan]:
@@ -60,7 +60,7 @@ def rollback_plans(
     """
     known = hosts or {}
     servers = {str(each["id"]): sorted(set(known.get(str(each["id"]), ())) - set(tools)) for each in updates}
-    kinds: dict[Kind, list[Mapping[str, Any]]] = {}
+    kinds: dict[Kind, list[Update | PlannedUpdate]] = {}
     for update in updates:
         if (hosts is None or servers[str(update["id"])]) and not kind_of(update).only_restarts:
             kinds.setdefault(kind_of(update), []).append(update)
@@ -69,13 +69,13 @@ def rollback_plans(
     return [*ways, *([_of_tools(alone)] if alone else [])]
 
 
-def _way(kind: Kind, updates: Sequence[Mapping[str, Any]], servers: Mapping[str, Sequence[str]]) -> RollbackPlan:
+def _way(kind: Kind, updates: Sequence[Update | PlannedUpdate], servers: Mapping[str, Sequence[str]]) -> RollbackPlan:
     said: dict[str, list[str]] = {}
     for update in updates:
         names = servers[str(update["id"])]
         there = f" from {join_names(names, 'servers')}" if names else ""
         words = kind.each.replace("{there}", there).replace("{how}", procedure_for(update).removal)
-        said.setdefault(words, []).append(str(update.get("title") or update["id"]))
+        said.setdefault(words, []).append(str(update["title"] or update["id"]))
     each = "; ".join(words.replace("{them}", _and(titles)) for words, titles in said.items())
     removal, procedures = kind.removal.replace("{each}", each), [procedure_for(update) for update in updates]
     if not kind.backup_due:

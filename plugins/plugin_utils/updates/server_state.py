@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from ..formats.cluster import GroupFacts
 from ..formats.host import HostFacts, Rotation
 from .procedures import PROCEDURES
 
@@ -71,19 +72,19 @@ def parts_with_services(found: Mapping[str, Any]) -> list[Mapping[str, Any]]:
 
 
 def server_state(facts: HostFacts) -> ServerState:
-    """Return the state of a server. ``facts``: the data that ``host_info`` returns for it, or a part of that."""
-    maintenance, rows = facts.get("maintenance") or {}, (facts.get("installations") or {}).values()
+    """Return the state of a server. ``facts``: the data that ``host_info`` returns for it."""
+    maintenance, rows = facts.get("maintenance") or {}, facts["installations"].values()
     saved = parts_with_services(facts)
     stopped_services = any(part.get("note") or part.get("optimizer") for part in saved)
-    phases = {(row or {}).get("phase") for row in rows if not (row or {}).get("reported")}
+    phases = {row.get("phase") for row in rows if not row.get("reported")}
     serves = bool(facts.get("in_service"))
     phases = set() if serves else phases
-    begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or facts.get("note"))
+    begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or facts["note"])
     return ServerState(
         maintained=bool(maintenance),
         offline=bool(maintenance.get("offline")),
         leaving=bool(maintenance.get("leaving")),
-        out=bool(maintenance.get("offline") or maintenance.get("leaving")) or is_held_out(facts.get("rotation") or {}),
+        out=bool(maintenance.get("offline") or maintenance.get("leaving")) or is_held_out(facts["rotation"] or {}),
         since=maintenance.get("since"),
         policy=maintenance.get("policy"),
         installing=not phases.isdisjoint(UNDER_WAY),
@@ -91,17 +92,17 @@ def server_state(facts: HostFacts) -> ServerState:
         lacking=tuple(_lacking(facts)),
         stopped_services=stopped_services,
         begun=begun,
-        unit_begun=begun or bool(facts.get("dag_note")),
+        unit_begun=begun or bool(facts["dag_note"]),
     )
 
 
 def _lacking(facts: HostFacts) -> Iterator[str]:
-    unwell, groups = facts.get("unwell") or {}, (facts.get("cluster") or {}).get("groups") or {}
-    if unwell.get("no_mail"):
+    unwell, groups = facts["unwell"], facts["cluster"]["groups"] if facts["cluster"] else {}
+    if unwell and unwell.get("no_mail"):
         yield from (*unwell["services"], *unwell["databases"])
-    if facts.get("note"):
+    if facts["note"] and "exchange" in facts:
         # An earlier run has left these offline on this node.
-        node = str((facts.get("exchange") or {}).get("computer_name")).upper()
+        node = str(facts["exchange"]["computer_name"]).upper()
         yield from (name for name in offline_virtual_servers(groups) if groups[name]["owner"].upper() == node)
 
 
@@ -110,7 +111,7 @@ def is_held_out(rotation: Rotation) -> bool:
     return bool(rotation.get("held")) and rotation["state"] in ("out", "draining")
 
 
-def offline_virtual_servers(groups: Mapping[str, Mapping[str, Any]]) -> list[str]:
+def offline_virtual_servers(groups: Mapping[str, GroupFacts]) -> list[str]:
     """Return the virtual servers among the groups of a cluster that are completely or partly offline."""
     states = ("offline", "partially_online")
     return [name for name, row in sorted(groups.items()) if row.get("virtual_server") and row["state"] in states]

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from ..formats.articles import Article, Offer
-from ..formats.host import HostFacts, TaskUpdate
+from ..formats.host import CheckAnswer, HostFacts, TaskUpdate
 from ..formats.update import Update
 from .security import LOOKED_AT
 from .server_state import server_state
@@ -48,7 +48,7 @@ def numbers_of(row: Mapping[str, Any]) -> list[str]:
     return [f"KB{number[1]}" for number in numbers if number]
 
 
-def in_full(article: Mapping[str, Any]) -> str:
+def in_full(article: Article) -> str:
     """Return the title of an article, with its number."""
     return str(article["title"]) if article["kb"] in article["title"] else f"{article['title']} ({article['kb']})"
 
@@ -111,5 +111,5 @@ def failed_check(entry: Update, row: TaskUpdate) -> tuple[str, str] | None:
     )
 
 
-def _is_needed(answer: Mapping[str, Any]) -> bool | None:
+def _is_needed(answer: CheckAnswer) -> bool | None:
     return _ANSWERS.get(str(answer.get("needed")).strip().lower())

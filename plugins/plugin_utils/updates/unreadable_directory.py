@@ -9,8 +9,9 @@ Neither means that something is unprepared. Each function returns the problem an
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Iterable
+
+from ..formats.directory import DirectoryFacts
 
 _PLACES = {
     "schema": "rangeUpper of ms-Exch-Schema-Version-Pt in the schema",
@@ -40,12 +41,12 @@ def unreadable(parts: Iterable[str], user: str = READER) -> tuple[str, str]:
     )
 
 
-def unknown_preparation_reason(directory: Mapping[str, Any]) -> tuple[str, str] | None:
+def unknown_preparation_reason(directory: DirectoryFacts) -> tuple[str, str] | None:
     """Return why a directory does not show its state of preparation, and what to do, or None if it does.
 
     ``directory``: as directory_info returns it.
     """
     if directory.get("exchange") is False:
         return without_exchange()
-    unknown = (directory.get("preparation") or {}).get("unknown")
+    unknown = directory["preparation"]["unknown"] if directory["preparation"] else None
     return unreadable(unknown) if unknown else None

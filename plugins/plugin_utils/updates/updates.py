@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
-from ..formats.host import Exchange
+from ..formats.host import DirectoryServer, Exchange
 from ..formats.update import Update
 from . import cumulative, levels, security
 from .kinds import heaviest, kind_of
@@ -63,14 +63,14 @@ class Target:
     service_pack: int | None
     build: int | None
 
-    def is_reached_by(self, entry: Mapping[str, Any]) -> bool:
+    def is_reached_by(self, entry: DirectoryServer) -> bool:
         """Return whether a virtual server has been upgraded. ``entry``: its entry in the directory.
 
         A service pack is identified by its number. The build only counts if a hotfix brings one.
         """
-        if self.service_pack is not None and int(entry.get("service_pack") or 0) < self.service_pack:
+        if self.service_pack is not None and int(entry["service_pack"] or 0) < self.service_pack:
             return False
-        return self.build is None or int(entry.get("build") or 0) >= self.build
+        return self.build is None or int(entry["build"] or 0) >= self.build
 
 
 class Updates:
@@ -113,7 +113,7 @@ class Updates:
 
     def level_of(self, exchange: Exchange) -> Level:
         """Return the level of a server, including the suite if one of the updates is for it."""
-        entries = self.of(str(exchange.get("product")))
+        entries = self.of(str(exchange["product"]))
         suite = any(levels.is_suite(entry) and levels.for_edition(entry, exchange) for entry in entries)
         level = Level.of(exchange, suite=suite)
         return level if all(kind_of(entry).has_package for entry in entries) else self.with_named_hotfixes(level)

@@ -43,8 +43,8 @@ def declined_packages(facts: HostFacts) -> list[str]:
     return [
         f"Windows has declined {key} as not applicable (0x80240017). It is not installed: a later update replaces it, "
         "or a prerequisite is missing."
-        for key, row in sorted((facts.get("installations") or {}).items())
-        if (row or {}).get("superseded")
+        for key, row in sorted(facts["installations"].items())
+        if row.get("superseded")
     ]
 
 
@@ -80,7 +80,7 @@ def _unmatched_entries(hosts: Hosts) -> Iterator[str]:
     """Yield the entries of the settings that match nothing on any server, if all were searched."""
     rows = [row for found in hosts.values() if (row := row_of(found, WINDOWS_UPDATES))]
     each = [{(setting, text) for setting, text in (row.get("answer") or {}).get("unmatched") or ()} for row in rows]
-    there = {kb for found in hosts.values() for kb in (found.get("exchange") or {}).get("hotfixes") or ()}
+    there = {kb for found in hosts.values() if "exchange" in found for kb in found["exchange"]["hotfixes"]}
     for setting, text in sorted(set.intersection(*each)) if each else ():
         if setting != ACCEPT or text not in there:
             yield f"Check {setting}: {text!r} matches no update that Windows Update offers."

@@ -50,7 +50,7 @@ def why(offer: Offer) -> str:
     return WHY[offer["reason"]].format(", ".join(offer["categories"]))
 
 
-def pattern_for(article: Mapping[str, Any]) -> str:
+def pattern_for(article: Article) -> str:
     """Return what selects only this update in win_updates, which appends the numbers to the title [V, its source].
 
     The number would not do, because an upgrade of Windows may have that of a cumulative update.

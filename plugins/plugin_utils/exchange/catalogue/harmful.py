@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ...updates.harmful import number
+from ...updates.harmful import Harm, HarmfulUpdate, number
 from .builds import load_data
 from .catalogue_file import CatalogueFile, read
 
@@ -19,7 +19,7 @@ PART = "harmful"
 _FORM = "harm (a string) and updates (article: {until: the first build without that problem}) are expected"
 
 
-def harmful(paths: Sequence[str] = ()) -> dict[str, Any]:
+def harmful(paths: Sequence[str] = ()) -> dict[str, Harm]:
     """Return all of them; custom entries replace built-in ones. Raises CatalogueError for an incomplete entry."""
     found = dict(load_data("harmful_updates.yml"))
     for path in paths:
@@ -29,7 +29,7 @@ def harmful(paths: Sequence[str] = ()) -> dict[str, Any]:
     return found
 
 
-def _parse_entry(file: CatalogueFile, place: str, entry: Any) -> dict[str, Any]:
+def _parse_entry(file: CatalogueFile, place: str, entry: Any) -> Harm:
     updates = entry.get("updates") if isinstance(entry, Mapping) else None
     if not isinstance(updates, Mapping) or not updates or not isinstance(entry.get("harm"), str):
         raise file.mistake(place, _FORM)
@@ -40,7 +40,7 @@ def _parse_entry(file: CatalogueFile, place: str, entry: Any) -> dict[str, Any]:
     return {"harm": entry["harm"], "updates": rows, "meanwhile": {"do": str(meanwhile.get("do") or "")}}
 
 
-def _update(file: CatalogueFile, place: str, row: Any) -> dict[str, Any]:
+def _update(file: CatalogueFile, place: str, row: Any) -> HarmfulUpdate:
     if not isinstance(row, Mapping):
         raise file.mistake(place, _FORM)
     # The original text, because YAML reads 20348.5870 as a number and drops the last 0.
@@ -49,4 +49,4 @@ def _update(file: CatalogueFile, place: str, row: Any) -> dict[str, Any]:
         if (build or name == "until") and not number(build):
             raise file.mistake(f"{place}.{name}", "a build is expected, such as 20348.5870 for Windows or 15.2.2562.56")
     repaired = row.get("repaired_by")
-    return {**found, "repaired_by": str(repaired) if repaired else None}
+    return {"from": found["from"], "until": found["until"], "repaired_by": str(repaired) if repaired else None}

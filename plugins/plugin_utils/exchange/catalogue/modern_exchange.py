@@ -91,7 +91,7 @@ class Installed:
 
 def describe_version(exchange: Exchange) -> str:
     """Return the result of ``read_exchange`` in words: Exchange 2019 CU15, build 15.2.1748.55."""
-    alone = "the management tools of " if exchange.get("role") == TOOLS else ""
+    alone = "the management tools of " if exchange["role"] == TOOLS else ""
     product = "Subscription Edition" if exchange["product"] == "se" else exchange["product"]
     names = " ".join(filter(None, (f"Exchange {product}", exchange["cumulative_update"])))
     release = exchange["security_update"]

@@ -20,11 +20,12 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from shlex import quote
-from typing import Any
+from typing import Any, TypedDict
 
 from ...files import cabinets
 from ...files.package_inspection import MD5_ONLY, NOT_SIGNED, SHA1_ONLY, PackageInfo, examine, examine_medium
 from ...files.yaml_text import Content
+from ...formats.update import UpdateResult
 from ...updates.kinds import kind_of, tells_build
 from ...updates.procedures import procedure_for
 from ...updates.security import parts
@@ -54,6 +55,15 @@ _UPDATE = re.compile(r"(?:Security|Hotfix) Update for Exchange|^Exchange.{0,200}
 """Title or file name of an update without a KB article. Tools and agents for Exchange have neither."""
 
 
+class Recognised(TypedDict, total=False):
+    """What a package tells of its update, as far as the catalogue lacks it."""
+
+    title: str
+    kb: str | None
+    result: UpdateResult
+    applies: dict[str, list[str]]
+
+
 class PackageError(CatalogueError):
     """A package that cannot be used."""
 
@@ -79,7 +89,7 @@ def read_folder(path: str, known: Mapping[str, Mapping[str, Any]], memory: str =
             if not key:
                 continue
             digest = _proved_hash(file, found, legacy=_is_legacy(key, known))
-            package: dict[str, Any] = {"path": str(file.absolute()), "file": None, "verify": "sha256"}
+            package: dict[str, str | None] = {"path": str(file.absolute()), "file": None, "verify": "sha256"}
             package |= {"sha256": digest} if digest else {}
             # An update that is released again may keep its KB article, and so its key.
             if _build_of(entry, known.get(key)) >= _build_of(entries.get(key), known.get(key)):
@@ -87,17 +97,17 @@ def read_folder(path: str, known: Mapping[str, Mapping[str, Any]], memory: str =
         _check_cabinets(Path(path), files, [*known.values(), *entries.values()])
         for medium in _media(Path(path)):
             if programs := _examine_medium(medium, memory):
-                key, entry = _cumulative(medium, programs, known)
-                if key in entries and _line(entries[key]) != _line(entry):
+                key, cumulative = _cumulative(medium, programs, known)
+                if key in entries and _line(entries[key]) != _line(cumulative):
                     raise PackageError(
                         medium,
-                        f"has build {entry['result']['build']}, but {entries[key]['package']['path']} is named after "
-                        "the same cumulative update",
+                        f"has build {cumulative['result']['build']}, but {entries[key]['package']['path']} is named "
+                        "after the same cumulative update",
                         "Correct the name of one of them, or remove it from the folder.",
                     )
                 # The medium is read again for each server. By the hash, its copy has the Setup.exe that was checked.
                 package = {"path": str(medium.absolute()), "file": None, "sha256": programs.sha256}
-                entries[key] = {**entry, "package": package}
+                entries[key] = {**cumulative, "package": package}
     except OSError as error:
         raise CatalogueError(str(error.filename or path), WHOLE_FILE, f"cannot be read: {error.strerror}") from error
     return CatalogueFile(path, Content(), entries)
@@ -218,7 +228,7 @@ def _line(entry: Mapping[str, Any]) -> tuple[int, ...]:
     return parts(entry["result"]["build"])[:3]
 
 
-def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str, Any]]) -> tuple[str, dict[str, Any]]:
+def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str, Any]]) -> tuple[str, Recognised]:
     """Return the key of the update in a file, or "" without Exchange, and the fields that the catalogue lacks.
 
     Raises PackageError if it is not clear for which cumulative update the package is.
@@ -278,7 +288,7 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
 
 def _new_update(
     file: Path, signed: str, build: str, article: str | None, known: Mapping[str, Mapping[str, Any]]
-) -> tuple[str, dict[str, Any]]:
+) -> tuple[str, Recognised]:
     """Return key and fields of an update whose build the catalogue lacks. Raises PackageError.
 
     ``signed``: the metadata of the file.
@@ -304,10 +314,10 @@ def _check_article(file: Path, build: str, article: str, known: Mapping[str, Map
         raise _contradiction(file, f"build {build}", f"in the catalogue, {article} is build {' or '.join(own)}")
 
 
-def _contradiction(file: Path, claim: str, fact: str) -> PackageError:
+def _contradiction(file: Path, stated: str, fact: str) -> PackageError:
     return PackageError(
         file,
-        f"claims to be {claim}, but {fact}",
+        f"claims to be {stated}, but {fact}",
         "Download it from Microsoft again, and keep its file name. If the error persists, move it out of the folder, "
         "and specify it in a catalogue file (result.build, package.path and package.sha256).",
     )
@@ -328,7 +338,7 @@ def _follows(build: str, other: str) -> bool:
 
 def recognise_windows(
     file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str, Any]]
-) -> tuple[str, dict[str, Any]]:
+) -> tuple[str, Recognised]:
     """Do the same as ``recognise`` for an update of Windows, by the names of its contents and its own name.
 
     A cumulative update contains one of the servicing stack, which is named after the build of Windows
@@ -358,7 +368,7 @@ def recognise_windows(
     again = next((key for key, entry in known.items() if entry.get("kb") == articles[0] and _is_msu(entry)), None)
     year = systems[0].removeprefix("server")
     title = f"Update {articles[0]} for Windows Server {year.upper().replace('R2', ' R2')}"
-    new = {"title": title, "kb": articles[0], "applies": {"os": systems[:1]}}
+    new: Recognised = {"title": title, "kb": articles[0], "applies": {"os": systems[:1]}}
     return (again, {}) if again else (f"windows{year}-{articles[0].lower()}", new)
 
 

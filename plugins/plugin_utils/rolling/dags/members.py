@@ -28,8 +28,8 @@ SETTLING = frozenset({"ServiceDown", "Initializing", "Resynchronizing", "Disconn
 
 def read_dags(estate: Estate) -> dict[str, Dag]:
     """Return the availability groups as they were observed."""
-    hosts = [found or {} for found in (estate.get("hosts") or {}).values()]
-    return {name: Dag.read(name, found).seen_by(hosts) for name, found in sorted((estate.get("dags") or {}).items())}
+    hosts = list(estate["hosts"].values())
+    return {name: Dag.read(name, found).seen_by(hosts) for name, found in sorted(estate["dags"].items())}
 
 
 def dag_of(dags: Mapping[str, Dag], computer: str, product: str) -> str | None:

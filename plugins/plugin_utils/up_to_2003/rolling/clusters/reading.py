@@ -6,10 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import Any
 
+from ....formats.cluster import ClusterFacts, GroupFacts, ResourceFacts
+from ....formats.host import DirectoryServer
 from ....formats.incoming import read_as
 from ....formats.state_files import SavedOwners
 from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host
@@ -33,11 +34,11 @@ ON_THEIR_WAY = frozenset({"online_pending", "offline_pending", "pending", "initi
 
 def read_cluster(
     name: str,
-    views: Mapping[str, Mapping[str, Any]],
+    views: Mapping[str, ClusterFacts],
     computers: Mapping[str, str],
     hosts: Mapping[str, Host],
     updates: Updates,
-    directory: Mapping[str, Any] | None,
+    directory: Mapping[str, DirectoryServer],
     problems: Problems,
 ) -> Cluster | None:
     """Return the cluster, or None if essential data is missing. Problems are added to ``problems``.
@@ -86,9 +87,9 @@ def read_cluster(
         problems.add(name, f"The cluster {name} has no Exchange virtual server.", "Remove its nodes from this run.")
     if any(not group.upgraded for group in groups.values()):
         _check_coordinator(name, view, problems)
-    for group in groups.values():
-        if group.owner not in view["nodes"]:
-            problems.add(f"{name}/{group.name}", f"Its owner {group.owner} is not a node.", "Check the cluster.")
+    for each in groups.values():
+        if each.owner not in view["nodes"]:
+            problems.add(f"{name}/{each.name}", f"Its owner {each.owner} is not a node.", "Check the cluster.")
     if len(nodes) < len(view["nodes"]) or any(group.owner not in nodes for group in groups.values()):
         return None
     found = {group.name: group.owner for group in groups.values()}
@@ -111,7 +112,7 @@ def _itself(product: str) -> bool:
     return PROCEDURES[product].upgrade == "itself"
 
 
-def _check_same(name: str, views: Mapping[str, Mapping[str, Any]], problems: Problems) -> None:
+def _check_same(name: str, views: Mapping[str, ClusterFacts], problems: Problems) -> None:
     """Refuse contradictory views of the groups, because something is moving them now."""
     seen = {
         tuple(sorted((group, row["owner"], row["state"]) for group, row in view["groups"].items()))
@@ -128,8 +129,8 @@ def _check_same(name: str, views: Mapping[str, Mapping[str, Any]], problems: Pro
 
 def _read_nodes(
     name: str,
-    view: Mapping[str, Any],
-    views: Mapping[str, Mapping[str, Any]],
+    view: ClusterFacts,
+    views: Mapping[str, ClusterFacts],
     nodes: Mapping[str, str],
     hosts: Mapping[str, Host],
     problems: Problems,
@@ -196,29 +197,25 @@ def _read_state_file(
     return read_as(SavedOwners, first, f"The state file of {name}") if first else None
 
 
-def _read_group(
-    name: str, view: Mapping[str, Any], spelling: Mapping[str, str], state_file: SavedOwners | None
-) -> Group:
+def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], state_file: SavedOwners | None) -> Group:
     """Return a group. ``state_file``: the original owners of the groups, and their resources that were offline."""
     row = view["groups"][name]
-    resources = {key: res for key, res in view.get("resources", {}).items() if res["group"] == name}
+    resources = {key: res for key, res in view["resources"].items() if res["group"] == name}
     saved = state_file["possible_owners"].get(name) if state_file else None
     left = _left_offline(resources) if state_file is None else tuple((state_file.get("offline") or {}).get(name, ()))
 
-    def nodes(names: Any) -> tuple[str, ...]:
-        return tuple(spelling[str(node).upper()] for node in names or [] if str(node).upper() in spelling)
+    def nodes(names: Iterable[str]) -> tuple[str, ...]:
+        return tuple(spelling[str(node).upper()] for node in names if str(node).upper() in spelling)
 
     # A group without resources can be on any node.
-    possible = tuple(sorted(nodes(row.get("possible_owners")))) or (
-        () if resources else tuple(sorted(spelling.values()))
-    )
-    hold = row.get("hold") or {}
-    held = tuple(sorted(nodes(hold.get("possible_owners"))))
+    possible = tuple(sorted(nodes(row["possible_owners"]))) or (() if resources else tuple(sorted(spelling.values())))
+    hold = row["hold"]
+    held = tuple(sorted(nodes(hold["possible_owners"]))) if hold else ()
     before = tuple(sorted(nodes(saved))) if saved is not None else held
     if hold and before != held:
         # The update restricts the group by this resource. The possible owners of its other resources show the original
         # ones.
-        others = [set(nodes(res.get("possible_owners"))) for key, res in resources.items() if key != hold["resource"]]
+        others = [set(nodes(res["possible_owners"])) for key, res in resources.items() if key != hold["resource"]]
         possible = tuple(node for node in before if all(node in other for other in others))
     return Group(
         name=name,
@@ -226,8 +223,8 @@ def _read_group(
         state=_state(row, [res for key, res in resources.items() if key not in left]),
         virtual_server=bool(row.get("virtual_server")),
         quorum=bool(row.get("quorum")),
-        network_name=row.get("network_name"),
-        preferred=nodes(row.get("preferred_owners")),
+        network_name=row["network_name"],
+        preferred=nodes(row["preferred_owners"]),
         possible=possible,
         resource=str(hold["resource"]) if hold else None,
         hold=held,
@@ -236,7 +233,7 @@ def _read_group(
     )
 
 
-def _left_offline(resources: Mapping[str, Mapping[str, Any]]) -> tuple[str, ...]:
+def _left_offline(resources: Mapping[str, ResourceFacts]) -> tuple[str, ...]:
     """Return resources that are offline on purpose while the virtual server serves, such as unused protocols."""
     core = {res["type"]: res["state"] for res in resources.values() if res["type"] in CORE}
     if STORE not in core or set(core.values()) != {"online"}:
@@ -245,7 +242,7 @@ def _left_offline(resources: Mapping[str, Mapping[str, Any]]) -> tuple[str, ...]
     return tuple(sorted(key for key, res in others.items() if res["state"] == "offline"))
 
 
-def _state(row: Mapping[str, Any], resources: list[Mapping[str, Any]]) -> str:
+def _state(row: GroupFacts, resources: list[ResourceFacts]) -> str:
     """Return the state of a group. For a partly online virtual server its resources decide which state that is."""
     state = str(row["state"])
     states = {str(res["state"]) for res in resources}
@@ -271,24 +268,24 @@ def _with_version(
     group: Group,
     product: str,
     target: Target | None,
-    directory: Mapping[str, Any] | None,
+    directory: Mapping[str, DirectoryServer],
     problems: Problems,
 ) -> Group:
     """Return the virtual server with its version from the directory. ``known``: it was found there."""
-    entry = (directory or {}).get(str(group.network_name or "").upper()) or {}
+    entry = directory.get(str(group.network_name or "").upper())
     where = f"The virtual server {group.name} of the cluster {cluster}"
     found = replace(
         group,
-        service_pack=int(entry.get("service_pack") or 0),
-        build=entry.get("build"),
+        service_pack=int(entry["service_pack"] or 0) if entry else 0,
+        build=entry["build"] if entry else None,
         known=bool(entry),
         # Without a known version, the virtual server is not reported as one to upgrade.
         upgraded=target is None,
     )
-    if entry and str(entry.get("product")) != product:
+    if entry and str(entry["product"]) != product:
         problems.add(
             f"{cluster}/{group.name}",
-            f"{where} is still an Exchange {entry.get('product')} virtual server.",
+            f"{where} is still an Exchange {entry['product']} virtual server.",
             f"First upgrade it to the version of its nodes{'' if _itself(product) else BY_MENU}, bring it online, and "
             "rerun. Do not install a service pack or hotfix before that.",
             "newer-node",
@@ -373,9 +370,9 @@ def _check_state(
             )  # fmt: skip
 
 
-def _check_coordinator(name: str, view: Mapping[str, Any], problems: Problems) -> None:
+def _check_coordinator(name: str, view: ClusterFacts, problems: Problems) -> None:
     """Refuse an offline Distributed Transaction Coordinator: upgrades of virtual servers need it (KB 328839: A16)."""
-    for resource, row in sorted(view.get("resources", {}).items()):
+    for resource, row in sorted(view["resources"].items()):
         if row["type"] == COORDINATOR and row["state"] != "online":
             problems.add(
                 name,

@@ -50,7 +50,7 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
     the optimizer nor the setup of an add-on is run.
     """
     clustered, has_pack = bool(facts["exchange"].get("clustered")), updates.service_pack(PRODUCT) is not None
-    seen = facts.get("exchange55")
+    seen = facts["exchange55"]
     if not seen:
         if not clustered:
             problems.add(
