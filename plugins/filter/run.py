@@ -54,13 +54,13 @@ def collect_observations(hosts: Iterable[str], variables: Mapping[str, Mapping[s
 
     ``tried``: the results of ``setup_trial``, or the reason why there are none.
     """
-    found = of_hosts(hosts, variables, "exchange_roll_found", {})
+    facts = of_hosts(hosts, variables, "exchange_roll_found", {})
     readings = of_hosts(hosts, variables, "exchange_roll_looked", {})
     trials = of_hosts(hosts, variables, "preflight_trial", {})
     tried = {host: each.get("tried") or {"left_out": _left_out(each)} for host, each in trials.items()}
     return {
         host: {**each, "facts": readings[host].get("gate_facts"), "tried": tried[host]} if each else {}
-        for host, each in found.items()
+        for host, each in facts.items()
     }
 
 
@@ -80,15 +80,15 @@ def survey(
 ) -> dict[str, Any]:
     """Return what the tasks for a whole run ask about its servers. ``listed``: see ``remote_shell``."""
     hosts = list(hosts)
-    found = read_hosts(of_hosts(hosts, variables, "exchange_roll_found", {}), "hosts").values()
-    modern = [each["exchange"] for each in found if "exchange" in each and is_modern(each["exchange"])]
+    facts = read_hosts(of_hosts(hosts, variables, "exchange_roll_found", {}), "hosts").values()
+    modern = [each["exchange"] for each in facts if "exchange" in each and is_modern(each["exchange"])]
     saved = of_hosts(hosts, variables, "exchange_roll_saved_plan", {}).values()
     return {
         "exchange": modern,
         "modern": [each["computer_name"] for each in modern],
         "members": any(each["member"] for each in modern),
         "shells": remote_shell(modern, listed=listed)["servers"],
-        "interrupted": any(server_state(each).maintained for each in found),
+        "interrupted": any(server_state(each).maintained for each in facts),
         "saved_plans": [each["packed"] for each in saved if each.get("packed")],
     }
 
@@ -135,10 +135,10 @@ def remote_shell(
     # The newest server comes first. Older ones may lack cmdlets or parameters.
     today.sort(key=lambda each: [int(part) for part in str(each["build"]).split(".")], reverse=True)
     own = setting(said, "shell") or {}
-    names += filter(None, (shell_address(found, own.get("transport"), listed or {}) for found in today))
-    found = {"servers": names, "user": user, "password": password, **own}
+    names += filter(None, (shell_address(each, own.get("transport"), listed or {}) for each in today))
+    shell = {"servers": names, "user": user, "password": password, **own}
     down = {server.partition(".")[0] for server in away}
-    return {**found, "servers": sorted(found["servers"], key=lambda name: name.lower().partition(".")[0] in down)}
+    return {**shell, "servers": sorted(shell["servers"], key=lambda name: name.lower().partition(".")[0] in down)}
 
 
 def _has_shell(exchange: Exchange) -> bool:
@@ -181,19 +181,19 @@ def _exchange_of(hosts: Mapping[str, HostFacts | None]) -> dict[str, Exchange]:
     return {host: read_as(Exchange, each and each.get("exchange"), f"{host}.exchange") for host, each in hosts.items()}
 
 
-def shell_host(found: Mapping[str, HostFacts | None], default: str) -> str:
+def shell_host(facts: Mapping[str, HostFacts | None], default: str) -> str:
     """Return the first host with cmdlets, by the data of each, or ``default`` if there is none."""
-    return next((host for host, each in _exchange_of(found).items() if _has_shell(each)), default)
+    return next((host for host, each in _exchange_of(facts).items() if _has_shell(each)), default)
 
 
-def domain_host(found: Mapping[str, HostFacts | None], default: str) -> str:
+def domain_host(facts: Mapping[str, HostFacts | None], default: str) -> str:
     """Return the first host whose account can be one of the domain, or an empty text if there is none.
 
     An Edge Transport server is in no domain. ``default``: the preferred host, unless it is such a server. A host with
     only the management tools comes last, because it may have accounts of its own.
     """
-    roles = {host: each["role"] for host, each in _exchange_of(found).items()}
-    within = [host for host in [default, *found] if roles.get(host) != "edge"]
+    roles = {host: each["role"] for host, each in _exchange_of(facts).items()}
+    within = [host for host in [default, *facts] if roles.get(host) != "edge"]
     return next(iter(sorted(within, key=lambda host: roles.get(host) == "tools")), "")
 
 
@@ -201,7 +201,7 @@ def mend_first(estate: Estate) -> str:
     """Return what has to be repaired before a run can continue. ``estate``: ``hosts`` and ``dags``."""
     estate = with_complete_facts(estate)
     # The run itself returns servers in maintenance to service.
-    there = [found for found in estate["hosts"].values() if not server_state(found).maintained]
+    there = [facts for facts in estate["hosts"].values() if not server_state(facts).maintained]
     return unhealthy_copies.next_repairs(there, estate["dags"])
 
 

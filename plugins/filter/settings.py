@@ -27,11 +27,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.original
 def setting(value: Any, name: str) -> Any:
     """Return the value of ``mailops_exchange_<name>`` in its type, or its default if it is blank."""
     rules = spec.settings()[spec.PREFIX + name]
-    found, mistakes = values.read(rules, restore_original_text(rules, value))
+    converted, mistakes = values.read(rules, restore_original_text(rules, value))
     if mistakes:
         told = (f"{': '.join(filter(None, (each.what, each.why)))}. {each.remedy}" for each in mistakes)
         raise AnsibleFilterError(" ".join(told))
-    return found
+    return converted
 
 
 def moment(written: Any) -> float:
@@ -45,10 +45,10 @@ def moment(written: Any) -> float:
 def resolve_window(start: Any, stop: Any = None) -> dict[str, str]:
     """Return the current or next maintenance window as two dates with their times. A missing end is an empty text."""
     try:
-        found = window.resolve(setting(start, "start_after"), setting(stop, "stop_after"), time.time())
+        resolved = window.resolve(setting(start, "start_after"), setting(stop, "stop_after"), time.time())
     except dates.InvalidDate as error:
         raise AnsibleFilterError(f"The maintenance window from {start} to {stop} is invalid: {error}.") from None
-    return {"start_after": str(found.start or ""), "stop_after": str(found.end or "")}
+    return {"start_after": str(resolved.start or ""), "stop_after": str(resolved.end or "")}
 
 
 def with_stated(statements: Any, text: Any, at: float | str = 0.0) -> list[Any]:

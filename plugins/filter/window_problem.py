@@ -18,18 +18,18 @@ def window_problem(
 ) -> str:
     """Return the problem and its remedy, or an empty text. The settings must have been checked."""
     now = time.time()
-    found = window.resolve(start, stop, now)
-    if found.closes <= now:
-        return f"The maintenance window ended at {dates.with_zone(found.end)}. Specify a later end."
+    resolved = window.resolve(start, stop, now)
+    if resolved.closes <= now:
+        return f"The maintenance window ended at {dates.with_zone(resolved.end)}. Specify a later end."
     confirmed = statement_text.read(str(stated), datetime.now(UTC))
     backups = [each["gate"] for each in confirmed if each["gate"] in statement_text.DATED]
     expires = float(stated_at or now) + float(backup_age) * 3600
-    if not (backups and found.opens > max(now, expires)):
+    if not (backups and resolved.opens > max(now, expires)):
         return ""
     return (
         f"The confirmation of {', '.join(backups)} is valid for {float(backup_age):g} hours"
         f" (mailops_exchange_backup_age), and expires before the maintenance window starts at"
-        f" {dates.with_zone(found.start)}. Launch the update closer to the window, or omit the confirmation if the"
+        f" {dates.with_zone(resolved.start)}. Launch the update closer to the window, or omit the confirmation if the"
         " servers record their backups."
     )
 

@@ -46,7 +46,7 @@ def switchovers(plan: Plan, spans: Mapping[int, Span]) -> dict[str, Switchovers]
         if each.get("only_on"):
             own = [step for step in steps if step["host"] == each["only_on"]]
             gaps[name] += [(gap, "update") for gap in of_host(own, spans, None)]
-    return {name: Switchovers(found, moves[name]) for name, found in gaps.items()}
+    return {name: Switchovers(of_database, moves[name]) for name, of_database in gaps.items()}
 
 
 def groups_of(databases: Iterable[str]) -> set[str]:
@@ -74,15 +74,17 @@ def merge_databases(databases: Mapping[str, Availability]) -> dict[str, Availabi
         for name, each in databases.items()
     }
     for group in sorted(groups_of(databases)):
-        found = {name: each for name, each in databases.items() if name.startswith(f"{group}/")}
-        if len(found) <= MANY:
-            shown |= {name: each.copy() for name, each in found.items()}
+        of_group = {name: each for name, each in databases.items() if name.startswith(f"{group}/")}
+        if len(of_group) <= MANY:
+            shown |= {name: each.copy() for name, each in of_group.items()}
             continue
-        outages = sorted((outage for each in found.values() for outage in each["outages"]), key=lambda one: one["from"])
-        moves = sum(each.get("moves", 0) for each in found.values())
-        restarted = sorted({host for each in found.values() for host in each.get("unmeasured", ())})
+        outages = sorted(
+            (outage for each in of_group.values() for outage in each["outages"]), key=lambda one: one["from"]
+        )
+        moves = sum(each.get("moves", 0) for each in of_group.values())
+        restarted = sorted({host for each in of_group.values() for host in each.get("unmeasured", ())})
         merged: Availability = {"outages": outages, "moves": moves}
-        shown[f"{group} ({len(found)} databases)"] = {**merged, "unmeasured": restarted} if restarted else merged
+        shown[f"{group} ({len(of_group)} databases)"] = {**merged, "unmeasured": restarted} if restarted else merged
     return shown
 
 

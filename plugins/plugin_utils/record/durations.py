@@ -40,7 +40,7 @@ def median_durations(records: Iterable[Mapping[str, Any]]) -> Durations:
     Records in check mode, steps that have changed nothing, and failed steps do not count. Other files have no steps and
     add nothing.
     """
-    found: dict[str, list[float]] = {}
+    measured: dict[str, list[float]] = {}
     for record in records:
         if record.get("check_mode") or not isinstance(record.get("steps"), list):
             continue
@@ -48,8 +48,8 @@ def median_durations(records: Iterable[Mapping[str, Any]]) -> Durations:
             if step.get("changed") and step.get("status") == "ok" and step.get("started") and step.get("ended"):
                 took = seconds_between(str(step["started"]), str(step["ended"]))
                 name = key(str(step["step"]), str(step["object"]), upgrades=bool(step.get("upgrades")))
-                found.setdefault(name, []).append(took)
-    return {name: float(median(values)) for name, values in sorted(found.items())}
+                measured.setdefault(name, []).append(took)
+    return {name: float(median(values)) for name, values in sorted(measured.items())}
 
 
 def estimate(step: Step, minutes: Mapping[str, float], known: Mapping[str, float]) -> float:

@@ -67,13 +67,13 @@ def _time(text: str) -> str:
 
 def _outages(own: Mapping[str, Availability], earlier: Mapping[str, Availability]) -> dict[str, Availability]:
     """Return the outages of both runs. The later one has found by itself what was still unavailable."""
-    found = dict(own)
+    merged = dict(own)
     for name, then in earlier.items():
         ended: list[RecordedOutage] = [
             {**each, "from": _time(each["from"]), "to": _time(each["to"])} for each in then["outages"] if each["to"]
         ]
         now = own.get(name, {"outages": []})
-        found[name] = {**then, **now, "outages": [*ended, *now["outages"]]}
+        merged[name] = {**then, **now, "outages": [*ended, *now["outages"]]}
         if "moves" in then:
-            found[name]["moves"] = then["moves"] + now.get("moves", 0)
-    return found
+            merged[name]["moves"] = then["moves"] + now.get("moves", 0)
+    return merged

@@ -48,23 +48,23 @@ def outages(plan: Plan, schedule: Schedule) -> list[Affected]:
     A load-balanced set of which a member always serves has a row without outages.
     """
     rows: list[Affected] = []
-    for name, found in schedule["sets"].items():
+    for name, periods in schedule["sets"].items():
         members = plan["load_balanced"][name]
         what = f"{_web(plan, members)}: the whole load-balanced pool is being updated"
-        rows.append({"name": f"{name} ({summarise_names(members)})", "what": what, "outages": found})
-    for name, found in schedule["servers"].items():
+        rows.append({"name": f"{name} ({summarise_names(members)})", "what": what, "outages": periods})
+    for name, periods in schedule["servers"].items():
         front = plan["turns"][name]["role"].endswith("_frontend")
         what = f"{_web(plan, [name])} through it" if front else "no mail: the Exchange services are stopped"
-        if found:
-            rows.append({"name": name, "what": what, "outages": found})
-    for name, found in schedule["outages"].items():
-        if found:
-            rows.append({"name": name, "what": "no mail: the virtual server is offline", "outages": found})
-    for name, found in schedule["databases"].items():
-        if found:
+        if periods:
+            rows.append({"name": name, "what": what, "outages": periods})
+    for name, periods in schedule["outages"].items():
+        if periods:
+            rows.append({"name": name, "what": "no mail: the virtual server is offline", "outages": periods})
+    for name, periods in schedule["databases"].items():
+        if periods:
             alone = (plan["databases"][name]).get("only_on")
             what = f"no mail: the only copy of the database is on {alone}" if alone else MOVING
-            rows.append({"name": name, "what": what, "outages": [{**each, "part": "update"} for each in found]})
+            rows.append({"name": name, "what": what, "outages": [{**each, "part": "update"} for each in periods]})
     for row in rows:
         row["seconds"] = sum(each["to"] - each["from"] for each in row["outages"])
     return sorted(rows, key=lambda row: min((each["from"] for each in row["outages"]), default=float("inf")))
@@ -90,7 +90,7 @@ def events(rows: Sequence[Affected]) -> list[OutageEvent]:
         for each in row["outages"]:
             test = " (failover test, failback)" if each["part"] == "finish" else ""
             together.setdefault((each["from"], each["to"], row["what"] + test), []).append(row["name"])
-    found: list[OutageEvent] = [
+    combined: list[OutageEvent] = [
         {
             "from": begin,
             "to": end,
@@ -98,7 +98,7 @@ def events(rows: Sequence[Affected]) -> list[OutageEvent]:
         }
         for (begin, end, what), names in together.items()
     ]
-    return sorted([*found, *_moving(rows)], key=lambda event: (event["from"], event["to"], event["words"]))
+    return sorted([*combined, *_moving(rows)], key=lambda event: (event["from"], event["to"], event["words"]))
 
 
 def _moving(rows: Sequence[Affected]) -> Iterator[OutageEvent]:

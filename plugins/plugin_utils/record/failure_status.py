@@ -35,9 +35,9 @@ class Standing:
         self._answers: dict[str, dict[str, Any]] = {}
         self._at = ""
 
-    def add_status(self, host: str, found: Mapping[str, Any], at: str) -> None:
+    def add_status(self, host: str, status: Mapping[str, Any], at: str) -> None:
         """Add the status of a server, or the reason why it could not be read (``problem``)."""
-        self._answers[host] = dict(found)
+        self._answers[host] = dict(status)
         self._at = max(self._at, at)
 
     def forget(self, host: str) -> None:
@@ -93,11 +93,13 @@ class Standing:
 
     def _databases(self) -> dict[str, bool | None]:
         """Return whether each database is mounted, by the last server that has reported it."""
-        found: dict[str, bool | None] = {}
+        mounted_by_name: dict[str, bool | None] = {}
         for answer in self._answers.values():
             told = (answer.get("today") or {}).get("databases") or {}
-            found |= {name: mounted for name, mounted in told.items() if mounted is not None or name not in found}
-        return found
+            mounted_by_name |= {
+                name: mounted for name, mounted in told.items() if mounted is not None or name not in mounted_by_name
+            }
+        return mounted_by_name
 
     def _server(self, name: str) -> ServerStatus:
         answer = self._answers.get(name, {"problem": LOST})
@@ -121,10 +123,10 @@ def _groups(cluster: Mapping[str, Any]) -> Mapping[str, GroupStatus]:
 
 def _serves(servers: Mapping[str, ServerStatus], host: str) -> bool:
     """Return whether a member of a load-balanced set serves users, as far as that is known."""
-    found = servers.get(host)
-    if found is None or found["problem"]:
+    server = servers.get(host)
+    if server is None or server["problem"]:
         return True
-    return (found["exchange"], found["rotation"] == "out", found["service"] == "out") == ("running", False, False)
+    return (server["exchange"], server["rotation"] == "out", server["service"] == "out") == ("running", False, False)
 
 
 def standing_lines(standing: EstateStatus | None) -> list[str]:

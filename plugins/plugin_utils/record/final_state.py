@@ -20,11 +20,11 @@ WEB = "web"
 
 def protocols(facts: Mapping[str, Any]) -> dict[str, str] | None:
     """Return what clients reach over the web on a server: page -> problem, or empty. None if that is unknown."""
-    found = (facts.get("found") or {}).get(WEB)
-    return {str(name): str(why) for name, why in found.items()} if isinstance(found, Mapping) else None
+    pages = (facts.get("found") or {}).get(WEB)
+    return {str(name): str(why) for name, why in pages.items()} if isinstance(pages, Mapping) else None
 
 
-def databases(found: Mapping[str, Any]) -> dict[str, FinalDatabase]:
+def databases(copies: Mapping[str, Any]) -> dict[str, FinalDatabase]:
     """Return the databases with the keys of the record."""
     return {
         str(name): {
@@ -33,7 +33,7 @@ def databases(found: Mapping[str, Any]) -> dict[str, FinalDatabase]:
             "copies": each.get("copies"),
             "healthy": each.get("healthy"),
         }
-        for name, each in found.items()
+        for name, each in copies.items()
         if isinstance(each, Mapping)
     }
 
@@ -41,11 +41,11 @@ def databases(found: Mapping[str, Any]) -> dict[str, FinalDatabase]:
 def lacking(plan: Plan, steps: Iterable[RecordedStep]) -> dict[str, list[str]]:
     """Return host -> updates of the plan that have not been installed on it."""
     done = {(step["host"], step["object"]) for step in steps if _is_installed(step)}
-    found: dict[str, list[str]] = {}
+    lacks: dict[str, list[str]] = {}
     for step in plan["steps"]:
         if step["step"] == "install_update" and (step["host"], step["object"]) not in done:
-            found.setdefault(step["host"], []).append(step["object"])
-    return found
+            lacks.setdefault(step["host"], []).append(step["object"])
+    return lacks
 
 
 def _is_installed(step: RecordedStep) -> bool:
@@ -66,18 +66,18 @@ def servers(
     run has read at its end.
     """
     asked = (standing or {}).get("servers") or {}
-    found: dict[str, FinalServer] = {}
+    final: dict[str, FinalServer] = {}
     for host in hosts:
         gaps = away.get(host, ())
         stands = asked.get(host) or {}
         out = stands.get("service") == "out" or stands.get("exchange") == "stopped"
-        found[host] = {
+        final[host] = {
             "in_service": not out and all(gap.end is not None for gap in gaps),
             "away": round(sum(seconds_between(gap.begin, gap.end or now) for gap in gaps)),
             "protocols": web.get(host),
             "lacks": lacks.get(host, []),
         }
-    return found
+    return final
 
 
 def new_articles(host: RecordedHost) -> list[str]:
@@ -86,9 +86,9 @@ def new_articles(host: RecordedHost) -> list[str]:
     return list(dict.fromkeys([*(fix for fix in after if fix not in before), *names(host.get("articles") or ())]))
 
 
-def one_copy(found: Mapping[str, FinalDatabase]) -> list[str]:
+def one_copy(final: Mapping[str, FinalDatabase]) -> list[str]:
     """Return the databases with several copies of which no other one could take over."""
-    return [name for name, each in found.items() if len(each["copies"] or []) > 1 and len(each["healthy"] or []) < 2]
+    return [name for name, each in final.items() if len(each["copies"] or []) > 1 and len(each["healthy"] or []) < 2]
 
 
 def server_rows(record: ChangeRecord, versions: Mapping[str, str]) -> list[dict[str, str]]:

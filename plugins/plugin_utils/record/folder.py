@@ -31,7 +31,7 @@ from .times import iso, moment
 
 RECORD, PAGE, PLAN = "record.json", "record.html", "plan.json"
 _RECORD, _CHECKED = "record", "checked"
-LOOK_BACK = 20
+RECORDS_SEARCHED = 20
 """How many records are searched for the last results of the gates."""
 PATIENCE = 5.0
 """Seconds to wait while another run uses the folder. It only writes a few files."""
@@ -163,13 +163,13 @@ class RecordFolder:
         The next plan continues its digests. So if another user can have written the file, it keeps only the digest that
         its content proves.
         """
-        found, ours = load_plan(self.path / PLAN)
-        if ours or not found:
-            return found
-        if not verified_digests(found):
-            found.pop("digest", None)
-            found.pop("scope_digest", None)
-        return {**found, "earlier_digests": []}
+        plan, ours = load_plan(self.path / PLAN)
+        if ours or not plan:
+            return plan
+        if not verified_digests(plan):
+            plan.pop("digest", None)
+            plan.pop("scope_digest", None)
+        return {**plan, "earlier_digests": []}
 
     def last_record(self) -> ChangeRecord | None:
         """Return the record of the last run here. None if it is damaged, or if another user can have written it."""
@@ -182,8 +182,8 @@ class RecordFolder:
         """Return the servers that the last run in this folder has left out of service, and since when."""
         # They count even if another part of the record is damaged.
         content, ours = read_believed(self.path / RECORD)
-        found = content.get("out_of_service") if ours else None
-        return {str(host): iso(since, "") for host, since in found.items()} if isinstance(found, dict) else {}
+        servers = content.get("out_of_service") if ours else None
+        return {str(host): iso(since, "") for host, since in servers.items()} if isinstance(servers, dict) else {}
 
     def gates(
         self, update: Any, hosts: Collection[str], *, asked: Sequence[str] | None = None, title: str = ""
@@ -196,7 +196,7 @@ class RecordFolder:
         """
         named = asked[0] if asked and len(asked) == 1 else asked
         files = [file for name in (_RECORD, _CHECKED) for file in self.path.glob(f"{name}*.json")]
-        for file in sorted(files, key=_modification_time, reverse=True)[:LOOK_BACK]:
+        for file in sorted(files, key=_modification_time, reverse=True)[:RECORDS_SEARCHED]:
             record, ours = read_believed(file)
             gates = record.get("gates")
             alike = bool(named) and (record.get("update"), record.get("title")) == (named, title)
@@ -250,18 +250,18 @@ def read_believed(file: Path) -> tuple[dict[str, Any], bool]:
     """Return the same, and whether no other user can have written the file."""
     try:
         content, ours = atomic_files.read(file)
-        found = limits.parse_json(decode(content))
+        parsed = limits.parse_json(decode(content))
     except (OSError, ValueError):
         return {}, False
-    return (found, ours) if isinstance(found, dict) and _has_lists(found) else ({}, False)
+    return (parsed, ours) if isinstance(parsed, dict) and _has_lists(parsed) else ({}, False)
 
 
-def _has_lists(found: Mapping[str, Any]) -> bool:
+def _has_lists(content: Mapping[str, Any]) -> bool:
     """Return whether the lists of a file are lists, with items of the right type."""
     return all(
-        isinstance(found[key], list) and all(isinstance(each, kind) for each in found[key])
+        isinstance(content[key], list) and all(isinstance(each, kind) for each in content[key])
         for key, kind in _LISTS.items()
-        if key in found
+        if key in content
     )
 
 
@@ -345,10 +345,10 @@ def _ours(name: str) -> bool:
 def _identity(path: Path) -> tuple[int, int] | None:
     """Return what distinguishes a file from another one that replaces it, or None if there is no file."""
     try:
-        found = path.stat()
+        status = path.stat()
     except OSError:
         return None
-    return found.st_ino, found.st_mtime_ns
+    return status.st_ino, status.st_mtime_ns
 
 
 def _modification_time(path: Path) -> float:

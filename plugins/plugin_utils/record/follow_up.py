@@ -45,12 +45,12 @@ def backups_due(
             single[step["host"]] = title
     texts = [f"{host}: {_words(title, unsure)}" for host, title in sorted(single.items())]
     for where in sorted(plan["outages"]):
-        found, there = nodes.get(where.split("/", 1)[0]), (databases or {}).get(where, True)
-        if not found or there is False:
+        titles, there = nodes.get(where.split("/", 1)[0]), (databases or {}).get(where, True)
+        if not titles or there is False:
             continue
-        on = ", ".join(sorted(found))
-        on = on if len(on) < _MANY else f"{len(found)} nodes"
-        title = sorted(found.values())[-1]
+        on = ", ".join(sorted(titles))
+        on = on if len(on) < _MANY else f"{len(titles)} nodes"
+        title = sorted(titles.values())[-1]
         texts.append(f"{where} (on {on}): {_words(title, unsure) if there else _unsure(title)}")
     return texts
 

@@ -31,11 +31,11 @@ _NOT = {
 
 def mail_results(rows: Any) -> dict[str, dict[str, Any]]:
     """Return server -> result of its test message. Servers that were only asked beforehand are left out."""
-    found = {}
+    results = {}
     for row in rows if isinstance(rows, list) else []:
         if isinstance(row, Mapping) and row.get("result") in (*_SEEN, *_NOT, "untested"):
-            found[str(row.get("server"))] = {key: row.get(key) for key in KEYS}
-    return found
+            results[str(row.get("server"))] = {key: row.get(key) for key in KEYS}
+    return results
 
 
 def mail_lines(mail: Mapping[str, MailTest]) -> list[str]:
@@ -104,5 +104,5 @@ def _serves(step: RecordedStep) -> bool:
     return step["step"] in ("verify_virtual_server", "failover_test")
 
 
-def _is_tested(found: Mapping[str, Any] | None) -> bool:
-    return found is not None and found["result"] != "untested"
+def _is_tested(result: Mapping[str, Any] | None) -> bool:
+    return result is not None and result["result"] != "untested"

@@ -22,7 +22,7 @@ _NEXT = {
     "apply": "verify",
     "verify": "doctor",
 }
-_LOOKS = frozenset({"preflight", "plan", "dress_rehearsal", "verify"})
+_READ_ONLY = frozenset({"preflight", "plan", "dress_rehearsal", "verify"})
 _LIMIT, _USER, _CHECK = ("-l", "--limit"), ("-u", "--user"), ("-C", "--check")
 _VARIABLES = ("-e", "--extra-vars")
 _STATED = re.compile(r"^((?:-e|--extra-vars=)?stated=.*?)('?)$")
@@ -60,19 +60,19 @@ def next_command(
     if to_state:
         arguments = _with_statement(arguments, to_state)
     now = _playbook(arguments)
-    waiting = waiting and now in _LOOKS
+    waiting = waiting and now in _READ_ONLY
     if now not in _NEXT and not waiting:
         return ""
     if not well and not waiting and now != "verify":
         return command(arguments)
-    at, found = _playbooks(arguments)[0]
+    at, playbook = _playbooks(arguments)[0]
     checked = any(_is(each, _CHECK) for each in arguments[1:])
     follows = "apply" if waiting or (now == "apply" and checked) else _NEXT[now]
     if now in ("plan", "dress_rehearsal") and not changes and not waiting:
         follows = "verify"
     if now == "verify" and not well and not waiting:
         follows = "plan"
-    renamed = [*arguments[:at], f"{found[1]}{follows}{found[3] or ''}", *arguments[at + 1 :]]
+    renamed = [*arguments[:at], f"{playbook[1]}{follows}{playbook[3] or ''}", *arguments[at + 1 :]]
     # A confirmation is for one update.
     own = ("stated",) if follows == "doctor" and now == "verify" else _OWN_VARIABLES.get(now, ())
     kept = list(_without(renamed, (*_CHECK, *_DROPPED.get(now, ())), own))
@@ -97,8 +97,8 @@ def _playbooks(arguments: Sequence[str]) -> list[tuple[int, re.Match[str]]]:
 
 def _playbook(arguments: Sequence[str]) -> str:
     """Return the name of the playbook. Empty unless the command line has exactly one of this collection."""
-    found = _playbooks(arguments)
-    return found[0][1][2] if len(found) == 1 else ""
+    playbooks = _playbooks(arguments)
+    return playbooks[0][1][2] if len(playbooks) == 1 else ""
 
 
 def _with_statement(arguments: Sequence[str], gates: Sequence[str]) -> list[str]:

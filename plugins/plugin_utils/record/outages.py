@@ -92,8 +92,8 @@ class Outages:
             self._down(where, self.begin, entry.get("phase"))
 
     def _open(self, where: str) -> bool:
-        found = self._outages.get(where)
-        return bool(found and found[-1]["to"] is None)
+        outages = self._outages.get(where)
+        return bool(outages and outages[-1]["to"] is None)
 
     def _down(self, where: str, at: str, phase: Any) -> None:
         if not self._open(where):

@@ -75,12 +75,12 @@ def table(rows: Sequence[Row], width: int = 0) -> list[str]:
     shown = [HEADINGS, *map(cells, rows)]
     widths = [max(len(line[column]) for line in shown) for column in range(len(HEADINGS))]
     lines = ["  ".join(cell.ljust(width) for cell, width in zip(line, widths, strict=True)).rstrip() for line in shown]
-    found = [lines[0]]
+    table_lines = [lines[0]]
     for row, line in zip(rows, lines[1:], strict=True):
-        found += [line, *(wrap_text(f"    {each}", width, hang=0) for each in _below(row))]
+        table_lines += [line, *(wrap_text(f"    {each}", width, hang=0) for each in _below(row))]
     to_get = [wrap_text(each, width) for each in dict.fromkeys(row["to_get"] for row in rows) if each]
     return [
-        *found,
+        *table_lines,
         "",
         *to_get,
         *([""] if to_get else []),

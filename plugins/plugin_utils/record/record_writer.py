@@ -35,9 +35,9 @@ class RecordText:
             if not isinstance(part, dict | list):
                 return _json(part)
             # The object is kept with its text. Otherwise another object could get its id.
-            found = self._known.get(id(part)) or (part, _json(part).replace("\n", "\n    "))
-            known[id(part)] = found
-            return found[1]
+            entry = self._known.get(id(part)) or (part, _json(part).replace("\n", "\n    "))
+            known[id(part)] = entry
+            return entry[1]
 
         def whole(part: Any) -> str:
             if not part or not isinstance(part, dict | list):

@@ -114,41 +114,41 @@ def of_hooks(nights: Nights, given: Mapping[str, Any]) -> list[str]:
     ]
 
 
-def has_succeeded(found: Report) -> bool:
+def has_succeeded(rehearsal: Report) -> bool:
     """Return whether the night without a mishap has ended as it should."""
-    night = (found.get("nights") or [{}])[0]
-    return found.get("outcome") == "done" and not night.get("not_back") and not night.get("violations")
+    night = (rehearsal.get("nights") or [{}])[0]
+    return rehearsal.get("outcome") == "done" and not night.get("not_back") and not night.get("violations")
 
 
-def lines(found: Report, plan: Plan | None, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
+def lines(rehearsal: Report, plan: Plan | None, left_out: Sequence[str], night: Sequence[str]) -> list[str]:
     """Return the report for the terminal. night: what the record of the night says."""
     steps = len(plan["steps"]) if plan else 0
-    said = [f"DRESS REHEARSAL  {found['outcome'] or 'the run did not start'}"]
-    if found["same_plan"] or (plan and not found["differences"]):
+    said = [f"DRESS REHEARSAL  {rehearsal['outcome'] or 'the run did not start'}"]
+    if rehearsal["same_plan"] or (plan and not rehearsal["differences"]):
         said.append(f"  The model has the same plan as the real servers ({steps} steps).")
     elif plan:
         said.append("  The model's plan differs from that of the real servers:")
-        said += [f"  - {each}" for each in found["differences"][:_SHOWN]]
-        more = len(found["differences"]) - _SHOWN
+        said += [f"  - {each}" for each in rehearsal["differences"][:_SHOWN]]
+        more = len(rehearsal["differences"]) - _SHOWN
         said += [f"  - and {more} more"] if more > 0 else []
     said += night
-    if found["closed_gates"]:
-        said += ["  The rehearsal ignored these failed checks. Fix them before the update:", *_failed_checks(found)]
+    if rehearsal["closed_gates"]:
+        said += ["  The rehearsal ignored these failed checks. Fix them before the update:", *_failed_checks(rehearsal)]
     if left_out:
         said += ["  Differences from the real servers:", *(f"  - {each}" for each in left_out)]
-    mishaps = [night for night in found["nights"] if night["mishap"]]
+    mishaps = [night for night in rehearsal["nights"] if night["mishap"]]
     if mishaps:
-        said.append(f"  With an injected fault (seed {found['seed']}):")
+        said.append(f"  With an injected fault (seed {rehearsal['seed']}):")
     for each in mishaps:
         said.append(f"  - {each['mishap']}: {each['outcome'] or 'no record'}")
         said += [f"    {line}" for line in _after(each)]
     return said
 
 
-def _failed_checks(found: Report) -> list[str]:
+def _failed_checks(rehearsal: Report) -> list[str]:
     """Return a line for each failed preflight check. Hosts with the same finding share it."""
     hosts: dict[tuple[str, str], list[str]] = {}
-    for row in found["closed_gates"]:
+    for row in rehearsal["closed_gates"]:
         hosts.setdefault((row["id"], row["observed"]), []).append(row["host"] or "all")
     return [f"  - {gate}, {summarise_names(names)}: {observed}" for (gate, observed), names in hosts.items()]
 
@@ -176,27 +176,27 @@ def last_of(folder: Path, digest: str, *, shared: bool = False) -> Report:
     write to the folder could decide how a rehearsal has ended. shared: others use the account of this user, too, so
     that no file counts.
     """
-    found, ours = read_believed(file_of(folder, digest))
-    if not same_steps(found.get("digest"), digest):
+    content, ours = read_believed(file_of(folder, digest))
+    if not same_steps(content.get("digest"), digest):
         return {}
     if shared or not ours:
         return {"unproved": str(file_of(folder, digest))}
     try:
-        saved = read_as(Report, found, "the report")
+        saved = read_as(Report, content, "the report")
         in_words(saved)
     except WRONG_FORM:
         return {}
     return saved
 
 
-def in_words(found: Report) -> str:
+def in_words(rehearsal: Report) -> str:
     """Return when the last rehearsal of a plan was, and how it ended."""
-    if not found:
+    if not rehearsal:
         return "There was no dress rehearsal of this plan."
-    if "unproved" in found:
-        return f"The dress rehearsal does not count, because another user could have written {found['unproved']}."
-    nights = [night for night in found.get("nights") or [] if night["mishap"]]
+    if "unproved" in rehearsal:
+        return f"The dress rehearsal does not count, because another user could have written {rehearsal['unproved']}."
+    nights = [night for night in rehearsal.get("nights") or [] if night["mishap"]]
     lost = sum(bool(night["without_mail"]) for night in nights)
     more = f" Users were left without mail in {lost or 'none'} of {len(nights)} runs with a fault." if nights else ""
-    when, how = date_words(found["ended"]), found["outcome"] or "it did not start"
+    when, how = date_words(rehearsal["ended"]), rehearsal["outcome"] or "it did not start"
     return f"The last dress rehearsal of this plan was on {when}: {how}.{more}"

@@ -87,9 +87,9 @@ class _HostRow(TypedDict):
 @cache
 def environment() -> Environment:
     """Return the environment of the pages, with filters for times and values."""
-    found = create_environment(autoescape=True)
-    found.filters.update(clock=_clock, when=_when, value=_value)
-    return found
+    pages = create_environment(autoescape=True)
+    pages.filters.update(clock=_clock, when=_when, value=_value)
+    return pages
 
 
 def render(record: ChangeRecord) -> str:
@@ -152,14 +152,14 @@ def gate_rows(gates: list[CheckResult]) -> list[CheckRow]:
 
 def _of_several_hosts(rows: list[CheckRow]) -> list[CheckRow]:
     """Combine rows that only differ in their host."""
-    found: dict[str, CheckRow] = {}
+    combined: dict[str, CheckRow] = {}
     for row in rows:
         same = repr({**row, "host": bool(row["host"])})
-        if same in found:
-            found[same]["host"] += f", {row['host']}"
+        if same in combined:
+            combined[same]["host"] += f", {row['host']}"
         else:
-            found[same] = row.copy()
-    return list(found.values())
+            combined[same] = row.copy()
+    return list(combined.values())
 
 
 def _when(text: str | None) -> str:
@@ -218,8 +218,8 @@ def _alike(states: Any) -> str:
     """Return the state that several objects have in common. Empty if there is none, or only one object."""
     if not isinstance(states, Mapping) or len(states) < 2:
         return ""
-    found = {_value(state) for state in states.values()}
-    return found.pop().replace("_", " ") if len(found) == 1 else ""
+    words = {_value(state) for state in states.values()}
+    return words.pop().replace("_", " ") if len(words) == 1 else ""
 
 
 def _step_row(step: RecordedStep) -> _StepRow:
@@ -290,8 +290,10 @@ def _away(record: ChangeRecord) -> list[_Outages]:
 def _notices(record: ChangeRecord) -> list[str]:
     """Return the notices of the plan, and the updates that were left out although it did not know them."""
     planned = list(record["plan"].get("notices") or ())
-    found = [(name, left_out(each)) for name, entry in record["hosts"].items() for each in entry.get("left_out") or ()]
-    return [*planned, *(f"{name}: {text}" for name, text in found if not any(text in each for each in planned))]
+    omitted = [
+        (name, left_out(each)) for name, entry in record["hosts"].items() for each in entry.get("left_out") or ()
+    ]
+    return [*planned, *(f"{name}: {text}" for name, text in omitted if not any(text in each for each in planned))]
 
 
 def _host_row(name: str, entry: RecordedHost) -> _HostRow:

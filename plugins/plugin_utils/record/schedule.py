@@ -57,8 +57,8 @@ def make_schedule(plan: Plan, minutes: Mapping[str, float], known: Mapping[str, 
         },
         "outages": _outages(steps, clock.times, plan["outages"]),
         "databases": {
-            name: [{"from": gap.begin, "to": gap.end, "part": phase} for gap, phase in found.gaps]
-            for name, found in switchovers(plan, spans).items()
+            name: [{"from": gap.begin, "to": gap.end, "part": phase} for gap, phase in database.gaps]
+            for name, database in switchovers(plan, spans).items()
         },
         "servers": _during_update(away["servers"]),
         "sets": _during_update(away["sets"]),

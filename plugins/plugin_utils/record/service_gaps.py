@@ -77,7 +77,7 @@ def turns_away(plan: Plan, spans: Mapping[int, Span], begin: Any, earlier: Mappi
     for step in plan["steps"]:
         steps.setdefault(step["host"], []).append(step)
     gaps = {host: of_host(own, spans, begin, earlier.get(host)) for host, own in steps.items()}
-    return {host: found for host, found in gaps.items() if found}
+    return {host: of_turn for host, of_turn in gaps.items() if of_turn}
 
 
 def of_host(steps: Sequence[Step], spans: Mapping[int, Span], begin: Any, earlier: Any = None) -> list[Gap]:
@@ -88,7 +88,7 @@ def of_host(steps: Sequence[Step], spans: Mapping[int, Span], begin: Any, earlie
     """
     if any(step["step"] in ROTATION for step in steps):
         return _out_of_rotation(steps, spans, earlier or begin)
-    found: list[Gap] = []
+    gaps: list[Gap] = []
     since = earlier if any(step["index"] in spans for step in steps) else None
     back = BACK if any(step["step"] == BACK for step in steps) else "verify_host"
     for step in steps:
@@ -98,11 +98,11 @@ def of_host(steps: Sequence[Step], spans: Mapping[int, Span], begin: Any, earlie
         if step["step"] in STOPPING and since is None:
             since = span.began
         elif step["step"] == back and since is not None and span.done:
-            found.append(Gap(since, span.ended))
+            gaps.append(Gap(since, span.ended))
             since = None
         elif step["step"] == "optimize":
-            found.append(Gap(span.began, span.ended if span.done else None))
-    return found if since is None else [*found, Gap(since, None)]
+            gaps.append(Gap(span.began, span.ended if span.done else None))
+    return gaps if since is None else [*gaps, Gap(since, None)]
 
 
 def _out_of_rotation(steps: Iterable[Step], spans: Mapping[int, Span], begin: Any) -> list[Gap]:

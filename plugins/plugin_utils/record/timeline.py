@@ -117,10 +117,10 @@ def picture(record: Activity, *, relative: bool = False) -> Picture | None:
     rows: list[Heading | Lane] = []
     y = TOP
     heading = f"{'Load-balanced pools and virtual' if sets else 'Virtual'} servers"
-    for kind, found in ((heading, serving), ("Databases", databases)):
-        rows += [Heading(heading=kind, y=y + 15)] if found else []
-        y += HEADING if found else 0
-        for name, server in found.items():
+    for kind, lanes in ((heading, serving), ("Databases", databases)):
+        rows += [Heading(heading=kind, y=y + 15)] if lanes else []
+        y += HEADING if lanes else 0
+        for name, server in lanes.items():
             rows.append(_lane(name, y, [_outage(name, outage, scale, y) for outage in server["outages"]]))
             y += LANE
     rows.append({"heading": "Servers", "y": y + 15})

@@ -31,8 +31,8 @@ def stamp(value: datetime) -> str:
 
 def moment(text: str) -> datetime:
     """Return an ISO 8601 time; one without a zone is UTC. Raises ValueError for anything else."""
-    found = datetime.fromisoformat(text)
-    return found if found.tzinfo else found.replace(tzinfo=UTC)
+    parsed = datetime.fromisoformat(text)
+    return parsed if parsed.tzinfo else parsed.replace(tzinfo=UTC)
 
 
 def date_words(text: str) -> str:

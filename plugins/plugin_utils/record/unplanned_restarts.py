@@ -37,7 +37,7 @@ class Starts:
 
     def find_unplanned(self, away: Mapping[str, Sequence[Gap]]) -> list[dict[str, str]]:
         """Return ``host`` and ``at`` of each restart in service. away: when each host was out of service."""
-        found = [
+        restarts = [
             {"host": host, "at": stamp(datetime.fromtimestamp(started, UTC))}
             for host, known in sorted(self._known.items())
             for started in known[1:]
@@ -45,7 +45,7 @@ class Starts:
         ]
         return [
             each
-            for each in found
+            for each in restarts
             if not any(gap.begin <= each["at"] <= (gap.end or each["at"]) for gap in away.get(each["host"], ()))
         ]
 

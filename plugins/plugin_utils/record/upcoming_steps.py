@@ -38,12 +38,12 @@ def parts(plan: Plan, schedule: Schedule) -> list[Part]:
     The end of a cluster or an availability group belongs to the wave of its last turn. After the last wave, it is a
     part of its own.
     """
-    found = []
+    upcoming = []
 
     def add(name: str, steps: Any, time: Period) -> None:
         places = sorted(step["index"] for step in steps)
         if places:
-            found.append(Part(name, places, time["from"], time["to"]))
+            upcoming.append(Part(name, places, time["from"], time["to"]))
 
     for cluster, finish in ends(plan, None).items():
         add(finish_words(finish, cluster), finish["steps"], lasts(finish["steps"], schedule))
@@ -58,7 +58,7 @@ def parts(plan: Plan, schedule: Schedule) -> list[Part]:
         if last and home:
             words = [finish_words(finish, cluster) for cluster, finish in ends(plan, number).items()]
             add(". ".join(words), home, lasts(home, schedule))
-    return found
+    return upcoming
 
 
 def describe_next_steps(plan: Plan, schedule: Schedule, done: Collection[int], now: str) -> list[str]:
@@ -67,11 +67,11 @@ def describe_next_steps(plan: Plan, schedule: Schedule, done: Collection[int], n
     done: indexes of the steps that have been taken. A part with one of them is over, because this is called when the
     next one begins. now: ISO 8601. Times of day are those of this computer.
     """
-    found = parts(plan, schedule)
-    reached = max((number for number, part in enumerate(found) if set(part.steps) & set(done)), default=-1)
-    if reached + 1 >= len(found):
+    upcoming = parts(plan, schedule)
+    reached = max((number for number, part in enumerate(upcoming) if set(part.steps) & set(done)), default=-1)
+    if reached + 1 >= len(upcoming):
         return []
-    part = found[reached + 1]
+    part = upcoming[reached + 1]
     here = moment(now).astimezone()
 
     def at(seconds: float) -> str:
@@ -113,8 +113,8 @@ def steps_by_time(plan: Plan, schedule: Schedule) -> list[str]:
     """Return the lines that announce the steps in check mode, in the order of time."""
     steps = plan["steps"]
     hosts = {step["host"] for step in steps}
-    found = sorted((schedule["steps"][place]["from"], place) for place in range(len(steps)))
-    return [step_announcement(steps[place], format_offset(at), hosts) for at, place in found]
+    starts = sorted((schedule["steps"][place]["from"], place) for place in range(len(steps)))
+    return [step_announcement(steps[place], format_offset(at), hosts) for at, place in starts]
 
 
 def _zone(offset: str) -> str:

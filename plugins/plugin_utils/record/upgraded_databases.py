@@ -28,7 +28,7 @@ def databases(
         taken.setdefault(step.get("index"), set()).add(str(step["status"]))
         if step["step"] == "install_update" and step["status"] == "ok":
             installed.add(step["host"])
-    found: dict[str, bool | None] = {}
+    upgraded: dict[str, bool | None] = {}
     for planned in plan["steps"]:
         # With Exchange 2000, the step that brings a virtual server online on a newer node has its new version.
         if planned["step"] != "upgrade_virtual_server" and not (planned.get("upgrades") and planned.get("version")):
@@ -36,11 +36,11 @@ def databases(
         where = f"{planned['cluster']}/{planned['object']}"
         told = taken.get(planned["index"], set()) - {"skipped"}
         if "ok" in told or not told:
-            found[where] = found.get(where) or "ok" in told
+            upgraded[where] = upgraded.get(where) or "ok" in told
         else:
             node = (back or {}).get(where)
-            found[where] = None if node is None else not _is_old(plan, str(planned["cluster"]), node, installed)
-    return found
+            upgraded[where] = None if node is None else not _is_old(plan, str(planned["cluster"]), node, installed)
+    return upgraded
 
 
 def _is_old(plan: Plan, cluster: str, node: str, installed: Iterable[str]) -> bool:

@@ -6,7 +6,7 @@
 
 A digest shows that two plans differ, but not whether that matters. After an interruption a run has fewer steps, and
 other ones in the groups that it has begun with. So the plans themselves are compared, group by group and server by
-server. Units with which a run has begun may be planned anew. Everything else has to be as it was approved.
+server. Units with which a run has begun may be planned again. Everything else has to be as it was approved.
 """
 
 from __future__ import annotations
@@ -28,9 +28,9 @@ _MAY_GO = frozenset({"stop_services", "start_services", "restart_host"}) | DATAB
 """Steps that a group may no longer need. What they were for is checked by the other steps and by the end."""
 
 
-def started_units(found: Model) -> list[str]:
+def started_units(initial: Model) -> list[str]:
     """Return the units with which a run has begun: clusters, availability groups, and servers outside of these."""
-    return sorted({host.within or host.name for host in found.hosts.values() if host.begun or host.backup_due})
+    return sorted({host.within or host.name for host in initial.hosts.values() if host.begun or host.backup_due})
 
 
 def plan_differences(approved: Plan, current: Plan) -> list[str]:
@@ -67,17 +67,17 @@ def _describe_relocations(approved: Plan, current: Plan) -> dict[str, list[str]]
     return {
         group: [
             f"{name} of {group} is on {there}, and was on {then[group][name]} when the plan was approved"
-            for name, there in found.items()
+            for name, there in places.items()
             if then.get(group, {}).get(name, there) != there
         ]
-        for group, found in now.items()
+        for group, places in now.items()
     }
 
 
 def _places(plan: Plan) -> dict[str, dict[str, str]]:
     """Return cluster or availability group -> the original places, as the plan saves them on the servers."""
-    notes = [step for step in plan["steps"] if step["step"] in _SAVING_STEPS]
-    return {str(step["cluster"]): dict(step["after"][_SAVING_STEPS[step["step"]]]) for step in notes}
+    saving = [step for step in plan["steps"] if step["step"] in _SAVING_STEPS]
+    return {str(step["cluster"]): dict(step["after"][_SAVING_STEPS[step["step"]]]) for step in saving}
 
 
 def _moves_back(approved: Plan, current: Plan, group: str) -> set[Key]:
@@ -95,11 +95,11 @@ def _differ(one: Plan, other: Plan, *keys: str) -> bool:
 
 def _units(plan: Plan) -> _Units:
     """Return cluster, availability group or single server -> its steps that have an effect for users."""
-    found: dict[str, dict[Key, Step]] = {}
+    units: dict[str, dict[Key, Step]] = {}
     for step in plan["steps"]:
         if step["step"] not in _BY_THE_WAY:
-            found.setdefault(str(step["cluster"] or step["host"]), {})[_key(step)] = step
-    return found
+            units.setdefault(str(step["cluster"] or step["host"]), {})[_key(step)] = step
+    return units
 
 
 def _without_database_moves(then: _Units, now: _Units, groups: Iterable[str]) -> tuple[_Units, _Units]:
@@ -184,7 +184,7 @@ def _waves(plan: Plan) -> dict[str, int]:
 
 def _ends(approved: Plan, current: Plan) -> dict[str, list[str]]:
     """Return cluster or availability group -> what is elsewhere at the end than approved, in words."""
-    found: dict[str, list[str]] = {}
+    changes: dict[str, list[str]] = {}
     for then, now in zip(_final_places(approved), _final_places(current), strict=True):
         for group in dict.fromkeys([*then, *now]):
             before, after = then.get(group, {}), now.get(group, {})
@@ -196,8 +196,8 @@ def _ends(approved: Plan, current: Plan) -> dict[str, list[str]]:
                 if before.get(name, end) != end
             ]
             if lines:
-                found[group] = lines
-    return found
+                changes[group] = lines
+    return changes
 
 
 def _final_places(plan: Plan) -> Iterator[dict[str, dict[str, str | None]]]:

@@ -55,20 +55,20 @@ def _compare(approved: Plan, current: Plan) -> list[str]:
     """Return the differences on the servers that are in both plans."""
     hosts = sorted(approved["proof"]["scope"]["hosts"].keys() & current["proof"]["scope"]["hosts"].keys())
     then, now = _by_host(approved), _by_host(current)
-    found: dict[str, list[str]] = {}
+    changes: dict[str, list[str]] = {}
     for name in sorted(then.keys() | now.keys()):
         for host in hosts:
             before, after = (each.get(name, {}).get(host) for each in (then, now))
             if before != after:
                 word = "has changed" if before and after else "was removed" if before else "was not approved"
-                found.setdefault(f"{name} {word}", []).append(host)
-    return [words if where == hosts else f"{words} for {', '.join(where)}" for words, where in found.items()]
+                changes.setdefault(f"{name} {word}", []).append(host)
+    return [words if where == hosts else f"{words} for {', '.join(where)}" for words, where in changes.items()]
 
 
 def _by_host(plan: Plan) -> dict[str, dict[str, list[str]]]:
     """Return name -> server -> hashes. Files in several folders may have the same name."""
-    found: dict[str, dict[str, list[str]]] = {}
+    hashes: dict[str, dict[str, list[str]]] = {}
     for row in plan["content"]:
         for host in row["hosts"]:
-            found.setdefault(row["name"], {}).setdefault(host, []).append(row["sha256"])
-    return found
+            hashes.setdefault(row["name"], {}).setdefault(host, []).append(row["sha256"])
+    return hashes

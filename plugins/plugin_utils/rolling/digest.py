@@ -42,15 +42,15 @@ def sha256(value: Any) -> str:
     return hashlib.sha256(canonical(value).encode("ascii")).hexdigest()
 
 
-def sign(found: Model, plan: Plan) -> None:
+def sign(initial: Model, plan: Plan) -> None:
     """Add the digests to a plan: ``digest`` of exactly this plan for exactly this estate, and ``scope_digest``.
 
     ``proof`` has the content of the digests that is nowhere else in the plan. With it the digests of a file can be
     checked.
     """
     plan["proof"] = {
-        "scope": _scope(found, plan),
-        "levels": {name: host.level.words for name, host in found.hosts.items()},
+        "scope": _scope(initial, plan),
+        "levels": {name: host.level.words for name, host in initial.hosts.items()},
     }
     plan["scope_digest"] = sha256(plan["proof"]["scope"])
     plan["digest"] = _digest(plan)
@@ -73,8 +73,8 @@ def changed_kinds(digest: str, content: list[ContentRow]) -> list[str]:
     """Return the kinds in which a content differs from the one that a digest covers, as far as its hints tell."""
     then, now = (each[-_HINT * len(KINDS) :] for each in (digest, seal(content)))
     hints = (slice(at, at + _HINT) for at in range(0, len(now), _HINT))
-    found = [kind for kind, hint in zip(KINDS, hints, strict=True) if then[hint] != now[hint]]
-    return found or [f"{PACKAGES}, {COMMANDS} or {TASKS}"]
+    changed = [kind for kind, hint in zip(KINDS, hints, strict=True) if then[hint] != now[hint]]
+    return changed or [f"{PACKAGES}, {COMMANDS} or {TASKS}"]
 
 
 def same_steps(one: Any, other: Any) -> bool:
@@ -91,7 +91,7 @@ def digests_of_steps(plan: Plan) -> set[str]:
 
 
 def verified_digests(plan: Plan) -> set[str]:
-    """Return the digests of a plan, calculated from its content. Empty if the plan claims others.
+    """Return the digests of a plan, calculated from its content. Empty if the plan states others.
 
     So a user who can write a file cannot give it the digest of an approved plan. Plans of earlier versions do not have
     all the content of their digests, so theirs cannot be verified.
@@ -104,11 +104,11 @@ def verified_digests(plan: Plan) -> set[str]:
         told.append(_by_group(step for step in plan["steps"] if step["phase"] == _FINISH))
         made_of.append(_by_group(_ends(plan)))
         of_steps = digests_of_steps(plan)
-        found = {each[:HALF] + seal(plan["content"]) for each in of_steps} if "content" in plan else of_steps
-        claimed = {plan["scope_digest"], plan["digest"]}
+        calculated = {each[:HALF] + seal(plan["content"]) for each in of_steps} if "content" in plan else of_steps
+        stated = {plan["scope_digest"], plan["digest"]}
     except (KeyError, TypeError, AttributeError, IndexError):
         return set()
-    return found | of_steps if found == claimed and canonical(told) == canonical(made_of) else set()
+    return calculated | of_steps if calculated == stated and canonical(told) == canonical(made_of) else set()
 
 
 def _finals(final: FinalEstate) -> list[Any]:
@@ -165,7 +165,7 @@ def _by_group(steps: Iterable[Step]) -> list[dict[str, object]]:
     return sorted(map(_approved_part, steps), key=lambda step: str(step["cluster"]))
 
 
-def _scope(found: Model, plan: Plan) -> Scope:
+def _scope(initial: Model, plan: Plan) -> Scope:
     """Return the scope of an update: the same for its first run and for all runs that continue it.
 
     It has the servers, the clusters with their groups and final places, the updates and the options. The original
@@ -175,7 +175,9 @@ def _scope(found: Model, plan: Plan) -> Scope:
     content: Scope = {
         "updates": [plan["updates"], plan["kind"]],
         "options": plan["options"],
-        "hosts": {name: [host.within, host.node, host.front_end, host.balanced] for name, host in found.hosts.items()},
+        "hosts": {
+            name: [host.within, host.node, host.front_end, host.balanced] for name, host in initial.hosts.items()
+        },
         "clusters": {
             cluster.name: {
                 group.name: [
@@ -187,10 +189,10 @@ def _scope(found: Model, plan: Plan) -> Scope:
                 ]
                 for group in cluster.groups.values()
             }
-            for cluster in found.clusters.values()
+            for cluster in initial.clusters.values()
         },
     }
-    return {**content, "dags": scope(found, plan["final"]["dags"])} if found.dags else content
+    return {**content, "dags": scope(initial, plan["final"]["dags"])} if initial.dags else content
 
 
 def difference(approved: Plan, current: Plan) -> list[str]:

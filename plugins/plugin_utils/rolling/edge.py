@@ -67,7 +67,7 @@ def place(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *,
             first += 1
 
 
-def note_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
+def mention_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
     """Add a notice if no other server takes incoming mail while one is updated."""
     known = _sites(draft.model, directory)
     for host in (host for host in draft.model.hosts.values() if host.edge):

@@ -192,8 +192,8 @@ def _names(model: Model, host: Host) -> set[str]:
 
 def _organization(model: Model, host: Host, directory: Mapping[str, DirectoryServer]) -> str | None:
     """Return the organisation of a server, or None if the directory does not show it."""
-    found = {directory[name]["organization"] if name in directory else None for name in _names(model, host)}
-    return found.pop() if len(found) == 1 else None
+    organizations = {directory[name]["organization"] if name in directory else None for name in _names(model, host)}
+    return organizations.pop() if len(organizations) == 1 else None
 
 
 def _exchange(chain: Sequence[str], updates: Updates) -> bool:

@@ -34,8 +34,8 @@ def servers_to_lock(working: Iterable[str], estate: Estate, waves: Collection[It
     estate: the input of the planner (``hosts``, ``dags``, ``directory``), with ``absent`` and ``absent_sets``: hosts of
     the inventory outside of the run, and their load-balanced sets. waves: hosts that are updated at the same time.
     """
-    found = estate["hosts"]
-    names = {host: _computer(host, found) for host in [*found, *estate["absent"]]}
+    hosts = estate["hosts"]
+    names = {host: _computer(host, hosts) for host in [*hosts, *estate["absent"]]}
     places = {host: _places(host, name, estate) for host, name in names.items()}
     taken = {host for host in working if host in names}
     touched = {place for host in taken for place in places[host] | _witnessed_groups(names[host], estate)}
@@ -60,24 +60,24 @@ def _places(host: str, name: str, estate: Estate) -> set[Place]:
     role, dags = exchange["role"] or entry["role"], estate["dags"]
     member: MemberFacts = next((dag["members"][name] for dag in dags.values() if name in dag["members"]), MemberFacts())
     own = {group for group, dag in dags.items() if name in dag["members"]} | {*filter(None, [entry["dag"]])}
-    found = {("dag", str(group)) for group in own}
-    found |= {("cluster", cluster) for cluster, nodes in _clusters(estate).items() if name in nodes}
+    places = {("dag", str(group)) for group in own}
+    places |= {("cluster", cluster) for cluster, nodes in _clusters(estate).items() if name in nodes}
     if balanced:
-        found.add(("set", str(balanced)))
+        places.add(("set", str(balanced)))
     if role == "client_access":
-        found.add((role, str(entry["site"] or "")))
+        places.add((role, str(entry["site"] or "")))
     elif role == "edge":
         # Only a subscription shows the site. If each site has only one server, all of them stand in for each other.
-        found.add((role, ""))
+        places.add((role, ""))
     elif own or (role == "mailbox" and PROCEDURES[str(exchange["product"] or entry["product"])].member):
         # Servers without a group, or alone in theirs, are updated one after the other across all sites.
         alone = [group for group in own if group in dags and len(dags[group]["members"]) == 1]
-        found |= {("alone", "")} if alone or not own else set()
+        places |= {("alone", "")} if alone or not own else set()
         site = member.get("site") or entry["site"]
         # A dead member does not serve its site.
         if site and not (member.get("dead") and member.get("node") == "down"):
-            found.add(("site", str(site)))
-    return found
+            places.add(("site", str(site)))
+    return places
 
 
 def _always_served(places: Mapping[str, set[Place]], waves: Collection[Iterable[str]]) -> set[Place]:
@@ -88,8 +88,8 @@ def _always_served(places: Mapping[str, set[Place]], waves: Collection[Iterable[
     to stay in service.
     """
     several: dict[tuple[Place, Place], set[str]] = {}
-    for host, found in places.items():
-        for site, unit in product(found, found):
+    for host, own in places.items():
+        for site, unit in product(own, own):
             if site[0] == "site" and unit[0] in ("dag", "alone"):
                 several.setdefault((site, unit), set()).add(host)
     several = {key: hosts for key, hosts in several.items() if len(hosts) > 1}
@@ -104,9 +104,9 @@ def _witnessed_groups(name: str, estate: Estate) -> set[Place]:
 
 def _clusters(estate: Estate) -> dict[str, set[str]]:
     """Return the nodes of each cluster of Exchange 2003 and earlier, by their computer names."""
-    found: dict[str, set[str]] = {}
+    clusters: dict[str, set[str]] = {}
     for seen in estate["hosts"].values():
         cluster = seen["cluster"]
         if cluster and cluster["name"]:
-            found.setdefault(str(cluster["name"]), set()).update(str(node).upper() for node in cluster["nodes"])
-    return found
+            clusters.setdefault(str(cluster["name"]), set()).update(str(node).upper() for node in cluster["nodes"])
+    return clusters

@@ -46,7 +46,7 @@ def place(rows: Sequence[Sequence[Turn]], servers: Sequence[Turn], begin: int, *
         assign_wave(turn, last if alone else last + 1, "mailbox-first" if alone else "canary")
 
 
-def note_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
+def mention_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
     """Add a notice that names the computers that are updated although they are no servers."""
     names = [name for name, turn in sorted(turns.items()) if turn.get("tools") and turn["install"]]
     if names:

@@ -69,11 +69,11 @@ def strategy_of(place: Place, host: str, plan: Plan) -> Strategy | None:
     later = plan["waves"][plan["front_waves"] :]
     free = any(host in wave for wave in later)
     if place.kind == HOOK and place.name not in _STEPS:
-        found = {**_OF_RUN, "before_wave": _strategy(free=bool(later))}
+        of_hook = {**_OF_RUN, "before_wave": _strategy(free=bool(later))}
         # A wave's hook after_wave runs when the next wave begins, and that of the last one at the end of the run.
-        found |= {"after_wave": found["before_wave"]} if len(plan["waves"]) > 1 else {}
-        if place.name in found:
-            return found[place.name] if plan["changes"] else None
+        of_hook |= {"after_wave": of_hook["before_wave"]} if len(plan["waves"]) > 1 else {}
+        if place.name in of_hook:
+            return of_hook[place.name] if plan["changes"] else None
         return _strategy(free=free) if host in plan["turns"] else None
     words = {place.name} if place.kind == STEP else _STEPS.get(place.name, set())
     steps = (step for step in plan["steps"] if step["host"] == host and step["step"] in words)

@@ -19,17 +19,17 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     If a run was interrupted after setup had ended, but before every domain controller showed the result, the step is
     planned again.
     """
-    found = estate["directory"]["preparation"] if estate["directory"] else None
+    preparation = estate["directory"]["preparation"] if estate["directory"] else None
     entries = draft.updates.by_id
     # Edge Transport servers belong to no domain.
     inner = [host for host in draft.model.hosts.values() if not host.edge]
     hosts = [host for host in inner if any(kind_of(entries[key]).prepares_directory for key in host.chain)]
     update = newest(entries[key] for host in hosts for key in host.chain)
-    due = find_due(update, found) if update and found else None
-    if due is None or found is None:
+    due = find_due(update, preparation) if update and preparation else None
+    if due is None or preparation is None:
         return {}
     servers = {host.name: estate["hosts"][host.name]["exchange"] for host in hosts}
-    places = fitting(due, servers, found.get("sites", {}))
+    places = fitting(due, servers, preparation.get("sites", {}))
     person = draft.options.directory_preparation == "person"
     if not places and due.parts and not person:
         draft.notices.append(

@@ -19,7 +19,7 @@ def restoration(plan: Plan, hosts: Mapping[str, HostFacts], why: str) -> Refusal
     It can if no server is out of service, or only those that the role exchange_recovery restores without a plan.
     ``hosts``: the data of each server.
     """
-    states = {host: server_state(found) for host, found in hosts.items() if host in plan["final"]["hosts"]}
+    states = {host: server_state(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
     away = [
         host for host, own in states.items() if hosts[host].get("under_way") or own.maintained or own.out or own.lacking
     ]

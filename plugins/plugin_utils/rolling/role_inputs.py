@@ -42,17 +42,17 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
         turn["beside"] = _peers(cluster, name) if cluster else []
 
 
-def derive_role_inputs(plan: Order, found: Model, end: Model, shown: Collection[str]) -> RoleInputs:
+def derive_role_inputs(plan: Order, initial: Model, end: Model, shown: Collection[str]) -> RoleInputs:
     """Return what the roles need besides the steps.
 
-    found, end: the model before and after the plan. shown: the servers of Active Directory.
+    initial, end: the model before and after the plan. shown: the servers of Active Directory.
     """
-    clusters = found.clusters.values()
+    clusters = initial.clusters.values()
     alone = [end.hosts[name] for name, turn in plan["turns"].items() if turn["install"] and not turn["cluster"]]
     return {
         "peers": {host: _peers(cluster, host) for cluster in clusters for host in cluster.hosts.values()},
         "clusters": {host: cluster.name for cluster in clusters for host in cluster.hosts.values()},
-        "members": {host.name: host.dag for host in found.hosts.values() if host.dag in plan["finish"]},
+        "members": {host.name: host.dag for host in initial.hosts.values() if host.dag in plan["finish"]},
         "first_owners": {
             cluster.name: {group.name: cluster.found[group.name] for group in cluster.virtual_servers}
             for cluster in clusters

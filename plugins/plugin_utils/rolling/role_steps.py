@@ -96,11 +96,11 @@ def _of_stage(steps: Sequence[Step], stage: str) -> Iterator[Step]:
 
 def _slots(steps: Iterator[Step]) -> dict[tuple[str, str, int], Step]:
     """Return the steps by a key that the same step has on other hosts."""
-    found: dict[tuple[str, str, int], Step] = {}
+    slots: dict[tuple[str, str, int], Step] = {}
     for step in steps:
         same = step["step"], _update_of(step)
-        found[*same, sum(key[:2] == same for key in found)] = step
-    return found
+        slots[*same, sum(key[:2] == same for key in slots)] = step
+    return slots
 
 
 def _in_order(rows: Sequence[Sequence[tuple[str, str, int]]]) -> list[tuple[str, str, int]]:

@@ -194,9 +194,9 @@ def pending_hooks(hosts: Mapping[str, HostFacts]) -> dict[str, list[str]]:
 
 
 def _jobs(hosts: Hosts) -> list[str]:
-    found, steps = hosts.host_facts(hosts.name), _own_steps(hosts)
+    facts, steps = hosts.host_facts(hosts.name), _own_steps(hosts)
     # An installer that has ended while no run was watching is in no plan.
-    jobs = found["installations"] if (found.get("at_work") or {}).get("over", True) else {}
+    jobs = facts["installations"] if (facts.get("at_work") or {}).get("over", True) else {}
     ended = (key for key, job in jobs.items() if job["phase"] not in ("none", "running"))
     return unique((step["object"] for step in steps if step["step"] == "install_update"), ended)
 

@@ -53,7 +53,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     """Return what is due. ``hooks``: the places that have any. ``closed``: the maintenance window has ended."""
     plan, name = hosts.plan, hosts.name
     everybody = [hosts.host_facts(host, "maintenance", "rotation", "under_way") for host in hosts.play]
-    found, order = hosts.host_facts(name), [host for wave in plan["waves"] for host in wave]
+    facts, order = hosts.host_facts(name), [host for wave in plan["waves"] for host in wave]
     under_way = plan["begun"] or any(
         server_state(each).maintained or is_out_of_pool(each["rotation"]) for each in everybody
     )
@@ -68,9 +68,9 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
             *(Lock(host=host, only_read=True) for host in to_lock if host not in hosts.play),
             *(Lock(host=host, only_read=False) for host in to_lock),
         ],
-        "leftovers": bool(found["leftovers"]) and not rehearsal and (bool(hosts.run.locked) or not closed),
+        "leftovers": bool(facts["leftovers"]) and not rehearsal and (bool(hosts.run.locked) or not closed),
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves],
-        "catch_up": {} if name in plan["turns"] else _catch_up(found, everybody),
+        "catch_up": {} if name in plan["turns"] else _catch_up(facts, everybody),
         "keeps_plan": name in order[:1] + order[-1:],
         "steps": steps,
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],

@@ -18,18 +18,18 @@ from ..updates.server_state import SETUP_AT_WORK
 def set_aside(estate: Estate) -> tuple[Estate, list[str]]:
     """Return the estate without these servers and the members of their groups, and a sentence about each of them."""
     hosts = dict(estate["hosts"])
-    busy = {name: found[SETUP_AT_WORK] for name, found in hosts.items() if found.get(SETUP_AT_WORK)}
+    busy = {name: facts[SETUP_AT_WORK] for name, facts in hosts.items() if facts.get(SETUP_AT_WORK)}
     if not busy:
         return {**estate, "hosts": hosts}, []
     words = [f"{name}: {each['words']}" for name, each in sorted(busy.items())]
     computers = {str(each["computer"]).upper() for each in busy.values()}
     groups = [
         members
-        for name, found in estate["dags"].items()
-        if computers & (members := {member.upper() for member in Dag.read(name, found).members})
+        for name, facts in estate["dags"].items()
+        if computers & (members := {member.upper() for member in Dag.read(name, facts).members})
     ]
-    for name, found in sorted(hosts.items()):
-        computer = str((found.get("exchange") or no_exchange())["computer_name"] or name).upper()
+    for name, facts in sorted(hosts.items()):
+        computer = str((facts.get("exchange") or no_exchange())["computer_name"] or name).upper()
         if name in busy:
             del hosts[name]
         elif any(computer in members for members in groups):

@@ -37,11 +37,11 @@ def read_sites(
 ) -> dict[str, frozenset[str]]:
     """Return site -> hosts that are its Mailbox servers, for sites that no server outside of the run serves."""
     served = {*_serving_elsewhere(hosts, dags, directory).values()}
-    found: dict[str, set[str]] = {}
+    servers: dict[str, set[str]] = {}
     for host in hosts.values():
         if is_mailbox_server(host) and host.site and host.site not in served:
-            found.setdefault(host.site, set()).add(host.name)
-    return {site: frozenset(names) for site, names in found.items()}
+            servers.setdefault(host.site, set()).add(host.name)
+    return {site: frozenset(names) for site, names in servers.items()}
 
 
 def read_routes(model: Model, estate: Estate) -> list[frozenset[str]]:
@@ -55,13 +55,13 @@ def read_routes(model: Model, estate: Estate) -> list[frozenset[str]]:
     hosts = {host.computer: host for host in model.hosts.values() if is_mailbox_server(host)}
     sites = _serving_elsewhere(model.hosts, model.dags, {}) | {name: host.site for name, host in hosts.items()}
     outer = {host.site for host in hosts.values() if host.outer}
-    found = [
+    alternates = [
         {*sites},
         *({name for name, site in sites.items() if site == own} for own in sorted({*filter(None, sites.values())})),
         *({name for name, site in sites.items() if site in some} for some in (outer, routes["hub_sites"])),
         *({*sites} & {*sources} for sources in routes["send_connectors"].values()),
     ]
-    return [frozenset(hosts[name].name for name in names) for names in found if names and names <= hosts.keys()]
+    return [frozenset(hosts[name].name for name in names) for names in alternates if names and names <= hosts.keys()]
 
 
 def is_mailbox_server(host: Host) -> bool:
@@ -73,12 +73,12 @@ def _serving_elsewhere(
     hosts: Mapping[str, Host], dags: Mapping[str, Dag], directory: Mapping[str, DirectoryServer]
 ) -> dict[str, str | None]:
     """Return the Mailbox servers outside of the run by their computer names, with their sites."""
-    found = {name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox"}
+    site_of = {name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox"}
     others = {host.computer for host in hosts.values()}
     for dag in dags.values():
-        found |= {name: member.site for name, member in dag.members.items()}
+        site_of |= {name: member.site for name, member in dag.members.items()}
         others |= {name for name, member in dag.members.items() if member.away}
-    return {name: site for name, site in found.items() if name not in others}
+    return {name: site for name, site in site_of.items() if name not in others}
 
 
 def in_parallel(turns: Sequence[Turn], hosts: Mapping[str, Host], at_once: int | str) -> list[list[Turn]]:

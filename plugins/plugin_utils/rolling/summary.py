@@ -21,7 +21,7 @@ from .options import shown_options
 from .planners import planner_of
 
 
-def summary(updates: Updates, found: Model, draft: Draft, plan: Order, working: Sequence[str]) -> Summary:
+def summary(updates: Updates, initial: Model, draft: Draft, plan: Order, working: Sequence[str]) -> Summary:
     """Return the keys of a plan that summarise it. working: units that have work."""
     end, options = draft.model, draft.options
     outages: dict[str, ExpectedOutage] = {}
@@ -49,8 +49,8 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Order, working: 
     ]
     keys = updates.keys
     # A server without pending updates may be newer than the level that the others get.
-    needy = [host for host in found.hosts.values() if host.chain]
-    builds = [host.level.build for host in needy or found.hosts.values()]
+    needy = [host for host in initial.hosts.values() if host.chain]
+    builds = [host.level.build for host in needy or initial.hosts.values()]
     targets = {name: draft.target(name) for name in end.clusters}
     copies: ActiveCopies = {"dags": database_summary.active_copies(end)} if end.dags else {}
     changes = any(step["changed"] or step.get("unpredictable") for step in plan["steps"])
@@ -62,7 +62,7 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Order, working: 
         "entries": entries,
         "kind": updates.kind,
         "title": title_of([each for each in updates.given if each["id"] in installed] or updates.given, builds),
-        "options": shown_options(updates.by_id, found.dags, options),
+        "options": shown_options(updates.by_id, initial.dags, options),
         "by_hand": {
             "setup": bool(by_hand),
             "upgrade": options.upgrade_method == "operator"
@@ -70,16 +70,16 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Order, working: 
             "updates": by_hand,
         },
         "virtual_servers": {name: target.update if target else None for name, target in targets.items()},
-        "resumes": changes and bool(started_units(found)),
+        "resumes": changes and bool(started_units(initial)),
         "notices": draft.notices,
         "due": [
             f"{host.name}: the upgrade of the Active Directory Connector (the option connector is leave)."
             for host in end.hosts.values()
             if host.connector
         ]
-        + [text for host in found.hosts.values() for text in planner_of(host.product).due(draft, host, working)],
+        + [text for host in initial.hosts.values() for text in planner_of(host.product).due(draft, host, working)],
         "outages": outages,
-        "databases": database_summary.summarise_databases(found, plan["steps"]),
+        "databases": database_summary.summarise_databases(initial, plan["steps"]),
         "predicted": {
             "hosts": {name: host.level.words for name, host in end.hosts.items()},
             "groups": {
@@ -91,7 +91,7 @@ def summary(updates: Updates, found: Model, draft: Draft, plan: Order, working: 
         },
         "final": {
             "hosts": {
-                name: {"product": _becomes(updates, found.hosts[name]), **host.level.words}
+                name: {"product": _becomes(updates, initial.hosts[name]), **host.level.words}
                 for name, host in end.hosts.items()
             },
             "clusters": {

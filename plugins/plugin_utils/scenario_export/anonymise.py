@@ -57,19 +57,19 @@ def anonymise_estate(estate: Written) -> Written:
     """Return an estate without names of computers, groups, databases, sites, organisations and people."""
     names = _Names()
     inventory = {settings.get("inventory_name", name): name for name, settings in estate["hosts"].items()}
-    found = {key: _without(key, value, names) for key, value in estate.items()}
-    found |= {"domain": DOMAIN, "settings": _settings(estate["settings"], inventory, names)}
+    anonymous = {key: _without(key, value, names) for key, value in estate.items()}
+    anonymous |= {"domain": DOMAIN, "settings": _settings(estate["settings"], inventory, names)}
     if "tools" in estate:
-        found["tools"] = {key: _without("members", hosts, names) for key, hosts in estate["tools"].items()}
-    if "mail_test" in found:
-        found["mail_test"] = f"mailtest@{DOMAIN}"
-    for settings in found["hosts"].values():
+        anonymous["tools"] = {key: _without("members", hosts, names) for key, hosts in estate["tools"].items()}
+    if "mail_test" in anonymous:
+        anonymous["mail_test"] = f"mailtest@{DOMAIN}"
+    for settings in anonymous["hosts"].values():
         settings.pop("inventory_name", None)
         if "settings" in settings:
             settings["settings"] = _settings(settings["settings"], inventory, names)
-    for settings in found.get("controllers", {}).values():
+    for settings in anonymous.get("controllers", {}).values():
         settings.pop("inventory_name", None)
-    return found
+    return anonymous
 
 
 def _without(key: str, value: Any, names: _Names) -> Any:
@@ -96,15 +96,15 @@ def _below(value: Any, names: _Names) -> Any:
 
 def _settings(settings: Written, inventory: dict[str, str], names: _Names) -> Written:
     """Return settings without names of servers and people. Servers get their new names."""
-    found = {}
+    anonymous = {}
     for name, value in settings.items():
         if name in _SERVERS:
-            found[name] = [names.of(_COMPUTER, inventory.get(each, each)) for each in value]
+            anonymous[name] = [names.of(_COMPUTER, inventory.get(each, each)) for each in value]
         elif name in (f"{PREFIX}statements", f"{PREFIX}overrides"):
-            found[name] = [_anonymise_signature(row, inventory, names) for row in value]
+            anonymous[name] = [_anonymise_signature(row, inventory, names) for row in value]
         else:
-            found[name] = value
-    return found
+            anonymous[name] = value
+    return anonymous
 
 
 def _anonymise_signature(row: Written, inventory: dict[str, str], names: _Names) -> Written:

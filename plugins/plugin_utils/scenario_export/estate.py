@@ -38,7 +38,10 @@ def estate(seen: ObservedServers) -> Written:
         raise Refused(f"no server can be in the model: {why}", remedy=_DOCTOR)
     names = Names(seen)
     common, own = model_settings(seen)
-    hosts = {names.hosts[name]: server(seen, names, name) | offers(found) for name, found in seen.usable_hosts.items()}
+    hosts = {
+        names.hosts[name]: server(seen, names, name) | offers(host_facts)
+        for name, host_facts in seen.usable_hosts.items()
+    }
     for name, state in groups.down(seen, names).items():
         hosts[name]["node_state"] = state
     for name, settings in own.items():
@@ -78,11 +81,11 @@ def _routes(seen: ObservedServers, names: Names, sites: Collection[Any]) -> Writ
     """Return the hub sites and the Send connectors, as far as servers of the estate are in them."""
     routes = seen.organization.get("routes") or {}
     connectors = {name: names.all_of(sources) for name, sources in (routes.get("send_connectors") or {}).items()}
-    found = {
+    written = {
         "hub_sites": [site for site in routes.get("hub_sites") or [] if site in sites],
         "send_connectors": {name: sources for name, sources in connectors.items() if sources},
     }
-    return {key: value for key, value in found.items() if value}
+    return {key: value for key, value in written.items() if value}
 
 
 def _one(keys: Sequence[str]) -> Any:
@@ -99,8 +102,8 @@ def _numbers(seen: ObservedServers) -> list[str]:
 
 def _domain(seen: ObservedServers) -> str:
     """Return the domain of most servers. Edge Transport servers have none."""
-    found = [str(domain) for each in seen.usable_hosts.values() if (domain := each["exchange"]["domain"])]
-    first, _dot, rest = (max(found, key=found.count) if found else "contoso.example").partition(".")
+    domains = [str(domain) for each in seen.usable_hosts.values() if (domain := each["exchange"]["domain"])]
+    first, _dot, rest = (max(domains, key=domains.count) if domains else "contoso.example").partition(".")
     return f"{first[:LONGEST]}.{rest or 'example'}"
 
 
@@ -141,8 +144,8 @@ def _around(seen: ObservedServers, names: Names) -> Written:
 
 def _first_setting(seen: ObservedServers, setting: str) -> Any:
     """Return a setting from the first server that has it, or None."""
-    found = (each.get(f"{PREFIX}{setting}") for each in seen.said.values())
-    return next((value for value in found if not is_blank(value)), None)
+    values = (each.get(f"{PREFIX}{setting}") for each in seen.said.values())
+    return next((value for value in values if not is_blank(value)), None)
 
 
 def _controller(seen: ObservedServers, names: Names, name: str) -> Written:
@@ -176,8 +179,8 @@ def _account(seen: ObservedServers) -> Written:
 
 
 def _connector(seen: ObservedServers, names: Names) -> Written:
-    for name, found in seen.usable_hosts.items():
-        connector = found["connector"] or {}
+    for name, facts in seen.usable_hosts.items():
+        connector = facts["connector"] or {}
         if connector.get("installed"):
             written: Written = {"host": names.hosts[name]}
             if connector.get("custom_maps"):
@@ -206,17 +209,17 @@ def _authentication(seen: ObservedServers) -> Written:
 def _organizations(seen: ObservedServers, names: Names) -> Written:
     """Return the hosts of each organisation, if there are several, or one with another name than the domain."""
     servers = seen.directory.get("servers") or {}
-    found: dict[str, list[str]] = {}
+    members: dict[str, list[str]] = {}
     for name, each in seen.usable_hosts.items():
         exchange = each["exchange"]
         entry = servers.get(exchange["computer_name"]) or _of_cluster(each, servers)
-        found.setdefault(str(entry.get("organization") or ""), []).append(names.hosts[name])
-    nameless = found.pop("", [])
-    if not found or list(found) == [_domain(seen).partition(".")[0]]:
+        members.setdefault(str(entry.get("organization") or ""), []).append(names.hosts[name])
+    nameless = members.pop("", [])
+    if not members or list(members) == [_domain(seen).partition(".")[0]]:
         return {}
     # The directory does not show the organisation of some servers, as of Exchange 5.5. They are added to the first one.
-    next(iter(found.values())).extend(nameless)
-    return {"organizations": found}
+    next(iter(members.values())).extend(nameless)
+    return {"organizations": members}
 
 
 def _of_cluster(facts: HostFacts, servers: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -17,12 +17,12 @@ COPY_STATES = ("Suspended", "Failed", "FailedAndSuspended", "Seeding", "Resynchr
 
 def clusters(seen: ObservedServers, names: Names) -> dict[str, Written]:
     """Return the server clusters by their names, as the first running node sees them."""
-    found: dict[str, Written] = {}
+    written: dict[str, Written] = {}
     for each in seen.usable_hosts.values():
         view = each["cluster"]
-        if view and view.get("service") == "running" and view["name"] and view["name"] not in found:
-            found[view["name"]] = _drop_unknown(_cluster(seen, names, view))
-    return found
+        if view and view.get("service") == "running" and view["name"] and view["name"] not in written:
+            written[view["name"]] = _drop_unknown(_cluster(seen, names, view))
+    return written
 
 
 def down(seen: ObservedServers, names: Names) -> dict[str, str]:
@@ -92,10 +92,10 @@ def _drop_unknown(written: Written) -> Written:
 
 def left_out(seen: ObservedServers, names: Names) -> dict[str, list[str]]:
     """Return the groups and clusters with computers that are missing in the estate, and these computers."""
-    found = {name: list(dag["members"]) for name, dag in seen.dags.items() if names.all_of(dag["members"])}
+    members = {name: list(dag["members"]) for name, dag in seen.dags.items() if names.all_of(dag["members"])}
     views = [view for each in seen.usable_hosts.values() if (view := each["cluster"])]
-    found |= {view["name"]: list(view["nodes"]) for view in views if view["name"]}
-    missing = {name: [each for each in computers if not names.of(each)] for name, computers in found.items()}
+    members |= {view["name"]: list(view["nodes"]) for view in views if view["name"]}
+    missing = {name: [each for each in computers if not names.of(each)] for name, computers in members.items()}
     return {name: computers for name, computers in missing.items() if computers}
 
 
@@ -118,17 +118,17 @@ def _group(names: Names, dag: Found) -> Written:
     return written
 
 
-def _database(names: Names, found: Found) -> Written:
-    copies: Mapping[str, Found] = found["copies"]
+def _database(names: Names, database: Found) -> Written:
+    copies: Mapping[str, Found] = database["copies"]
     order = sorted(copies, key=lambda member: (copies[member]["preference"], member))
     written: Written = {"copies": names.all_of(order)}
-    if (active := names.of(found["active"])) and active != written["copies"][0]:
+    if (active := names.of(database["active"])) and active != written["copies"][0]:
         written["active"] = active
-    written |= _idle(found)
+    written |= _idle(database)
     states = {
         names.of(member): copy["status"]
         for member, copy in copies.items()
-        if copy["status"] not in (HEALTHY, MOUNTED) and member != found["active"] and copy["status"] in COPY_STATES
+        if copy["status"] not in (HEALTHY, MOUNTED) and member != database["active"] and copy["status"] in COPY_STATES
     }
     if states:
         written["states"] = states
@@ -142,14 +142,14 @@ def _database(names: Names, found: Found) -> Written:
 def databases(seen: ObservedServers, names: Names, grouped: Mapping[str, Written]) -> dict[str, Any]:
     """Return the databases without copies that are in no availability group."""
     known = {name for group in grouped.values() for name in group["databases"]}
-    found = {}
+    written = {}
     for name, each in (seen.organization.get("databases") or {}).items():
         host = names.of(each["server"])
         if host and name not in known:
-            found[name] = {"host": host} | _idle(each)
-    return found
+            written[name] = {"host": host} | _idle(each)
+    return written
 
 
-def _idle(found: Found) -> Written:
-    written: Written = {"recovery": True} if found.get("recovery") else {}
-    return written | ({"mounted": False} if found.get("mounted") is False else {})
+def _idle(database: Found) -> Written:
+    written: Written = {"recovery": True} if database.get("recovery") else {}
+    return written | ({"mounted": False} if database.get("mounted") is False else {})

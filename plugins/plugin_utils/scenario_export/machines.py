@@ -33,19 +33,19 @@ _OF_ITSELF = frozenset({*INSTALLERS, *MODERN_INSTALLERS, *UNSURE_INSTALLERS, *BA
 
 def machine(facts: Found) -> Written:
     """Return the parts that any computer has in the estate, from the facts for the gates."""
-    found: Written = {}
+    written: Written = {}
     if abs(facts.get("drift") or 0) > SKEW:
-        found["clock_skew"] = round(facts["drift"])
+        written["clock_skew"] = round(facts["drift"])
     if facts.get("rights") == "none":
-        found["admin_rights"] = False
+        written["admin_rights"] = False
     volumes = (facts.get("drives") or {}).items()
     # A drive is named by its letter, a volume without a letter by its folder.
     free = {name.removesuffix(":"): int(row["free"]) // MEGABYTE for name, row in volumes if row["free"] is not None}
     if free:
-        found["free_mb"] = free if list(free) != ["C"] else free["C"]
+        written["free_mb"] = free if list(free) != ["C"] else free["C"]
     if processes := sorted(_processes(facts), key=str.casefold):
-        found["processes"] = processes
-    return found
+        written["processes"] = processes
+    return written
 
 
 def restart(facts: Found) -> str | None:
@@ -56,15 +56,15 @@ def restart(facts: Found) -> str | None:
 
 def places(facts: Found) -> Written:
     """Return the drives with the programs and the mail queue of Exchange 2013 or later, unless they are on C:."""
-    found: Written = {}
+    written: Written = {}
     for volume, row in (facts.get("drives") or {}).items():
         letter, purposes = volume[0].upper(), row.get("for") or []
         if "exchange" in purposes and letter != "C":
-            found["exchange_drive"] = letter
+            written["exchange_drive"] = letter
         if "queue" in purposes and "exchange" not in purposes:
             moved = {"QueueDatabasePath": rf"{volume}\Queue"}
-            found["site_settings"] = {r"Bin\EdgeTransport.exe.config": {"appSettings": moved}}
-    return found
+            written["site_settings"] = {r"Bin\EdgeTransport.exe.config": {"appSettings": moved}}
+    return written
 
 
 def _processes(facts: Found) -> Iterator[str]:
@@ -78,7 +78,7 @@ def _processes(facts: Found) -> Iterator[str]:
             yield image
 
 
-def services(found: Found, *, modern: bool) -> dict[str, Any]:
+def services(host: Found, *, modern: bool) -> dict[str, Any]:
     """Return the services that interfere with an update, running or not, in the form of the estate.
 
     They include services of Windows that do not run as setup requires, and those that depend on an interfering one,
@@ -86,9 +86,9 @@ def services(found: Found, *, modern: bool) -> dict[str, Any]:
     """
     result: dict[str, Any] = {}
     wanted = read_data("setup.yml")["services"]
-    seen = found.get("interfering") or {}
+    seen = host.get("interfering") or {}
     held, needed_by = seen.get("held") or {}, seen.get("needed_by") or {}
-    for name, each in ((found.get("facts") or {}).get("services") or {}).items():
+    for name, each in ((host.get("facts") or {}).get("services") or {}).items():
         state = "running" if each["state"] in interfering.ACTIVE else "stopped"
         start = _START_TYPES.get(str(each["start_type"]))
         display = str(each["display_name"])
@@ -129,16 +129,16 @@ def backups(facts: Found, others: Iterable[Found] = ()) -> Written:
     told = facts.get("backup") or {}
     if not told or told.get("problem") or facts.get("server_backup"):
         return {}
-    found: Written = {"system_state": hours(told.get("system_state"))}
+    written: Written = {"system_state": hours(told.get("system_state"))}
     if told.get("engine") is None:
-        return found
+        return written
     engine = told["engine"]
-    found["databases"] = _of_databases([engine, *((each.get("backup") or {}).get("engine") or {} for each in others)])
+    written["databases"] = _of_databases([engine, *((each.get("backup") or {}).get("engine") or {} for each in others)])
     if engine.get("running"):
-        found["running"] = True
+        written["running"] = True
     if engine.get("failed"):
-        found["failed"] = 0
-    return found
+        written["failed"] = 0
+    return written
 
 
 def _of_databases(engines: Iterable[Found]) -> Any:

@@ -68,12 +68,12 @@ class ObservedServers:
 
     def missing(self, host: str) -> str:
         """Return why a host cannot be in the estate, or "" if it can."""
-        found = self.hosts[host]
-        if "exchange" not in found or found.get("unreachable"):
-            return not_read(found)[0]
-        if not found["exchange"]["installed"]:
+        facts = self.hosts[host]
+        if "exchange" not in facts or facts.get("unreachable"):
+            return not_read(facts)[0]
+        if not facts["exchange"]["installed"]:
             return "it has no Exchange."
-        return str(found["cluster_problem"]) if found["exchange"]["clustered"] and not found["cluster"] else ""
+        return str(facts["cluster_problem"]) if facts["exchange"]["clustered"] and not facts["cluster"] else ""
 
 
 class Names:
@@ -84,8 +84,8 @@ class Names:
         self.hosts: dict[str, str] = {}
         self.controllers: dict[str, str] = {}
         self._of: dict[str, str] = {}
-        for name, found in seen.usable_hosts.items():
-            computer = str(found["exchange"]["computer_name"] or name.partition(".")[0])
+        for name, facts in seen.usable_hosts.items():
+            computer = str(facts["exchange"]["computer_name"] or name.partition(".")[0])
             self.hosts[name] = self._name(name, computer)
             self._of[computer.upper()] = self.hosts[name]
         for name in seen.controllers:
@@ -108,18 +108,18 @@ class Names:
 
 def plain(name: str) -> str:
     """Return the part of a name that a computer can have: letters, digits and hyphens, but not only digits."""
-    found = re.sub(r"[^A-Za-z0-9-]+", "-", name)[:LONGEST].strip("-")
-    return f"h{found}"[:LONGEST] if found.isdecimal() else found
+    cleaned = re.sub(r"[^A-Za-z0-9-]+", "-", name)[:LONGEST].strip("-")
+    return f"h{cleaned}"[:LONGEST] if cleaned.isdecimal() else cleaned
 
 
 def free(name: str, taken: Iterable[str]) -> str:
     """Return the name, with a number at its end if it is already taken."""
     used = {each.casefold() for each in taken}
-    found, number = name, 1
-    while found.casefold() in used:
+    candidate, number = name, 1
+    while candidate.casefold() in used:
         number += 1
-        found = f"{name[: LONGEST - len(str(number))]}{number}"
-    return found
+        candidate = f"{name[: LONGEST - len(str(number))]}{number}"
+    return candidate
 
 
 def is_modern(exchange: Found) -> bool:

@@ -25,7 +25,7 @@ def packages(seen: ObservedServers) -> dict[str, Written]:
 def tools(seen: ObservedServers, names: Mapping[str, str]) -> dict[str, list[str]]:
     """Return the site's own task files, each with the hosts that need it. names: those of the estate."""
     own = [each for each in seen.updates if kind_of(each).by_tasks and each["id"] != WINDOWS_UPDATES]
-    modern = {name: found for name, found in seen.usable_hosts.items() if is_modern(found["exchange"])}
+    modern = {name: facts for name, facts in seen.usable_hosts.items() if is_modern(facts["exchange"])}
     return {str(each["id"]): [names[name] for name in modern if is_needed(each, modern[name])] for each in own}
 
 
@@ -50,10 +50,10 @@ def wrong(seen: ObservedServers) -> Written:
     files = _files(seen)
     for update in seen.updates:
         package = update["package"]
-        found = files.get(str(package["path"] or "").casefold())
-        if found is not None and found["size"] is None:
+        file = files.get(str(package["path"] or "").casefold())
+        if file is not None and file["size"] is None:
             return {"missing": True}
-        if found and found["sha256"] and package["sha256"] and found["sha256"] != package["sha256"]:
+        if file and file["sha256"] and package["sha256"] and file["sha256"] != package["sha256"]:
             return {"hash": "wrong"}
         if package["path"] and package["verify"] == "sha256" and not package["sha256"]:
             return {"hash": "unknown"}
@@ -64,7 +64,7 @@ def _files(seen: ObservedServers) -> dict[str, Found]:
     """Return the files that were found at the packages' sources, by their paths in small letters."""
     machines = [*seen.controllers.values(), *seen.usable_hosts.values()]
     files = [((each.get("facts") or {}).get("packages") or {}) for each in machines]
-    return {path.casefold(): row for found in files for path, row in found.items()}
+    return {path.casefold(): row for of_host in files for path, row in of_host.items()}
 
 
 def _package(update: Update, files: Mapping[str, Found]) -> Written:

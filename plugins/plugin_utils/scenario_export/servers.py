@@ -30,8 +30,8 @@ _OFF_AT_FIRST = ("POP3Svc", "IMAP4Svc", "NntpSvc")
 
 def server(seen: ObservedServers, names: Names, name: str) -> Written:
     """Return the host of the estate. ``name``: its name in the inventory."""
-    found = seen.hosts[name]
-    exchange, facts = found["exchange"], seen.preflight_facts(name)
+    host = seen.hosts[name]
+    exchange, facts = host["exchange"], seen.preflight_facts(name)
     system = exchange["os"]["name"]
     written: Written = {"os": "windows11" if system == "workstation" else system}
     if name != names.hosts[name]:
@@ -48,7 +48,7 @@ def server(seen: ObservedServers, names: Names, name: str) -> Written:
     )
     if fixes := [fix for fix in exchange["hotfixes"] if _HOTFIX.fullmatch(fix)]:
         written["hotfixes"] = fixes
-    written |= _load_balancing(found) | machines.machine(facts)
+    written |= _load_balancing(host) | machines.machine(facts)
     if facts.get("keeps_no_passwords"):
         written["keeps_no_passwords"] = True
     elif (
@@ -58,20 +58,20 @@ def server(seen: ObservedServers, names: Names, name: str) -> Written:
         written["setup_rights"] = False
     if mark := machines.restart(facts):
         written["pending_restart"] = mark if is_modern(exchange) else True
-    if services := {**machines.services(found, modern=is_modern(exchange)), **_components(exchange)}:
+    if services := {**machines.services(host, modern=is_modern(exchange)), **_components(exchange)}:
         written["services"] = services
     if habits := facts.get("command_processor"):
         words = {"AutoRun": ("autorun", "rem"), "DelayedExpansion": ("delayed_expansion", True)}
         written["command_processor"] = dict(words[habit] for habit in habits)
     modern = is_modern(exchange)
-    if backups := _modern_backups(seen, exchange) if modern else machines.backups(facts, _nodes(seen, found)):
+    if backups := _modern_backups(seen, exchange) if modern else machines.backups(facts, _nodes(seen, host)):
         written["backups"] = backups
     return written
 
 
-def _nodes(seen: ObservedServers, found: Found) -> list[Found]:
+def _nodes(seen: ObservedServers, host: Found) -> list[Found]:
     """Return the facts of the nodes in the same cluster."""
-    cluster = (found.get("cluster") or {}).get("name")
+    cluster = (host.get("cluster") or {}).get("name")
     nodes = [
         each
         for each in seen.usable_hosts.values()
@@ -82,23 +82,23 @@ def _nodes(seen: ObservedServers, found: Found) -> list[Found]:
 
 def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
     """Return what only a server with Exchange 2003 or earlier has."""
-    found = seen.hosts[name]
-    exchange = found["exchange"]
+    host = seen.hosts[name]
+    exchange = host["exchange"]
     written: Written = {"service_pack": exchange["service_pack"] or 0}
     if exchange["edition"]:
         written["edition"] = exchange["edition"]
     if exchange["suite_service_pack"]:
         written["suite_service_pack"] = exchange["suite_service_pack"]
     entry = (seen.directory.get("servers") or {}).get(exchange["computer_name"]) or {}
-    said = found.get("front_end")
+    said = host.get("front_end")
     if (entry.get("front_end") if said is None else said) and PROCEDURES[str(exchange["product"])].front_end:
         written["role"] = "front_end"
-    if exchange["clustered"] and found["cluster"] and (cluster := found["cluster"]["name"]):
+    if exchange["clustered"] and host["cluster"] and (cluster := host["cluster"]["name"]):
         written["cluster"] = cluster
     path = str(seen.preflight_facts(name).get("install_path") or "C:")
     if path[:1].upper() != "C":
         written["exchange_drive"] = path[0].upper()
-    own = found["exchange55"] or {}
+    own = host["exchange55"] or {}
     if addons := list(own.get("addons") or {}):
         written["addons"] = addons
     if watched := names.all_of(own.get("monitors") or []):
@@ -130,14 +130,14 @@ def _runs(service: Found | None) -> bool:
     return bool(service) and service is not None and service["start_type"] != "disabled"
 
 
-def _plain_service(name: str, found: Found) -> Any:
-    return machines.service(name, "", "running" if found["state"] == "running" else "stopped", found["start_type"])
+def _plain_service(name: str, service: Found) -> Any:
+    return machines.service(name, "", "running" if service["state"] == "running" else "stopped", service["start_type"])
 
 
 def _modern_server(seen: ObservedServers, names: Names, name: str) -> Written:
     """Return what only a server with Exchange 2013 or later has."""
-    found = seen.hosts[name]
-    exchange, facts = found["exchange"], seen.preflight_facts(name)
+    host = seen.hosts[name]
+    exchange, facts = host["exchange"], seen.preflight_facts(name)
     computer = exchange["computer_name"]
     told = (seen.organization.get("servers") or {}).get(computer) or {}
     entry = (seen.directory.get("servers") or {}).get(computer) or {}
@@ -150,7 +150,7 @@ def _modern_server(seen: ObservedServers, names: Names, name: str) -> Written:
         written["edition"] = "enterprise" if edition.startswith("enterprise") else "standard"
     if site := told.get("site") or entry.get("site") or exchange.get("site"):
         written["site"] = site
-    if found.get("internet_facing"):
+    if host.get("internet_facing"):
         written["internet_facing"] = True
     if exchange["unfinished_setup"] == "install":
         written["installation_broken_off"] = True
@@ -201,14 +201,14 @@ def _lacks(setup: Found) -> list[str]:
         return []
     programs = read_data("setup.yml")["programs"]
     least = read_data("setup.yml")["releases"]["4.8"]
-    found = [word for word in programs if word not in setup["found"]]
+    lacking = [word for word in programs if word not in setup["found"]]
     if (setup["framework"] or 0) < least:
-        found.append("framework")
+        lacking.append("framework")
     if setup["lost_packages"]:
-        found.append("installer_package")
+        lacking.append("installer_package")
     if setup["lost_folders"]:
-        found.append("folder")
-    return found
+        lacking.append("folder")
+    return lacking
 
 
 def _certificate(told: Found, facts: Found, now: float) -> float | None:
@@ -237,11 +237,11 @@ def _modern_backups(seen: ObservedServers, exchange: Found) -> Written:
     return {**running, "databases": hours((now - oldest) / 3600)}
 
 
-def _load_balancing(found: Found) -> Written:
+def _load_balancing(host: Found) -> Written:
     """Return the load-balanced set of the server."""
-    rotation = found.get("rotation") or {}
+    rotation = host.get("rotation") or {}
     if not rotation.get("set"):
         return {}
     method = _BALANCERS.get(str(rotation.get("method")), "hardware")
-    modern = is_modern(found["exchange"])
+    modern = is_modern(host["exchange"])
     return {"load_balanced": rotation["set"], "balancer": "hardware" if modern and method == "nlb" else method}

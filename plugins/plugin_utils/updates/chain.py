@@ -79,7 +79,7 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
     alone = exchange["role"] == "tools"
     untouched = "maintenance" in facts and not server_state(facts).maintained
     if exchange.get("unfinished_setup") == "upgrade" and untouched and not alone:
-        # A run puts the server into maintenance first and notes that. Without such a state file, the upgrade was not
+        # A run puts the server into maintenance first and saves that. Without such a state file, the upgrade was not
         # started by a run. A computer with only the management tools needs no maintenance.
         problems.add(name, *cumulative.broken_off("by hand"))
     phases = _phases(name, facts, updates, problems)

@@ -45,11 +45,11 @@ def leads_from(update: Update, product: object, build: object) -> bool:
 
 def products_after(entries: Sequence[Update], product: str) -> set[str]:
     """Return the products that a server has on its way through these updates, including its current one."""
-    found = {product}
+    products = {product}
     for entry in sorted((each for each in entries if kind_of(each).whole), key=_build):
-        if found & set(entry["upgrades"]):
-            found.add(str(entry["product"]))
-    return found
+        if products & set(entry["upgrades"]):
+            products.add(str(entry["product"]))
+    return products
 
 
 def find_way(
@@ -122,9 +122,9 @@ def broken_off(doing: str) -> tuple[str, str]:
     )
 
 
-def unprepared_parts(wanted: Mapping[str, int], found: Mapping[str, int | None]) -> list[str]:
+def unprepared_parts(wanted: Mapping[str, int], numbers: Mapping[str, int | None]) -> list[str]:
     """Return which of ``PARTS`` are below the wanted numbers, in the order in which they are prepared."""
-    return [part for part in PARTS if (found.get(part) or 0) < wanted[part]]
+    return [part for part in PARTS if (numbers.get(part) or 0) < wanted[part]]
 
 
 def missing_choices(update: Update) -> tuple[str, str] | None:

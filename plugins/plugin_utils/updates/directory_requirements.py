@@ -122,20 +122,24 @@ def newest(updates: Iterable[Update]) -> Update | None:
     return max(asking, key=lambda update: [numbers_needed(update)[part] for part in PARTS], default=None)
 
 
-def find_due(update: Update, found: Preparation) -> Due | None:
+def find_due(update: Update, preparation: Preparation) -> Due | None:
     """Return the remaining preparation for an update, or None if all relevant domain controllers show that it is done.
 
-    ``found``: ``preparation`` of directory_info. If it names no controllers, the one that was asked stands for all. If
+    ``preparation``: as in directory_info. If it names no controllers, the one that was asked stands for all. If
     the account may not read the numbers (see ``unreadable_directory.py``), the result is None.
     """
-    master, wanted = found.get("master") or {}, numbers_needed(update)
+    master, wanted = preparation.get("master") or {}, numbers_needed(update)
     home = str(master.get("domain") or "")
-    own = {"schema": found["schema"], "organization": found["organization"], "domain": found["domain"]}
+    own = {
+        "schema": preparation["schema"],
+        "organization": preparation["organization"],
+        "domain": preparation["domain"],
+    }
     asked: DomainController = {"name": "the one that was asked", "domain": home, "numbers": own}
-    controllers = found.get("controllers") or []
+    controllers = preparation.get("controllers") or []
     told = [each for each in controllers if each["numbers"] is not None]
     if not told:
-        if found["unknown"]:
+        if preparation["unknown"]:
             return None
         told = [asked]
     # A domain without any number has no objects of Exchange.
@@ -163,10 +167,10 @@ def find_due(update: Update, found: Preparation) -> Due | None:
     )
 
 
-def late(update: Update, found: Preparation) -> dict[str, str]:
+def late(update: Update, preparation: Preparation) -> dict[str, str]:
     """Return the relevant domain controllers that do not show it yet, each with what it shows; see ``find_due``."""
-    due = find_due(update, found)
-    told = {each["name"]: each for each in found.get("controllers") or []}
+    due = find_due(update, preparation)
+    told = {each["name"]: each for each in preparation.get("controllers") or []}
     silent = {name: str(each["problem"]) for name, each in told.items() if each["numbers"] is None}
     if due is None:
         return silent

@@ -87,14 +87,14 @@ def remaining_preparation(
     ``directory``: as directory_info returns it. ``chains``: the hosts of the run that are in a domain, each with the
     updates that it gets.
     """
-    if not directory or not (found := directory["preparation"]):
+    if not directory or not (preparation := directory["preparation"]):
         return None
     own = {
         host: parts(chain[-1]["result"]["build"]) for host, each in chains.items() if (chain := _modern_updates(each))
     }
-    domains = [each for each in found.get("domains", []) if each["exchange"] is not False]
+    domains = [each for each in preparation.get("domains", []) if each["exchange"] is not False]
     # The run prepares the directory for its cumulative updates first, which may include the hardening.
-    done = _hardened_by_run(found, [update for chain in chains.values() for update in chain])
+    done = _hardened_by_run(preparation, [update for chain in chains.values() for update in chain])
     due = tuple(each["name"] for each in domains if each["hardened"] is False and each["name"] not in done)
     unknown = {each["name"]: str(each["problem"]) for each in domains if each["hardened"] is None}
     unknown = {name: problem for name, problem in unknown.items() if name not in done}
@@ -110,7 +110,7 @@ def remaining_preparation(
     return RemainingPreparation(
         domains=due,
         unknown=unknown,
-        everywhere=all(each["exchange"] is not False for each in found["domains"]),
+        everywhere=all(each["exchange"] is not False for each in preparation["domains"]),
         hosts=tuple(host for host, build in sorted(own.items()) if build[:2] == line),
         of_2013=line == _2013 and not newer,
         elsewhere=max(newer, key=lambda name: newer[name], default=""),
@@ -119,22 +119,24 @@ def remaining_preparation(
 
 def preparation_reminders(directory: DirectoryFacts | None, chains: Mapping[str, Updates]) -> list[str]:
     """Return the manual work after the run: a text for each host on which it can be done ("HOST: what and why")."""
-    found = remaining_preparation(directory, chains)
-    if found is None or not found.domains:
+    remaining = remaining_preparation(directory, chains)
+    if remaining is None or not remaining.domains:
         return []
-    names = " and ".join(found.domains)
-    return [f"{host}: {NAME} stays unfixed in {names} until somebody has run {found.how}." for host in found.hosts]
+    names = " and ".join(remaining.domains)
+    return [
+        f"{host}: {NAME} stays unfixed in {names} until somebody has run {remaining.how}." for host in remaining.hosts
+    ]
 
 
 def _modern_updates(chain: Updates) -> list[Update]:
     return [update for update in chain if kind_of(update).by_build]
 
 
-def _hardened_by_run(found: Preparation, updates: Updates) -> set[str]:
+def _hardened_by_run(preparation: Preparation, updates: Updates) -> set[str]:
     """Return the domains that the run hardens by preparing them for a cumulative update."""
     update = newest(updates)
     does = update is not None and numbers_needed(update)["organization"] >= _DONE_BY_SETUP
-    due = find_due(update, found) if update and does else None
+    due = find_due(update, preparation) if update and does else None
     if due is None or not due.parts:
         return set()
     return {*due.domains, *([due.home] if due.needs_schema_master else [])}

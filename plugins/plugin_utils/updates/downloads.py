@@ -54,11 +54,11 @@ def lead(update: Update) -> str:
 
     A security update has two forms. The .msp comes first, because it never restarts Windows by itself.
     """
-    found = ", ".join(filter(None, (file_name(update), article(update))))
+    sources = ", ".join(filter(None, (file_name(update), article(update))))
     if article(update) and kind_of(update).one_of_many and not update["package"]["file"]:
-        return f"the .msp from {link(update)}, or {found}"
-    if found or not kind_of(update).by_build:
-        return found
+        return f"the .msp from {link(update)}, or {sources}"
+    if sources or not kind_of(update).by_build:
+        return sources
     listed = f"{update['result']['build']} in {_BUILDS}"
     if kind_of(update).one_of_many:
         return f"the .msp from {link(update)}; its KB article: see build {listed}"

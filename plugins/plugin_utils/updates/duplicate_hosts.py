@@ -38,8 +38,8 @@ def same_computers(hosts: Mapping[str, HostFacts]) -> list[tuple[list[str], str]
     ``hosts``: inventory name -> its data, with ``exchange`` if it was read.
     """
     names: dict[tuple[str, str], list[str]] = {}
-    for name, found in sorted(hosts.items()):
-        computer = identity(found.get("exchange"))
+    for name, facts in sorted(hosts.items()):
+        computer = identity(facts.get("exchange"))
         if computer:
             names.setdefault(computer, []).append(name)
     return [
@@ -51,5 +51,5 @@ def same_computers(hosts: Mapping[str, HostFacts]) -> list[tuple[list[str], str]
 
 def elsewhere(inventory: Mapping[str, AbsentHost], hosts: Mapping[str, HostFacts]) -> dict[str, AbsentHost]:
     """Return the hosts that are not in the run, without further names of computers that are."""
-    here = {identity(found.get("exchange")) for found in hosts.values()} - {None}
+    here = {identity(facts.get("exchange")) for facts in hosts.values()} - {None}
     return {name: row for name, row in inventory.items() if identity(row["exchange"]) not in here}

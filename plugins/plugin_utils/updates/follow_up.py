@@ -42,11 +42,11 @@ def _between(catalogue: Entries, before: object, after: object) -> Iterator[Upda
 
 
 def still_lacking(
-    final: Mapping[str, FinalLevel], catalogue: Entries, found: Mapping[str, HostFacts] | None = None
+    final: Mapping[str, FinalLevel], catalogue: Entries, facts: Mapping[str, HostFacts] | None = None
 ) -> tuple[dict[str, list[str]], list[str]]:
     """Return host -> the security updates that it lacks after a plan, and notices about them.
 
-    ``final``: ``product`` and ``build`` of each host after the plan. ``found``: their data before it.
+    ``final``: ``product`` and ``build`` of each host after the plan. ``facts``: their data before it.
     """
     lacks: dict[str, list[str]] = {}
     hosts: dict[str, list[str]] = {}
@@ -55,7 +55,7 @@ def still_lacking(
         if releases:
             lacks[name] = releases
             hosts.setdefault(f"there is a newer update: {releases[-1]}. {how}", []).append(name)
-        data = (found or {}).get(name)
+        data = (facts or {}).get(name)
         # After a cumulative update, the server needs other packages than those that it is offered now.
         if data and security.parts(build := data["exchange"]["build"])[:3] == security.parts(level["build"])[:3]:
             for each in unknown_updates(data, catalogue, missing_updates(catalogue, build)):
@@ -70,9 +70,9 @@ def unapproved_articles(approved: Mapping[str, Any], plan: Mapping[str, Any]) ->
         {(step["host"], step["object"]): names(step["articles"]) for step in each["steps"] if "articles" in step}
         for each in (approved, plan)
     )
-    new = {where: [name for name in found if name not in then.get(where, ())] for where, found in now.items()}
+    new = {where: [name for name in articles if name not in then.get(where, ())] for where, articles in now.items()}
     return [
-        f"{host}: {key} now includes {', '.join(found)}, which the approved plan did not list."
-        for (host, key), found in new.items()
-        if found
+        f"{host}: {key} now includes {', '.join(articles)}, which the approved plan did not list."
+        for (host, key), articles in new.items()
+        if articles
     ]

@@ -44,8 +44,8 @@ class Harm(TypedDict):
 
 def number(build: object) -> tuple[int, ...]:
     """Return a build as numbers: ``20348.5870`` -> (20348, 5870), or () for anything else."""
-    found = version_tuple(build)
-    return found if len(found) in (2, 4) else ()
+    numbers = version_tuple(build)
+    return numbers if len(numbers) in (2, 4) else ()
 
 
 def of_server(

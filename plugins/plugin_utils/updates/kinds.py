@@ -71,7 +71,7 @@ class Kind:
     restarts_around: bool = False
     """True if it refuses to start while a restart is pending, and is followed by a restart [V]."""
     stops_services: bool = False
-    """True if it disables Exchange's services, and leaves them disabled if it fails [V]. They are noted before."""
+    """True if it disables Exchange's services, and leaves them disabled if it fails [V]. They are saved before."""
     replaces_configuration: bool = False
     """True if it replaces configuration files that may be customised. They are backed up before."""
     prepares_directory: bool = False

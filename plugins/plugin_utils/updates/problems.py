@@ -10,19 +10,19 @@ from ..formats.host import HostFacts
 from .rules import Name
 
 
-def not_read(found: HostFacts | None) -> tuple[str, str]:
+def not_read(facts: HostFacts | None) -> tuple[str, str]:
     """Return why a host was not read, and what to do, in the words of the original error.
 
-    ``found``: the host's data with ``unreachable`` and ``remedy``. It is empty if the host has dropped out of the run
+    ``facts``: the host's data with ``unreachable`` and ``remedy``. It is empty if the host has dropped out of the run
     before.
     """
-    reason = found.get("unreachable") if found else None
+    reason = facts.get("unreachable") if facts else None
     if not reason:
         return "an earlier task failed for it", "Follow the message of that task, and rerun."
     # Ansible puts these words before the message of the connection.
     said = str(reason if isinstance(reason, str) else "it returned nothing").removeprefix("Task failed: ")
     again = "Fix this and rerun, or remove the host from this run."
-    return said, (found and found.get("remedy")) or again
+    return said, (facts and facts.get("remedy")) or again
 
 
 def problem(host: str, what: str, remedy: str, rule: Name | None = None) -> dict[str, str]:
@@ -53,9 +53,9 @@ class Problems:
 
     def add(self, host: str, what: str, remedy: str, rule: Name | None = None) -> None:
         """Add a problem; see ``problem``."""
-        found = problem(host, what, remedy, rule)
-        if found not in self.found:
-            self.found.append(found)
+        new = problem(host, what, remedy, rule)
+        if new not in self.found:
+            self.found.append(new)
 
     def stop_if_any(self) -> None:
         """Raise NoPlan with all problems, sorted by host, if there are any."""

@@ -44,14 +44,14 @@ def version_tuple(text: object) -> tuple[int, ...]:
 @lru_cache(maxsize=1024)
 def _numbers(text: str) -> tuple[int, ...]:
     """Return the cached numbers, because each task needs all builds of the catalogue several times."""
-    found = text.split(".")
-    return tuple(map(int, found)) if all(part.isdecimal() and part.isascii() for part in found) else ()
+    pieces = text.split(".")
+    return tuple(map(int, pieces)) if all(part.isdecimal() and part.isascii() for part in pieces) else ()
 
 
 def parts(build: object) -> tuple[int, ...]:
     """Return a build of four parts as numbers: ``15.2.1748.55`` -> (15, 2, 1748, 55), or () for anything else."""
-    found = version_tuple(build)
-    return found if len(found) == 4 else ()
+    numbers = version_tuple(build)
+    return numbers if len(numbers) == 4 else ()
 
 
 def is_release(name: str) -> bool:
@@ -61,12 +61,12 @@ def is_release(name: str) -> bool:
 
 def words_of_release(name: str) -> str:
     """Return a release as text: ``exchange-2026-09-su-v2`` -> security update of September 2026, version 2."""
-    found = _RELEASE.fullmatch(name)
-    if found is None:
+    match = _RELEASE.fullmatch(name)
+    if match is None:
         return name
-    kind = "security" if found[3] == "su" else "hotfix"
-    version = f", version {found[4]}" if found[4] else ""
-    return f"{kind} update of {_MONTHS[int(found[2]) - 1]} {found[1]}{version}"
+    kind = "security" if match[3] == "su" else "hotfix"
+    version = f", version {match[4]}" if match[4] else ""
+    return f"{kind} update of {_MONTHS[int(match[2]) - 1]} {match[1]}{version}"
 
 
 def for_cumulative(update: Update, build: object) -> bool:
@@ -108,8 +108,8 @@ def month(entry: Update) -> str:
 
 def _release_date(entry: Update) -> str:
     """Return an entry's release without its kind, so that later ones are greater."""
-    found = _RELEASE.fullmatch(str(entry["release"] or ""))
-    return f"{found[1]}-{found[2]}-{found[4] or 1}" if found else ""
+    match = _RELEASE.fullmatch(str(entry["release"] or ""))
+    return f"{match[1]}-{match[2]}-{match[4] or 1}" if match else ""
 
 
 def choose(entries: Sequence[Update], build: object) -> Update | None:
@@ -136,8 +136,8 @@ def unfit(entries: Sequence[Update], build: object, cumulative: str | None) -> t
 
 def last_packages(entries: Sequence[Update]) -> dict[str, str]:
     """Return the last of these security updates for each cumulative update, in the form of ``SERVED``."""
-    found = sorted(entries, key=lambda entry: parts(entry["result"]["build"]))
-    return {_cumulative_part(entry["result"]["build"]): str(entry["id"]) for entry in found}
+    by_build = sorted(entries, key=lambda entry: parts(entry["result"]["build"]))
+    return {_cumulative_part(entry["result"]["build"]): str(entry["id"]) for entry in by_build}
 
 
 def _cumulative_part(build: object) -> str:

@@ -66,9 +66,9 @@ class ServerState:
         return self.begun and (self.maintained or self.installing)
 
 
-def parts_with_services(found: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+def parts_with_services(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """Return the parts of a server's facts in which a run has saved the services that it stopped there."""
-    return [found.get(name) or {} for name in _WITH_SERVICES]
+    return [facts.get(name) or {} for name in _WITH_SERVICES]
 
 
 def server_state(facts: HostFacts) -> ServerState:

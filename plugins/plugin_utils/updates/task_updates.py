@@ -29,8 +29,8 @@ _ANSWERS = {"true": True, "yes": True, "false": False, "no": False}
 def read_articles(reported: Any) -> list[Article]:
     """Return the articles that a task file has reported: numbers, titles, or updates as win_updates returns them."""
     rows = reported if isinstance(reported, list) else [reported] if reported else []
-    found = {(each["kb"], each["title"]): each for each in map(article_of, rows)}
-    return [found[key] for key in sorted(found) if any(key)]
+    unique = {(each["kb"], each["title"]): each for each in map(article_of, rows)}
+    return [unique[key] for key in sorted(unique) if any(key)]
 
 
 def article_of(reported: Any) -> Article:

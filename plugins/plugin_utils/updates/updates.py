@@ -148,8 +148,8 @@ class Updates:
         package are for Exchange 2013 and later.
         """
         products = cumulative.products_after(self.given, product) | {WINDOWS}
-        found = [entry for entry in self.given if str(entry["product"]) in products]
-        return [entry for entry in found if kind_of(entry).has_package or product in security.MODERN]
+        entries = [entry for entry in self.given if str(entry["product"]) in products]
+        return [entry for entry in entries if kind_of(entry).has_package or product in security.MODERN]
 
     def own(self, product: str) -> list[str]:
         """Return the keys of all updates of a product, including prerequisites."""
@@ -166,16 +166,16 @@ class Updates:
 
     def target(self, product: str) -> Target | None:
         """Return the level to which virtual servers of a product are upgraded, or None if they are not."""
-        found = None
+        target = None
         for entry in self.of(product):
             if not levels.upgrades_virtual_servers(entry):
                 continue
             if kind_of(entry).new_level:
-                found = Target(str(entry["id"]), int(entry["result"]["service_pack"]), None)
+                target = Target(str(entry["id"]), int(entry["result"]["service_pack"]), None)
             else:
-                pack = found.service_pack if found else None
-                found = Target(str(entry["id"]), pack, int(entry["result"]["build"]))
-        return found
+                pack = target.service_pack if target else None
+                target = Target(str(entry["id"]), pack, int(entry["result"]["build"]))
+        return target
 
     def version_after(self, product: str, version: Mapping[str, Any]) -> dict[str, Any]:
         """Return the version of a virtual server after its upgrade: that of the last update which requires it.
@@ -196,8 +196,8 @@ class Updates:
         The store upgrades them once, to the newest version, when it first mounts them. The catalogue contains an
         estimate.
         """
-        found = [int(self.by_id[key]["database_minutes"]) for key in chain if self.by_id[key]["databases"]]
-        return max(found, default=None)
+        minutes = [int(self.by_id[key]["database_minutes"]) for key in chain if self.by_id[key]["databases"]]
+        return max(minutes, default=None)
 
     def stores(self, chain: Iterable[str]) -> frozenset[str]:
         """Return the updates after which an older store can no longer mount the databases."""

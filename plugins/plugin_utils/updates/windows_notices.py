@@ -25,9 +25,9 @@ def left_out(offer: Offer) -> str:
 
 def doubts(offers: Iterable[Offer]) -> tuple[str, str] | None:
     """Return the updates that may have been left out by mistake, and what to do, or None."""
-    found = [left_out(offer) for offer in offers if offer["reason"] in DOUBTFUL]
+    doubtful = [left_out(offer) for offer in offers if offer["reason"] in DOUBTFUL]
     remedy = f"Write {CATEGORIES} as the server names the categories, or add unwanted updates to {REJECT}."
-    return (" ".join(found), remedy) if found else None
+    return (" ".join(doubtful), remedy) if doubtful else None
 
 
 def mark_message(reasons: Sequence[str]) -> tuple[str, str]:
@@ -50,27 +50,27 @@ def declined_packages(facts: HostFacts) -> list[str]:
 
 def notices(hosts: Hosts) -> list[str]:
     """Return the notices of a plan: the updates that are left out on purpose, and entries that match nothing."""
-    found: dict[str, list[str]] = {}
+    hosts_by_text: dict[str, list[str]] = {}
     for name, data in sorted(hosts.items()):
         for offer in left_out_of(row_of(data, WINDOWS_UPDATES)):
             if offer["reason"] not in DOUBTFUL:
-                found.setdefault(left_out(offer), []).append(name)
-    return [f"{', '.join(names)}: {text}" for text, names in found.items()]
+                hosts_by_text.setdefault(left_out(offer), []).append(name)
+    return [f"{', '.join(names)}: {text}" for text, names in hosts_by_text.items()]
 
 
 def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
     """Yield what an operator has to look into, whatever the run installs."""
     yield from _unmatched_entries(hosts)
-    for name, found in sorted(hosts.items()):
-        texts = declined_packages(found)
-        if doubt := doubts(left_out_of(row_of(found, WINDOWS_UPDATES))):
+    for name, facts in sorted(hosts.items()):
+        texts = declined_packages(facts)
+        if doubt := doubts(left_out_of(row_of(facts, WINDOWS_UPDATES))):
             texts.append(" ".join(doubt))
-        if found.get(SURVIVED):
-            texts.append(". ".join(mark_message(found[SURVIVED])))
+        if facts.get(SURVIVED):
+            texts.append(". ".join(mark_message(facts[SURVIVED])))
         texts += [
             f"Run mailops.exchange.verify later. The check of {key} has failed, so an earlier run's result counts: "
             f"{row['not_checked']}"
-            for key, row in (found.get(KEY) or {}).items()
+            for key, row in (facts.get(KEY) or {}).items()
             if row.get("not_checked")
         ]
         yield from (f"{name}: {text}" for text in texts)
@@ -78,9 +78,9 @@ def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
 
 def _unmatched_entries(hosts: Hosts) -> Iterator[str]:
     """Yield the entries of the settings that match nothing on any server, if all were searched."""
-    rows = [row for found in hosts.values() if (row := row_of(found, WINDOWS_UPDATES))]
+    rows = [row for facts in hosts.values() if (row := row_of(facts, WINDOWS_UPDATES))]
     each = [{(setting, text) for setting, text in (row.get("answer") or {}).get("unmatched") or ()} for row in rows]
-    there = {kb for found in hosts.values() if "exchange" in found for kb in found["exchange"]["hotfixes"]}
+    there = {kb for facts in hosts.values() if "exchange" in facts for kb in facts["exchange"]["hotfixes"]}
     for setting, text in sorted(set.intersection(*each)) if each else ():
         if setting != ACCEPT or text not in there:
             yield f"Check {setting}: {text!r} matches no update that Windows Update offers."

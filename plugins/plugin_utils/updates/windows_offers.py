@@ -104,11 +104,11 @@ class Selection:
     def offers(self, result: Mapping[str, Any]) -> list[Offer]:
         """Return every update in a result of win_updates, whatever that call has selected, each with its reason."""
         rows = [*(result.get("updates") or {}).values(), *(result.get("filtered_updates") or {}).values()]
-        found = [(_offer(row), "hidden" in (row.get("filtered_reasons") or ())) for row in rows]
-        mistyped = any(self._unmatched_categories([offer for offer, _hidden in found]))
-        for offer, hidden in found:
+        offered = [(_offer(row), "hidden" in (row.get("filtered_reasons") or ())) for row in rows]
+        mistyped = any(self._unmatched_categories([offer for offer, _hidden in offered]))
+        for offer, hidden in offered:
             offer["reason"] = self._by_name(offer) or ("hidden" if hidden else self._by_kind(offer, mistyped=mistyped))
-        return sorted((offer for offer, _hidden in found), key=lambda offer: (offer["kb"], offer["title"]))
+        return sorted((offer for offer, _hidden in offered), key=lambda offer: (offer["kb"], offer["title"]))
 
     def still_selected(self, articles: Iterable[Article]) -> list[Article]:
         """Return the articles of an earlier search that the lists do not exclude. They may have changed since."""

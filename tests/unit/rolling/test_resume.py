@@ -93,13 +93,13 @@ def test_cut_off_with_the_virtual_server_offline(word: str, steps: list[str]) ->
     assert again["outages"]["mail/EVS1"]["roll"]["times"] == 1
 
 
-def test_partly_taken_offline_goes_on_where_a_note_is() -> None:
+def test_partly_taken_offline_goes_on_where_a_state_file_is() -> None:
     world = until("move_group")
     world.park("mail", "EVS1", but="Information Store")
     assert short(make_plan(world.estate(), [SP2], {}), "bring_over")[:2] == ["take_offline", "move_group"]
 
 
-def test_a_protocol_that_was_offline_is_noted_and_not_missed() -> None:
+def test_a_protocol_that_was_offline_is_saved_and_not_missed() -> None:
     """The virtual server works, because its store is online. After take_offline, only the note shows the difference."""
     world = two_nodes()
     world._resource("mail", "EVS1", "EVS1 POP3", "Microsoft Exchange POP3 Server Instance")
@@ -153,7 +153,7 @@ def test_offline_altogether_after_the_upgrade() -> None:
     assert step["before"] == {"state": "offline"}
 
 
-def test_only_the_note_is_left() -> None:
+def test_only_the_state_file_is_left() -> None:
     world = World()
     world.cluster("mail", ["n1", "n2"], quorum="n1", service_pack=2)
     world.evs("mail", "EVS1", "n1", service_pack=2)

@@ -115,23 +115,23 @@ def store_difference(
     bring, and lower than that of the next service pack. If the level's file version is unknown, the build has to be in
     the range of the level. ``build``: a build that is expected in addition. A text that is no version never fits.
     """
-    found = version_tuple(version)
+    numbers = version_tuple(version)
     entry = products().get(product)
-    if entry is None or len(found) != 4:
+    if entry is None or len(numbers) != 4:
         return f"store.exe has version {version}, which is not an Exchange {product} version"
-    if ".".join(map(str, found[:2])) != entry["version"]:
+    if ".".join(map(str, numbers[:2])) != entry["version"]:
         return f"store.exe has version {version}, which is not an Exchange {product} version ({entry['version']})"
     least = [(entry["store"].get(service_pack), f"service pack {service_pack}" if service_pack else "no service pack")]
     known = entry["store_hotfixes"].get(service_pack, {})
     least += [(known.get(hotfix), hotfix) for hotfix in hotfixes]
     for wanted, name in least:
-        if wanted and found < version_tuple(str(wanted)):
+        if wanted and numbers < version_tuple(str(wanted)):
             return f"store.exe has version {version}, but {wanted} is expected with {name}"
     first = max(first_build(product, service_pack) or 0, build or 0)
-    if found[2] < first:
+    if numbers[2] < first:
         return f"store.exe has version {version}, but build {first} or later is expected"
     following = first_build(product, service_pack + 1)
-    if following is not None and found[2] >= following:
+    if following is not None and numbers[2] >= following:
         return f"store.exe has version {version}, which belongs to a later service pack than {service_pack}"
     return None
 

@@ -56,8 +56,8 @@ class CatalogueFile:
 
     def not_as(self, place: str, expected: str) -> CatalogueError:
         """Return the error for a value that is not as expected, with the text that is there instead."""
-        found = self.content.texts.get(plain_name(place))
-        return self.mistake(place, f"{expected}, not '{found}'" if found else expected)
+        text = self.content.texts.get(plain_name(place))
+        return self.mistake(place, f"{expected}, not '{text}'" if text else expected)
 
     def mistake(self, place: str, expected: str) -> CatalogueError:
         """Return the error for a key, with the line on which it stands."""
@@ -87,24 +87,24 @@ def _read(path: str, known: tuple[str, ...], changed: int, size: int) -> Catalog
 
 def normalise_content(path: str, content: Content, known: tuple[str, ...] = ()) -> CatalogueFile:
     """Convert the content of a file into the expected form. Raises CatalogueError."""
-    found = CatalogueFile(path, content, {})
+    file = CatalogueFile(path, content, {})
     if content.data is None:
-        return found
+        return file
     if not isinstance(content.data, dict):
-        raise found.mistake(WHOLE_FILE, "a mapping of update ids is expected")
+        raise file.mistake(WHOLE_FILE, "a mapping of update ids is expected")
     entries: dict[str, dict[str, Any]] = {}
     harmful = content.data.get("harmful") or {}
     if not isinstance(harmful, dict):
-        raise found.mistake("harmful", "a mapping of names is expected, each with harm and updates")
+        raise file.mistake("harmful", "a mapping of names is expected, each with harm and updates")
     for written, entry in content.data.items():
         if written == "harmful":
             continue
-        key = _id(found, str(written), known, new=isinstance(entry, dict) and "title" in entry)
+        key = _id(file, str(written), known, new=isinstance(entry, dict) and "title" in entry)
         if key in entries:
-            raise found.mistake(str(written), f"{key} appears twice, in different spellings")
+            raise file.mistake(str(written), f"{key} appears twice, in different spellings")
         if not isinstance(entry, dict):
-            raise found.mistake(str(written), "a mapping is expected")
-        entries[key] = _entry(found, key, entry)
+            raise file.mistake(str(written), "a mapping is expected")
+        entries[key] = _entry(file, key, entry)
     return CatalogueFile(path, content, entries, harmful)
 
 
@@ -175,7 +175,7 @@ def _rename_keys(
     ``elsewhere``: keys that belong below ``package``.
     """
     names = {plain_name(name): name for name in known}
-    found: dict[Any, Any] = {}
+    renamed: dict[Any, Any] = {}
     for key, value in written.items():
         name = names.get(plain_name(str(key)))
         if name is None:
@@ -184,16 +184,16 @@ def _rename_keys(
             raise file.mistake(
                 f"{place}.{key}", f"this key is unknown{hint or '; ' + ', '.join(sorted(known)) + ' are known'}"
             )
-        if name in found:
+        if name in renamed:
             raise file.mistake(f"{place}.{key}", f"{name} appears twice, in different spellings")
-        found[name] = value
-    return found
+        renamed[name] = value
+    return renamed
 
 
 def suggest_key(written: str, known: Iterable[str]) -> str:
     """Return a question that suggests a similar key, or "" if there is none."""
-    found = difflib.get_close_matches(written.casefold(), list(known), n=1)
-    return f" (did you mean {found[0]}?)" if found else ""
+    similar = difflib.get_close_matches(written.casefold(), list(known), n=1)
+    return f" (did you mean {similar[0]}?)" if similar else ""
 
 
 def _number(value: Any) -> Any:
@@ -203,14 +203,14 @@ def _number(value: Any) -> Any:
 
 def _article(value: Any) -> Any:
     """Return the number of an article as ``KB912442``. People also write 912442, KB 912442 and Q912442."""
-    found = re.fullmatch(r"(?:KB|Q)?[\s-]*(\d{6,7}[a-z]?)", str(value).strip(), re.IGNORECASE)
-    return f"KB{found[1].lower()}" if found and not isinstance(value, bool) else value
+    match = re.fullmatch(r"(?:KB|Q)?[\s-]*(\d{6,7}[a-z]?)", str(value).strip(), re.IGNORECASE)
+    return f"KB{match[1].lower()}" if match and not isinstance(value, bool) else value
 
 
 def _bytes(value: Any) -> Any:
     """Return a size in bytes, also from the text that Windows shows."""
-    found = _BYTES.search(value.strip()) if isinstance(value, str) else None
-    return int(re.sub(r"\D", "", found[1])) if found else value
+    match = _BYTES.search(value.strip()) if isinstance(value, str) else None
+    return int(re.sub(r"\D", "", match[1])) if match else value
 
 
 def _hash(value: Any) -> str:
@@ -240,20 +240,20 @@ def with_files(file: CatalogueFile, update: Update, folders: Folders, *, needed:
     own = replace(folders, named_in=str(Path(file.path).absolute().parent))
 
     def find_package(value: str) -> str:
-        found = find(value, "it", own)
-        return f"{found}/" if Path(found).is_dir() else found
+        located = find(value, "it", own)
+        return f"{located}/" if Path(located).is_dir() else located
 
     def read_file(value: str) -> str:
         name = package["file"] or re.split(r"[\\/]", package["path"] or "")[-1]
         return read_hash(read_text(find(value, "it", own)), file=name)
 
-    found = package.copy()
+    located = package.copy()
     for name in ("path", "sha256"):
         written, taken = (_is_here, find_package) if name == "path" else (_is_file, read_file)
         value = package[name]
         if value and written(value) and (exists(value, own) or (needed and not value.startswith("/"))):
-            found[name] = _convert(file, f"{place}.{name}", taken, value)
-    return {**update, "package": found}
+            located[name] = _convert(file, f"{place}.{name}", taken, value)
+    return {**update, "package": located}
 
 
 def with_task_file(

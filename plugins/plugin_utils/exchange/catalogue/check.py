@@ -217,16 +217,16 @@ def without_package(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
 
     Raises Mistake for a key that only an update with a package has.
     """
-    found = {"kind": "tasks", **entry} if "tasks" in entry and "result" not in entry else dict(entry)
-    if kind_of(found).has_package:
-        return found
+    completed = {"kind": "tasks", **entry} if "tasks" in entry and "result" not in entry else dict(entry)
+    if kind_of(completed).has_package:
+        return completed
     for name in entry:
         if name not in (*_WITHOUT_PACKAGE, *TASK_FILES):
             raise Mistake(f"{key}.{name}", "it is only valid for an update with a package and no tasks")
-    if isinstance(found.get("applies"), dict):
-        found["applies"] = {"os_service_pack": [0], **found["applies"]}
+    if isinstance(completed.get("applies"), dict):
+        completed["applies"] = {"os_service_pack": [0], **completed["applies"]}
     nothing: dict[str, Any] = {"from": [], "result": {}, "exit_codes": {}, "processes": []}
-    return {"product": WINDOWS, **nothing, **dict.fromkeys(TASK_FILES), **found}
+    return {"product": WINDOWS, **nothing, **dict.fromkeys(TASK_FILES), **completed}
 
 
 def _check_cumulative(key: str, update: dict[str, Any]) -> None:

@@ -24,10 +24,10 @@ _SOURCE = "Microsoft's table of build numbers"
 @cache
 def builtin_entries() -> dict[str, dict[str, Any]]:
     """Return the specific fields of each entry by its key; ``with_defaults`` adds the common ones."""
-    table, found = load_data("cumulative_updates.yml"), {}
+    table, entries = load_data("cumulative_updates.yml"), {}
     for number, setup in load_data("cumulative_setup.yml")["updates"].items():
         row = table[number]
-        found[key_of(row)] = {
+        entries[key_of(row)] = {
             "title": setup["title"],
             "kind": "cumulative_update",
             "product": row["product"],
@@ -39,7 +39,7 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
             "directory": dict(row["directory"]) if "directory" in row else None,
             "notes": [{"about": f"released {row['date']}", "sureness": "V", "source": _SOURCE}],
         }
-    return found
+    return entries
 
 
 def is_new(build: str) -> bool:
@@ -82,12 +82,12 @@ def complete_new_entry(key: str, entry: Mapping[str, Any]) -> Mapping[str, Any]:
 
 def site_choices(files: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     """Return the ``choices`` that the custom files make for any cumulative update. The last file wins."""
-    found: dict[str, Any] = {}
+    choices: dict[str, Any] = {}
     for entry in (entry for entries in files for entry in entries.values()):
         given = entry.get("choices") if isinstance(entry, Mapping) else None
         if isinstance(given, Mapping):
-            found |= {name: value for name, value in given.items() if value in CHOICES.get(name, ())}
-    return found
+            choices |= {name: value for name, value in given.items() if value in CHOICES.get(name, ())}
+    return choices
 
 
 def apply_site_choices(entry: Mapping[str, Any], answers: Mapping[str, Any]) -> Mapping[str, Any]:

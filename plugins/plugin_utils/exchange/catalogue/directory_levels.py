@@ -23,14 +23,14 @@ def key_of(entry: Mapping[str, Any]) -> str:
     return f"exchange{entry['product']}-{str(entry['name']).lower()}"
 
 
-def prepared_for(found: Mapping[str, int | None]) -> list[str]:
+def prepared_for(numbers: Mapping[str, int | None]) -> list[str]:
     """Return the newest cumulative updates for which the directory is prepared. Some share their numbers.
 
-    ``found``: the number of each part of the directory, or None if it has none.
+    ``numbers``: the number of each part of the directory, or None if it has none.
     """
     table: dict[int, dict[str, Any]] = load_data("cumulative_updates.yml")
     ready = [
-        entry for entry in table.values() if "directory" in entry and not unprepared_parts(entry["directory"], found)
+        entry for entry in table.values() if "directory" in entry and not unprepared_parts(entry["directory"], numbers)
     ]
     ready.sort(key=lambda entry: parts(entry["build"]))
     return [key_of(entry) for entry in ready if entry["directory"] == ready[-1]["directory"]]

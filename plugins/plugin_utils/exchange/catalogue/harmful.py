@@ -21,12 +21,12 @@ _FORM = "harm (a string) and updates (article: {until: the first build without t
 
 def harmful(paths: Sequence[str] = ()) -> dict[str, Harm]:
     """Return all of them; custom entries replace built-in ones. Raises CatalogueError for an incomplete entry."""
-    found = dict(load_data("harmful_updates.yml"))
+    harms = dict(load_data("harmful_updates.yml"))
     for path in paths:
         if not Path(path).is_dir():
             file = read(path)
-            found |= {name: _parse_entry(file, f"{PART}.{name}", each) for name, each in file.harmful.items()}
-    return found
+            harms |= {name: _parse_entry(file, f"{PART}.{name}", each) for name, each in file.harmful.items()}
+    return harms
 
 
 def _parse_entry(file: CatalogueFile, place: str, entry: Any) -> Harm:
@@ -44,9 +44,9 @@ def _update(file: CatalogueFile, place: str, row: Any) -> HarmfulUpdate:
     if not isinstance(row, Mapping):
         raise file.mistake(place, _FORM)
     # The original text, because YAML reads 20348.5870 as a number and drops the last 0.
-    found = {name: file.text(f"{place}.{name}", row.get(name)) for name in ("from", "until")}
-    for name, build in found.items():
+    builds = {name: file.text(f"{place}.{name}", row.get(name)) for name in ("from", "until")}
+    for name, build in builds.items():
         if (build or name == "until") and not number(build):
             raise file.mistake(f"{place}.{name}", "a build is expected, such as 20348.5870 for Windows or 15.2.2562.56")
     repaired = row.get("repaired_by")
-    return {"from": found["from"], "until": found["until"], "repaired_by": str(repaired) if repaired else None}
+    return {"from": builds["from"], "until": builds["until"], "repaired_by": str(repaired) if repaired else None}

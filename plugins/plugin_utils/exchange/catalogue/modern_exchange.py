@@ -126,8 +126,8 @@ def cumulative_update_name(build: str) -> str:
 
 def build_of_serial(text: str) -> str:
     """Convert ``Version 15.2 (Build 31748.10)`` of the directory to ``15.2.1748.10``. Return "" for any other text."""
-    found = re.search(r"(15\.\d+) \(\D*(3\d{4})\.(\d+)\)", text)
-    return f"{found[1]}.{int(found[2]) - 30000}.{found[3]}" if found else ""
+    match = re.search(r"(15\.\d+) \(\D*(3\d{4})\.(\d+)\)", text)
+    return f"{match[1]}.{int(match[2]) - 30000}.{match[3]}" if match else ""
 
 
 def own_services(services: Mapping[str, Service]) -> dict[str, Service]:
@@ -225,8 +225,8 @@ def _unfinished_work(roles: Iterable[Key]) -> str:
 
 def _build_from_roles(roles: Iterable[Key]) -> str:
     """Return the newest version in the keys of the roles, which setup writes itself, or "" if there is none."""
-    found = [each.value(name, "") for each in roles for name in ("ConfiguredVersion", "UnpackedVersion")]
-    return max(found, key=version_tuple, default="")
+    versions = [each.value(name, "") for each in roles for name in ("ConfiguredVersion", "UnpackedVersion")]
+    return max(versions, key=version_tuple, default="")
 
 
 def _registry_build(setup: Key) -> str:

@@ -83,12 +83,12 @@ def read_folder(path: str, known: Mapping[str, Mapping[str, Any]], memory: str =
     try:
         files = sorted(each for each in Path(path).iterdir() if each.suffix.lower() in _FORMS and each.is_file())
         for file in sorted(files, key=lambda each: _FORMS.index(each.suffix.lower())):
-            found = examine(file, memory)
+            info = examine(file, memory)
             tell = recognise_windows if file.suffix.lower() == _OF_WINDOWS else recognise
-            key, entry = tell(file, found.labels, known)
+            key, entry = tell(file, info.labels, known)
             if not key:
                 continue
-            digest = _proved_hash(file, found, legacy=_is_legacy(key, known))
+            digest = _proved_hash(file, info, legacy=_is_legacy(key, known))
             package: dict[str, str | None] = {"path": str(file.absolute()), "file": None, "verify": "sha256"}
             package |= {"sha256": digest} if digest else {}
             # An update that is released again may keep its KB article, and so its key.
@@ -123,25 +123,25 @@ def _is_legacy(key: str, known: Mapping[str, Mapping[str, Any]]) -> bool:
 
 
 def _requires(entry: Mapping[str, Any]) -> list[Any]:
-    found = entry.get("requires")
-    return found if isinstance(found, list) else []
+    needs = entry.get("requires")
+    return needs if isinstance(needs, list) else []
 
 
-def _proved_hash(file: Path, found: PackageInfo, *, legacy: bool) -> str:
+def _proved_hash(file: Path, info: PackageInfo, *, legacy: bool) -> str:
     """Return the hash of a package that Microsoft has signed. Raises PackageError.
 
     The result is empty for a package that cannot prove itself: a preflight check then asks the operator for its hash.
     ``legacy``: the package is older than Microsoft's signatures with SHA-2.
     """
-    if not found.unsound or (legacy and found.unsound == SHA1_ONLY):
-        return found.sha256
-    if found.unsound == cabinets.UNSIGNED or (legacy and found.unsound in (MD5_ONLY, NOT_SIGNED)):
+    if not info.unsound or (legacy and info.unsound == SHA1_ONLY):
+        return info.sha256
+    if info.unsound == cabinets.UNSIGNED or (legacy and info.unsound in (MD5_ONLY, NOT_SIGNED)):
         return ""
-    raise PackageError(file, found.unsound, _remedy(found))
+    raise PackageError(file, info.unsound, _remedy(info))
 
 
-def _remedy(found: PackageInfo) -> str:
-    if found.unsound.endswith((SHA1_ONLY, MD5_ONLY)):
+def _remedy(info: PackageInfo) -> str:
+    if info.unsound.endswith((SHA1_ONLY, MD5_ONLY)):
         return (
             "Download it from Microsoft again. If the error persists, move it out of the folder, and specify it in "
             "a catalogue file (package.path and package.sha256)."
@@ -186,21 +186,21 @@ def _media(folder: Path) -> Iterator[Path]:
 def _examine_medium(medium: Path, memory: str) -> PackageInfo | None:
     """Return what the programs of a medium say, or None if it is not one of Exchange. Raises PackageError."""
     try:
-        found = examine_medium(medium, memory)
+        info = examine_medium(medium, memory)
     except ValueError as error:
         raise PackageError(medium, str(error), "Download it again, or remove it from the folder.") from None
-    if found and found.unsound:
-        raise PackageError(medium, f"has a program {found.unsound}", _remedy(found))
-    return found
+    if info and info.unsound:
+        raise PackageError(medium, f"has a program {info.unsound}", _remedy(info))
+    return info
 
 
-def _cumulative(medium: Path, found: PackageInfo, known: Mapping[str, Mapping[str, Any]]) -> tuple[str, dict[str, Any]]:
+def _cumulative(medium: Path, info: PackageInfo, known: Mapping[str, Mapping[str, Any]]) -> tuple[str, dict[str, Any]]:
     """Return the key of the update on a medium, and the fields that the catalogue lacks.
 
     A new update is named after its file, or the folder into which it was unpacked (CU2), otherwise after its build.
     Raises PackageError.
     """
-    builds = sorted(set(_builds("\n".join(found.labels))))
+    builds = sorted(set(_builds("\n".join(info.labels))))
     for key, entry in known.items():
         # The last number is that of security updates. The medium itself is more reliable than any table.
         own = [build for build in builds if kind_of(entry).whole and parts(build)[:3] == _line(entry)]

@@ -23,7 +23,7 @@ _SOURCE = "Microsoft's table of build numbers and its CVE records"
 @cache
 def builtin_entries() -> dict[str, dict[str, Any]]:
     """Return the specific fields of each package by its key; ``with_defaults`` adds the common ones."""
-    found = {}
+    entries = {}
     for name, release in load_data("security_updates.yml")["releases"].items():
         for build, article in release["packages"].items():
             entry = {"release": name, "kb": article, "result": {"build": build}}
@@ -31,8 +31,8 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
             if doubt := release.get("unsure", {}).get(build):
                 notes.append({"about": doubt, "sureness": "U", "source": _SOURCE})
             more = {key: release[key] for key in ("instead", "why", "afterwards") if key in release}
-            found[_key(name, build, article)] = {**entry, "notes": notes, **more}
-    return found
+            entries[_key(name, build, article)] = {**entry, "notes": notes, **more}
+    return entries
 
 
 def catalogue_date() -> date:
@@ -63,10 +63,10 @@ def _newest() -> dict[tuple[int, ...], dict[str, str]]:
         }
         for key, entry in builtin_entries().items()
     }
-    found = (entries[key] for key in newest(list(entries.values())))
+    latest = (entries[key] for key in newest(list(entries.values())))
     return {
         parts(each["result"]["build"])[:3]: {"name": str(each["release"]), "build": str(each["result"]["build"])}
-        for each in found
+        for each in latest
     }
 
 

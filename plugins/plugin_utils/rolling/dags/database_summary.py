@@ -17,15 +17,15 @@ AWAY = frozenset({"begin_maintenance", "install_update", "restart_host", "verify
 """Steps during which a server does not serve."""
 
 
-def summarise_databases(found: Model, steps: Iterable[Step]) -> dict[str, DatabaseMoves]:
+def summarise_databases(initial: Model, steps: Iterable[Step]) -> dict[str, DatabaseMoves]:
     """Return "DAG/DATABASE" -> ``moves`` and ``seconds`` (without mail), for groups with a member in the run.
 
     ``only_on``: the host with the only copy, without which the database is away. Databases that serve nobody are left
     out, here and below: they may be deleted or in use again by the next run.
     """
-    hosts = {(host.dag, host.node): host.name for host in found.hosts.values() if host.dag}
+    hosts = {(host.dag, host.node): host.name for host in initial.hosts.values() if host.dag}
     told: dict[str, DatabaseMoves] = {}
-    for dag in _in_run(found):
+    for dag in _in_run(initial):
         for name, database in dag.databases_in_use.items():
             alone = hosts.get((dag.name, database.active)) if len(database.copies) == 1 and database.mounted else None
             told[f"{dag.name}/{name}"] = {"moves": 0, "seconds": 0, **({"only_on": alone} if alone else {})}
@@ -48,10 +48,11 @@ def active_copies(model: Model) -> dict[str, dict[str, ActiveCopy]]:
     }
 
 
-def scope(found: Model, final: Mapping[str, dict[str, ActiveCopy]]) -> dict[str, DagScope]:
+def scope(initial: Model, final: Mapping[str, dict[str, ActiveCopy]]) -> dict[str, DagScope]:
     """Return what stays the same in the groups during a whole update: members, copies, and final places."""
     return {
-        name: {"members": sorted(found.dags[name].members), "databases": databases} for name, databases in final.items()
+        name: {"members": sorted(initial.dags[name].members), "databases": databases}
+        for name, databases in final.items()
     }
 
 

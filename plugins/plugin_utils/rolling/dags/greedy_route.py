@@ -31,16 +31,16 @@ def find_route(
     plain, refused = _search_greedily(rules, waiting, homes, away)
     order = [stage.member for stage in plain] or sorted(waiting, key=lambda member: (member != away, member))
     rounds = [frozenset({member}) for member in order if member]
-    found = TurnOrder(rules, homes, lambda members: len(members) < 2, int(away is not None)).find(rounds)
-    if plain and _ends(rules, plain) == dict(homes) and (found is None or count_moves(plain) < count_moves(found)):
-        found = plain
-    if found is None or count_moves(found) > least:
+    route = TurnOrder(rules, homes, lambda members: len(members) < 2, int(away is not None)).find(rounds)
+    if plain and _ends(rules, plain) == dict(homes) and (route is None or count_moves(plain) < count_moves(route)):
+        route = plain
+    if route is None or count_moves(route) > least:
         # In a better solution, a database may move only for a moment, to make room for another one.
-        found = fewest_moves(rules, waiting, homes, away, count_moves(found) if found else None) or found
-    if refused and not found:
+        route = fewest_moves(rules, waiting, homes, away, count_moves(route) if route else None) or route
+    if refused and not route:
         # Members that were found with more active databases than they may have do not help, either.
         raise refused
-    return found or plain
+    return route or plain
 
 
 def _search_greedily(

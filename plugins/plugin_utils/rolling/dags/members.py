@@ -29,7 +29,7 @@ SETTLING = frozenset({"ServiceDown", "Initializing", "Resynchronizing", "Disconn
 def read_dags(estate: Estate) -> dict[str, Dag]:
     """Return the availability groups as they were observed."""
     hosts = list(estate["hosts"].values())
-    return {name: Dag.read(name, found).seen_by(hosts) for name, found in sorted(estate["dags"].items())}
+    return {name: Dag.read(name, facts).seen_by(hosts) for name, facts in sorted(estate["dags"].items())}
 
 
 def dag_of(dags: Mapping[str, Dag], computer: str, product: str) -> str | None:
@@ -52,7 +52,9 @@ def read_original_places(dags: Mapping[str, Dag], hosts: Mapping[str, Host]) -> 
         then = {
             str(each).casefold(): short(member) for each, member in ((state_file or {}).get("databases") or {}).items()
         }
-        databases = {each: then.get(each.casefold(), found.active) for each, found in dag.databases_in_use.items()}
+        databases = {
+            each: then.get(each.casefold(), database.active) for each, database in dag.databases_in_use.items()
+        }
         databases = {each: member for each, member in databases.items() if member}
         every = state_file.get("moves_home_every") if state_file else dag.moves_home_every
         stood[name] = {"databases": databases, "moves_home_every": every}
@@ -92,14 +94,14 @@ def begin_maintenance(model: Model, step: Step) -> None:
     model.dags[host.dag] = replace(dag, manager=manager if dag.manager == host.node else dag.manager)
 
 
-def end_maintenance(model: Model, step: Step, found: Member | None, policy: str | None) -> None:
+def end_maintenance(model: Model, step: Step, original: Member | None, policy: str | None) -> None:
     """Return a member to service, or to the state in which it was found if it was out of service before."""
     host = model.hosts[step["host"]]
     if host.dag is None or host.node is None:
         return
     dag = model.dags[host.dag]
-    if found:
-        model.dags[host.dag] = replace(dag, members={**dag.members, host.node: found})
+    if original:
+        model.dags[host.dag] = replace(dag, members={**dag.members, host.node: original})
     else:
         model.dags[host.dag] = serving(dag, host.node, policy)
 

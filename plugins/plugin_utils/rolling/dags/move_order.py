@@ -23,15 +23,17 @@ def stages(
 
     stands: for each round the member of every database.
     """
-    found: list[Stage] = []
+    ordered: list[Stage] = []
     at: Mapping[str, str] = rules.start
     for out, goals in zip([*rounds, Round()], [*stands, homes], strict=True):
         moves = _between(rules, out, at, goals)
         if moves is None:
             return None
-        found += [Stage(member, tuple(moves[member]), tuple(sorted(out - {member}))) for member in sorted(out or {""})]
+        ordered += [
+            Stage(member, tuple(moves[member]), tuple(sorted(out - {member}))) for member in sorted(out or {""})
+        ]
         at = goals
-    return found
+    return ordered
 
 
 def _between(

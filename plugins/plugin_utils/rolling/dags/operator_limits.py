@@ -17,17 +17,17 @@ from ..model import Model
 _SUSPENDED = ("Suspended", "FailedAndSuspended")
 
 
-def describe_operator_limits(found: Model, working: Collection[str]) -> list[str]:
+def describe_operator_limits(initial: Model, working: Collection[str]) -> list[str]:
     """Return a sentence for each kind of restriction, with everything that has it.
 
-    found: the estate when the run begins. working: groups that have work.
+    initial: the estate when the run begins. working: groups that have work.
     """
-    own = {host.dag: set[str]() for host in found.hosts.values() if host.dag}
-    for host in found.hosts.values():
+    own = {host.dag: set[str]() for host in initial.hosts.values() if host.dag}
+    for host in initial.hosts.values():
         if host.dag and host.node and host.own_unfinished:
             own[host.dag].add(host.node)
     lines: dict[str, list[str]] = {}
-    for name, dag in sorted(found.dags.items()):
+    for name, dag in sorted(initial.dags.items()):
         if name in own and name in working:
             for who, how in _of_group(dag, own[name]):
                 lines.setdefault(how, []).append(f"{who} of {name}")

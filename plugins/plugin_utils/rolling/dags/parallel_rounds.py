@@ -62,8 +62,8 @@ def find_rounds(
     # fewer.
     enough = _NEVER if rules.room else least
     rounds = [*first, *fewest_rounds(later, together, before, moves, enough)]
-    if (found := TurnOrder(rules, homes, together, len(first)).find(rounds)) is not None:
-        return found
+    if (route := TurnOrder(rules, homes, together, len(first)).find(rounds)) is not None:
+        return route
     try:
         return _GreedyRounds(rules, rounds, homes).stages()
     except NoWay:
@@ -77,16 +77,16 @@ def find_rounds(
 def _remaining_moves(rules: PlacementRules, name: str, home: str, rounds: Sequence[Round]) -> list[dict[str, int]]:
     """Return for each number of finished rounds: member -> how often the database still moves if it is active there."""
     targets = rules.targets[name]
-    found = [{member: int(member != home) for member in targets}]
+    remaining = [{member: int(member != home) for member in targets}]
     for out in reversed(rounds):
-        after = found[0]
+        after = remaining[0]
         stays = {member: after[member] for member in targets if member not in out}
         goes = {
             member: min((1 + stays[goal] for goal in targets[member] if goal in stays), default=_NEVER)
             for member in targets
         }
-        found.insert(0, {member: min(goes[member], stays.get(member, _NEVER)) for member in targets})
-    return found
+        remaining.insert(0, {member: min(goes[member], stays.get(member, _NEVER)) for member in targets})
+    return remaining
 
 
 class _GreedyRounds(GreedySearch):

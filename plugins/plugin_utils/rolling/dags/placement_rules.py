@@ -44,8 +44,8 @@ class PlacementRules:
     found: where each database was active before the update. It may return there in any case.
     """
 
-    def __init__(self, dag: Dag, found: Mapping[str, str]) -> None:
-        self.dag, self.found = dag, found
+    def __init__(self, dag: Dag, original: Mapping[str, str]) -> None:
+        self.dag, self.found = dag, original
         moving = {name: each for name, each in dag.databases_in_use.items() if each.active and len(each.copies) > 1}
         self.start = {name: str(each.active) for name, each in moving.items()}
         """Database -> member on which it is active."""

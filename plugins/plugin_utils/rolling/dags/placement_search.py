@@ -165,10 +165,10 @@ class PlacementSearch:
         places: list[Places] = []
         costs: list[int] = []
         for path in self._paths:
-            cost, found = path.find(len(rounds), path.outage_prices(turn, len(rounds)), sent)
+            cost, placed = path.find(len(rounds), path.outage_prices(turn, len(rounds)), sent)
             costs.append(cost)
-            places.append(found)
-            for member in {*found} - {path.members[path.start], path.members[path.home]}:
+            places.append(placed)
+            for member in {*placed} - {path.members[path.start], path.members[path.home]}:
                 sent[member] += 1
         if sum(costs) >= min(below, _NEVER):
             return None
@@ -178,17 +178,17 @@ class PlacementSearch:
                 return None
             places, costs = spread.places, spread.costs
         stands = [
-            {path.name: self.members[found[number]] for path, found in zip(self._paths, places, strict=True)}
+            {path.name: self.members[placed[number]] for path, placed in zip(self._paths, places, strict=True)}
             for number in range(len(rounds))
         ]
         return sum(costs), stands
 
     def _room(self, rounds: Sequence[Round]) -> list[list[int]]:
         """Return for each round how many databases may be active on each member."""
-        rows, found = [], dict(self._found)
+        rows, free_room = [], dict(self._found)
         for out in rounds:
-            found = {member: room for member, room in found.items() if self.members[member] not in out}
-            rows.append([found.get(member, room) for member, room in enumerate(self._most)])
+            free_room = {member: room for member, room in free_room.items() if self.members[member] not in out}
+            rows.append([free_room.get(member, room) for member, room in enumerate(self._most)])
         return rows
 
 
@@ -210,11 +210,11 @@ class _Spread:
         places: list[Places],
     ) -> None:
         self.places = places
-        self.costs = [path.cost(found) for path, found in zip(paths, places, strict=True)]
+        self.costs = [path.cost(placed) for path, placed in zip(paths, places, strict=True)]
         self._paths, self._turn, self._rooms, self._limited, self._ideal = paths, turn, rooms, limited, list(self.costs)
         self._used = [[0] * len(turn) for unused in rooms]
-        for found in places:
-            self._count(found, 1)
+        for placed in places:
+            self._count(placed, 1)
         self._dear = [[0] * len(turn) for unused in rooms]
 
     def find(self, below: int, budget: Budget) -> bool:

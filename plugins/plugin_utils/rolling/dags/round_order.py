@@ -60,8 +60,8 @@ class TurnOrder:
             for other in self._others(order):
                 if not self._budget.take(len(self._homes) // 5):
                     return order
-                if (found := self._stands.least(other)) // OTHER_SITE < cost // OTHER_SITE:
-                    order, cost, better = other, found, True
+                if (lowest := self._stands.least(other)) // OTHER_SITE < cost // OTHER_SITE:
+                    order, cost, better = other, lowest, True
                     break
         return order
 
@@ -90,13 +90,13 @@ class TurnOrder:
         below = self._cost // OTHER_SITE * OTHER_SITE
         if self._stands.least(order) >= below:
             return False
-        found = self._stands.find(order, below, self._budget)
-        if found is None:
+        solution = self._stands.find(order, below, self._budget)
+        if solution is None:
             return False
-        way = stages(self._rules, order, found[1], self._homes)
+        way = stages(self._rules, order, solution[1], self._homes)
         if way is None:
             return False
-        cost = found[0] % MOVE + sum(len(stage.moves) for stage in way) * MOVE
+        cost = solution[0] % MOVE + sum(len(stage.moves) for stage in way) * MOVE
         if cost >= below:
             return False
         self._best, self._cost = way, cost

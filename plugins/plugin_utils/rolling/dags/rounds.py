@@ -102,8 +102,8 @@ def fewest_rounds(
     fewest, tries = moves(best), count()
     for more in range(fewest - least):
         for rounds in _fill_rounds(members, len(best), together, tries, before, more):
-            if (found := moves(rounds)) < fewest:
-                best, fewest = rounds, found
+            if (needed := moves(rounds)) < fewest:
+                best, fewest = rounds, needed
             if fewest <= least + more:
                 return best
     return best

@@ -49,8 +49,8 @@ def members_serving(model: Model, name: str) -> list[str]:
     hosts = members_in_run(model, name)
     return [
         member
-        for member, found in model.dags[name].members.items()
-        if not found.away or (member in hosts and hosts[member].own_unfinished)
+        for member, each_member in model.dags[name].members.items()
+        if not each_member.away or (member in hosts and hosts[member].own_unfinished)
     ]
 
 
@@ -145,15 +145,15 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
     for stage in stages:
         turns.append(_turn(draft, name, members[stage.member].name, stage, few))
     if at_once != 1:
-        _note_at_once(draft, name, stages)
+        _mention_at_once(draft, name, stages)
     if idle := draft.model.dags[name].recovery_databases:
         draft.notices.append(f"Skipped in {name}, because they have no users: {idle}.")
     if down := draft.model.dags[name].dismounted_databases:
         draft.notices.append(
             f"Dismounted in {name}, so that their users have no mail: {_join_names(down)}. They stay dismounted."
         )
-    _note_few(draft, name, few)
-    _note_homes(draft, name, rules, stages, last)
+    _mention_few(draft, name, few)
+    _mention_homes(draft, name, rules, stages, last)
     return turns
 
 
@@ -164,19 +164,19 @@ def _one_serves(draft: Draft, members: Mapping[str, Host]) -> list[Round]:
         if host.balanced:
             sets.setdefault(host.balanced, set()).add(host.name)
     apart = sets_apart(draft.model.hosts.values())
-    return _within(members, [found for name, found in sets.items() if name in apart])
+    return _within(members, [servers for name, servers in sets.items() if name in apart])
 
 
 def _within(members: Mapping[str, Host], places: Iterable[Collection[str]]) -> list[Round]:
     """Return the places whose servers are all members of the group, by the names of these members."""
     hosts = {host.name: member for member, host in members.items()}
-    return [frozenset(hosts[each] for each in found) for found in places if hosts.keys() >= set(found)]
+    return [frozenset(hosts[each] for each in place) for place in places if hosts.keys() >= set(place)]
 
 
 def _preferred_members(draft: Draft, name: str) -> dict[str, list[str]]:
     """Return for each database the members on which it belongs at the end, the best one first."""
-    databases, found = draft.model.dags[name].databases, draft.model.original_places[name]["databases"]
-    first = found if draft.options.databases_home == "found" else {}
+    databases, original = draft.model.dags[name].databases, draft.model.original_places[name]["databases"]
+    first = original if draft.options.databases_home == "found" else {}
     return {
         each: list(dict.fromkeys([*([first[each]] if each in first else []), *database.by_preference]))
         for each, database in databases.items()
@@ -184,7 +184,7 @@ def _preferred_members(draft: Draft, name: str) -> dict[str, list[str]]:
 
 
 def _turn(draft: Draft, name: str, host: str, stage: Stage, few: dict[str, list[str]]) -> Turn:
-    """Return the turn of a member, beginning with the moves of its databases. few: see ``_note_few``; filled here."""
+    """Return the turn of a member, beginning with the moves of its databases. few: filled for ``_mention_few``."""
     draft.model.change_host(host, at_once=stage.beside)
     steps = []
     for database, goal in stage.moves:
@@ -197,9 +197,12 @@ def _turn(draft: Draft, name: str, host: str, stage: Stage, few: dict[str, list[
     for against in objections(dag, stage.member, draft.options.copies_left, stage.beside):
         problems.add(name, *against)
     problems.stop_if_any()
-    for found in dag.databases_in_use.values():
-        if stage.member in found.copies and len(left := copies_without(dag, found, stage.member, *stage.beside)) < 2:
-            few.setdefault(found.name, []).append(left[0] if left else "")
+    for each_database in dag.databases_in_use.values():
+        if (
+            stage.member in each_database.copies
+            and len(left := copies_without(dag, each_database, stage.member, *stage.beside)) < 2
+        ):
+            few.setdefault(each_database.name, []).append(left[0] if left else "")
     turn = server_turn(draft, host)
     if turn is None:
         raise PlannerError(f"{host} has a stage, and nothing is to be done there")
@@ -250,7 +253,7 @@ def _no_way(name: str, rules: PlacementRules, error: NoWay) -> NoPlan:
     return NoPlan(f"No plan can be made. {what}", remedy, [problem(where, what, remedy, rule)])
 
 
-def _note_at_once(draft: Draft, name: str, stages: Sequence[Stage]) -> None:
+def _mention_at_once(draft: Draft, name: str, stages: Sequence[Stage]) -> None:
     """Add a notice for how many members are out of service at once, or why only one is."""
     most = max((1 + len(stage.beside) for stage in stages), default=0)
     if most > 1:
@@ -262,7 +265,7 @@ def _note_at_once(draft: Draft, name: str, stages: Sequence[Stage]) -> None:
         )
 
 
-def _note_few(draft: Draft, name: str, few: Mapping[str, list[str]]) -> None:
+def _mention_few(draft: Draft, name: str, few: Mapping[str, list[str]]) -> None:
     """Add notices for databases that have only one copy left during a turn, or none.
 
     few: database -> for each such turn the member with the remaining copy, or an empty text.
@@ -280,7 +283,7 @@ def _note_few(draft: Draft, name: str, few: Mapping[str, list[str]]) -> None:
     ]
 
 
-def _note_homes(draft: Draft, name: str, rules: PlacementRules, stages: Sequence[Stage], last: Stage) -> None:
+def _mention_homes(draft: Draft, name: str, rules: PlacementRules, stages: Sequence[Stage], last: Stage) -> None:
     """Add notices for databases that do not end where they belong."""
     wanted = _preferred_members(draft, name)
     ends = {**rules.start, **{each: goal for stage in (*stages, last) for each, goal in stage.moves}}

@@ -21,8 +21,10 @@ from ..model import Host, Model
 def witnesses(model: Model) -> dict[str, str]:
     """Return group -> its witness server, if that is a host of the run."""
     computers = {host.computer: host for host in model.hosts.values()}
-    found = {name: computers.get(str(dag.witness or "").partition(".")[0].upper()) for name, dag in model.dags.items()}
-    return {name: host.name for name, host in found.items() if host and host.dag != name}
+    witness_hosts = {
+        name: computers.get(str(dag.witness or "").partition(".")[0].upper()) for name, dag in model.dags.items()
+    }
+    return {name: host.name for name, host in witness_hosts.items() if host and host.dag != name}
 
 
 def conflicting_turns(model: Model, turns: Iterable[Turn]) -> dict[str, set[str]]:
@@ -38,25 +40,25 @@ def conflicting_turns(model: Model, turns: Iterable[Turn]) -> dict[str, set[str]
     return apart
 
 
-def bring_back_first(found: Model, units: Sequence[Sequence[Turn]]) -> None:
+def bring_back_first(initial: Model, units: Sequence[Sequence[Turn]]) -> None:
     """Put a group first if a member is out of service when the run begins and its witness server has a turn, too."""
     turned = {turn["host"] for unit in units for turn in unit}
-    waiting = {name for name, witness in witnesses(found).items() if witness in turned}
+    waiting = {name for name, witness in witnesses(initial).items() if witness in turned}
     for unit in units:
         for turn in unit:
-            host = found.hosts[turn["host"]]
-            if host.dag in waiting and _away(found, host):
+            host = initial.hosts[turn["host"]]
+            if host.dag in waiting and _away(initial, host):
                 turn["down"] = True
 
 
-def check_witnesses(found: Model, turns: dict[str, Turn]) -> None:
+def check_witnesses(initial: Model, turns: dict[str, Turn]) -> None:
     """Refuse to update a witness server while a member is out of service that already was before the run."""
-    for name, witness in witnesses(found).items():
+    for name, witness in witnesses(initial).items():
         turn = turns.get(witness)
         if turn is None or not any(step["step"] in ("install_update", "restart_host") for step in turn["steps"]):
             continue
-        hosts = {str(host.node): host.name for host in found.hosts.values() if host.dag == name}
-        dag = found.dags[name]
+        hosts = {str(host.node): host.name for host in initial.hosts.values() if host.dag == name}
+        dag = initial.dags[name]
         for member in dag.members.values():
             own = turns.get(hosts.get(member.name, ""))
             if member.away and not _is_dispensable(dag, member) and (own is None or own["wave"] >= turn["wave"]):

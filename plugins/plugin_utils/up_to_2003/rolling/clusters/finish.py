@@ -137,14 +137,14 @@ def _is_full(draft: Draft, cluster: Cluster, node: str, group: Group) -> bool:
 
 def _home_is_free(draft: Draft, name: str, group: str, home: str) -> bool:
     cluster = draft.cluster(name)
-    found = cluster.groups[group]
-    return home == found.owner or not _is_occupied(draft, cluster, home, found)
+    current = cluster.groups[group]
+    return home == current.owner or not _is_occupied(draft, cluster, home, current)
 
 
 def _free_node(draft: Draft, name: str, group: str) -> str | None:
     cluster = draft.cluster(name)
-    found = cluster.groups[group]
-    return next((node for node in sorted(found.possible) if node != found.owner and not cluster.load(node)), None)
+    current = cluster.groups[group]
+    return next((node for node in sorted(current.possible) if node != current.owner and not cluster.load(node)), None)
 
 
 def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Collection[str] | None) -> list[Step]:
@@ -153,25 +153,27 @@ def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Coll
     moved: virtual servers that ``_rounds`` has moved; then only the move home is missing. None: there were no rounds.
     """
     cluster, test = draft.cluster(name), draft.options.failover_test
-    found = cluster.groups[group]
-    if home != found.owner and _is_full(draft, cluster, home, found):
+    current = cluster.groups[group]
+    if home != current.owner and _is_full(draft, cluster, home, current):
         draft.notices.append(
-            f"{group} stays on {found.owner}: {home}, where it belongs, carries as many virtual servers as "
+            f"{group} stays on {current.owner}: {home}, where it belongs, carries as many virtual servers as "
             "max_virtual_servers allows."
         )
-        home = found.owner
-    others = [] if moved is not None else [node for node in sorted(found.possible) if node not in (found.owner, home)]
-    visits = [node for node in others if not _is_occupied(draft, cluster, node, found)]
+        home = current.owner
+    others = (
+        [] if moved is not None else [node for node in sorted(current.possible) if node not in (current.owner, home)]
+    )
+    visits = [node for node in others if not _is_occupied(draft, cluster, node, current)]
     if test == "none":
         visits = []
     elif test == "one":
-        visits = visits[:1] if home == found.owner else []
+        visits = visits[:1] if home == current.owner else []
     elif len(visits) < len(others):
         draft.notices.append(
             f"The failover test does not move {group} to {', '.join(sorted(set(others) - set(visits)))}: "
             "as many virtual servers are there as max_virtual_servers allows."
         )
-    path = visits + ([home] if visits or home != found.owner else [])
+    path = visits + ([home] if visits or home != current.owner else [])
     if test != "none" and not path and group not in (moved or ()):
         draft.notices.append(f"The failover of {group} is not tested: none of its other possible owners is free.")
     word = "move_home" if test == "none" else "failover_test"
@@ -180,7 +182,7 @@ def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Coll
         reason = f"This tests that {group} comes online on {node}."
         if node == home:
             reason = (
-                f"{draft.home_words(name, found, home)}{'.' if test == 'none' else '; this also tests its failover.'}"
+                f"{draft.home_words(name, current, home)}{'.' if test == 'none' else '; this also tests its failover.'}"
             )
         steps.append(draft.move(word, host, name, group, node, "finish", reason))
     return steps

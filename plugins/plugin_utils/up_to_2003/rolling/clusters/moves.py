@@ -32,8 +32,8 @@ def home_of(cluster: Cluster, group: Group, option: str) -> str:
 def _choices(cluster: Cluster, group: Group, option: str) -> list[str]:
     """Return the nodes where a group may belong, the best first. On the last one the first run found it."""
     chosen = [node for node in group.preferred if node in group.possible] if option == "preferred" else []
-    found = cluster.found.get(group.name, group.owner)
-    return list(dict.fromkeys([*chosen, found if found in group.possible else group.owner]))
+    first_owner = cluster.found.get(group.name, group.owner)
+    return list(dict.fromkeys([*chosen, first_owner if first_owner in group.possible else group.owner]))
 
 
 def _homes_apart(cluster: Cluster, option: str) -> dict[str, str]:

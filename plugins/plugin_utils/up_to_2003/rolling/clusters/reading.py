@@ -92,16 +92,16 @@ def read_cluster(
             problems.add(f"{name}/{each.name}", f"Its owner {each.owner} is not a node.", "Check the cluster.")
     if len(nodes) < len(view["nodes"]) or any(group.owner not in nodes for group in groups.values()):
         return None
-    found = {group.name: group.owner for group in groups.values()}
+    first_owners = {group.name: group.owner for group in groups.values()}
     owners_found = saved["owners"].items() if saved else ()
-    found.update({group: spelling.get(node.upper(), node) for group, node in owners_found if group in groups})
-    owners = [found[group.name] for group in groups.values() if group.virtual_server]
+    first_owners.update({group: spelling.get(node.upper(), node) for group, node in owners_found if group in groups})
+    owners = [first_owners[group.name] for group in groups.values() if group.virtual_server]
     return Cluster(
         name=name,
         hosts=nodes,
         up=up,
         groups=groups,
-        found=found,
+        found=first_owners,
         saved=saved is not None,
         one_each=len(nodes) > 2 and len(set(owners)) == len(owners),
     )
@@ -274,7 +274,7 @@ def _with_version(
     """Return the virtual server with its version from the directory. ``known``: it was found there."""
     entry = directory.get(str(group.network_name or "").upper())
     where = f"The virtual server {group.name} of the cluster {cluster}"
-    found = replace(
+    versioned = replace(
         group,
         service_pack=int(entry["service_pack"] or 0) if entry else 0,
         build=entry["build"] if entry else None,
@@ -290,7 +290,7 @@ def _with_version(
             "rerun. Do not install a service pack or hotfix before that.",
             "newer-node",
         )
-        return found
+        return versioned
     if not entry and target:
         problems.add(
             f"{cluster}/{group.name}",
@@ -300,7 +300,7 @@ def _with_version(
             "(mailops_exchange_directory), and check the network name.",
             "upgrade",
         )
-    return replace(found, upgraded=target.is_reached_by(entry)) if entry and target else found
+    return replace(versioned, upgraded=target.is_reached_by(entry)) if entry and target else versioned
 
 
 def _check_hold(cluster: str, group: Group, target: Target | None, problems: Problems) -> None:

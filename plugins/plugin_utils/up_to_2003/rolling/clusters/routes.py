@@ -78,8 +78,8 @@ def find_route(
     all_up = replace(cluster, up=cluster.up | frozenset(down))
     first = [Stage(node) for node in down]
     if limit:
-        found = _Search(all_up, order, ready, homes, old, limit).run()
-        return None if found is None else first + found
+        route = _Search(all_up, order, ready, homes, old, limit).run()
+        return None if route is None else first + route
     return first + _in_order(all_up, order, ready, homes, old, limit=1 if cluster.one_each else 0)
 
 
@@ -224,13 +224,15 @@ class _Search:
         return self._after(states, lambda state, each: state[1][each] != state[2], once=True)
 
     def _after(self, states: list[_State], who: Callable[[_State, int], bool], *, once: bool) -> list[_State]:
-        found = []
+        following = []
         for state in states:
             if state[2] is None:
                 continue
             movers = [each for each in range(len(self.names)) if who(state, each)]
-            found += [each for each, move in self._moves(state, movers, once=once) if self._is_new(each, state, move)]
-        return found
+            following += [
+                each for each, move in self._moves(state, movers, once=once) if self._is_new(each, state, move)
+            ]
+        return following
 
     def _moves(self, state: _State, movers: list[int], *, once: bool) -> list[tuple[_State, Move]]:
         """Return the states after a move of one of ``movers``, the best first.
@@ -266,13 +268,13 @@ class _Search:
                 path.append(move)
         return path
 
-    def _stages(self, found: list[Move]) -> list[Stage]:
+    def _stages(self, planned: list[Move]) -> list[Stage]:
         """Return the stages. In each one, moves to updated nodes come before the others, which only make room."""
         stages: list[Stage] = []
         over: list[Move] = []
         aside: list[Move] = []
         updated = set(self.start)
-        for name, node in reversed(found):
+        for name, node in reversed(planned):
             if not name:
                 stages.append(Stage(node, tuple(over), tuple(aside)))
                 updated.add(node)

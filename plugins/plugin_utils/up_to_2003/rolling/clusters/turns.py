@@ -201,15 +201,15 @@ def _to_restrict(draft: Draft, name: str, waiting: Sequence[str]) -> list[str]:
     old at any time; or it has restricted them so far that they cannot leave their node. Also included are those that
     may be upgraded although the directory does not show it, so that this is checked first.
     """
-    found = []
+    restricted = []
     for group in draft.cluster(name).virtual_servers:
         wanted = set(draft.owners_wanted(name, group))
         too_wide = set(group.hold) - wanted
         too_narrow = wanted - set(group.hold) and group.owner in waiting
         held = group.resource is None or not (too_wide or too_narrow)
         if group.state == ONLINE and (not held or group.unproven):
-            found.append(group.name)
-    return found
+            restricted.append(group.name)
+    return restricted
 
 
 def _first_turn(
@@ -271,21 +271,21 @@ def _bring_over(
     """Add the steps of the offline virtual servers (KB 822582: one after the other, never two upgrades)."""
     made: list[VirtualServerSteps] = []
     for group, unused in offline:
-        found = draft.cluster(name).groups[group]
-        target = str(_target(draft, name, found, done))
+        current = draft.cluster(name).groups[group]
+        target = str(_target(draft, name, current, done))
         why = f"{group} is offline already: it comes first."
-        if found.owner in done:
-            why = f"{group} is offline and waits on the updated node {found.owner}."
+        if current.owner in done:
+            why = f"{group} is offline and waits on the updated node {current.owner}."
         made.append(_bring(draft, name, host, group, target, why))
     return made
 
 
 def _bring(draft: Draft, name: str, host: str, group: str, target: str, why: str) -> VirtualServerSteps:
     """Move a virtual server to ``target``. ``back`` is its previous node if it could come online there again."""
-    found = draft.cluster(name).groups[group]
-    old = draft.model.host_of(name, found.owner).old
-    fits_there = draft.target(name) is None or found.upgraded != old
-    back = found.owner if found.owner != target and fits_there else None
+    current = draft.cluster(name).groups[group]
+    old = draft.model.host_of(name, current.owner).old
+    fits_there = draft.target(name) is None or current.upgraded != old
+    back = current.owner if current.owner != target and fits_there else None
     return {"group": group, "back": back, "steps": draft.bring_over(host, name, group, target, why)}
 
 
