@@ -41,8 +41,8 @@ class Nights(TypedDict, total=False):
     """The result of the lab."""
 
     seed: int
-    hooks: bool
-    """Whether custom tasks could run."""
+    hooks: list[str]
+    """The places whose custom tasks could run."""
     nights: list[Night]
     """The first one has no injected fault."""
 

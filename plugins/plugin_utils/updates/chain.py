@@ -185,7 +185,7 @@ class Chain:
 
     def __post_init__(self) -> None:
         """Start with the current state of the host."""
-        self.found: list[str] = []
+        self.keys: list[str] = []
         self.required: set[str] = set()
         self.missing: dict[str, tuple[str, str]] = {}
         self.replaced_by = ""
@@ -208,7 +208,7 @@ class Chain:
         for number, entry in enumerate(entries):
             if self._needs(entry) and (self._has_begun(entry) or self._may(entry, entries, entries[number + 1 :])):
                 self._take(entry)
-        return tuple(self.found)
+        return tuple(self.keys)
 
     def _for_this_one(self, entries: Sequence[Update]) -> list[Update]:
         """Leave out updates for other servers.
@@ -255,7 +255,7 @@ class Chain:
 
     def _needs(self, entry: Update) -> bool:
         """Return whether the update is missing. It also is while it is being installed, whatever the registry shows."""
-        if entry["id"] in self.found:
+        if entry["id"] in self.keys:
             return False
         if self._in_progress(entry):
             return True
@@ -277,7 +277,7 @@ class Chain:
         )
 
     def _take(self, entry: Update) -> None:
-        self.found.append(str(entry["id"]))
+        self.keys.append(str(entry["id"]))
         self.level = self.updates.level_after(str(entry["id"]), self.level)
         if kind_of(entry).new_level:
             self.replaced_by = str(entry["id"])

@@ -47,7 +47,11 @@ def test_the_answer_of_a_custom_task_stays_as_it_is(articles):
 
 
 def test_an_empty_directory_is_none():
-    assert with_complete_facts({"directory": {}}) == {"hosts": {}, "dags": {}, "directory": None}
+    assert with_complete_facts({"directory": {}}) == {
+        **{part: {} for part in ("hosts", "dags", "inventory", "absent", "absent_sets")},
+        "routes": {"hub_sites": [], "send_connectors": {}},
+        "directory": None,
+    }
 
 
 @pytest.mark.parametrize(

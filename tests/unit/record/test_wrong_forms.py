@@ -13,6 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.rolling_plan import _find_approved_plan
 from ansible_collections.mailops.exchange.plugins.filter.run import steps_of_role
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import WrongForm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder, load_plan
@@ -62,3 +63,8 @@ def test_a_step_or_a_turn_of_a_wrong_form_is_named() -> None:
         read_step({"after": "online"}, "step")
     with pytest.raises(WrongForm, match=r"turn\.steps is a mapping\. Expected is a list"):
         steps_of_role([{"host": "n1", "steps": {"step": "move_home"}}], [])
+
+
+def test_wrong_routes_of_an_estate_are_named() -> None:
+    with pytest.raises(WrongForm, match=r"estate\.routes\.hub_sites is a single value\. Expected is a list"):
+        with_complete_facts({"routes": {"hub_sites": "Rome"}})

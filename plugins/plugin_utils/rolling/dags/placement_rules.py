@@ -41,7 +41,7 @@ class NoWay(Exception):
 class PlacementRules:
     """The databases that have copies on several members. Every member is assumed to be in service.
 
-    found: where each database was active before the update. It may return there in any case.
+    original: where each database was active before the update. It may return there in any case.
     """
 
     def __init__(self, dag: Dag, original: Mapping[str, str]) -> None:
