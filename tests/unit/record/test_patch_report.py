@@ -13,6 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.action.patch_report import ActionModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, in_words, patch_rows
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
@@ -44,7 +45,7 @@ HOSTS = {
 
 
 def rows(today: str = "2026-10-20", known: dict[str, Any] | None = None) -> dict[str, Row]:
-    found = patch_rows([*HOSTS, "lost"], HOSTS, known or catalogue.load(), today)
+    found = patch_rows([*HOSTS, "lost"], read_hosts(HOSTS, "hosts"), known or catalogue.load(), today)
     return {row["host"]: row for row in found}
 
 
@@ -66,7 +67,7 @@ def test_missing_updates_are_listed_per_server() -> None:
 
 @pytest.mark.parametrize("build", ["15.2.2956.6", "15.2.3311.5"])
 def test_the_newest_of_a_product_wants_no_newer_one(build: str) -> None:
-    (row,) = patch_rows(["ex1"], {"ex1": server("se", build)}, catalogue.load(), "2026-12-22")
+    (row,) = patch_rows(["ex1"], read_hosts({"ex1": server("se", build)}, "hosts"), catalogue.load(), "2026-12-22")
     assert (row["state"], row["remarks"]) == ("current", [])
 
 
@@ -100,7 +101,7 @@ def test_the_table_begins_with_what_wants_a_person() -> None:
 
 def test_an_update_missing_on_several_servers_is_listed_once_for_download() -> None:
     hosts = {name: HOSTS["ex1"] for name in ("ex1", "ex9")}
-    lines = table(patch_rows(hosts, hosts, catalogue.load(), "2026-10-20"), 80)
+    lines = table(patch_rows(hosts, read_hosts(hosts, "hosts"), catalogue.load(), "2026-10-20"), 80)
     (to_get,) = (line for line in lines if "Download from Microsoft" in line)
     assert all(len(part) <= 80 or "https://" in part for part in to_get.split("\n"))
 
@@ -111,7 +112,7 @@ def test_after_a_run_who_has_its_updates_is_not_behind() -> None:
     hosts = {name: HOSTS[name] for name in ("ex1", "old")}
     for wanted, complete in (("exchange-2026-09-su-v2", True), ("exchange-2026-10-su", False)):
         keys = [key for key, entry in known.items() if entry["release"] == wanted]
-        found = patch_rows(hosts, hosts, known, "2026-10-20", keys)
+        found = patch_rows(hosts, read_hosts(hosts, "hosts"), known, "2026-10-20", keys)
         assert {row["host"]: row["complete"] for row in found} == {"ex1": complete, "old": True}
         said = (
             "All 2 servers have the specified updates."
@@ -124,7 +125,9 @@ def test_after_a_run_who_has_its_updates_is_not_behind() -> None:
 def test_metrics_are_text_that_prometheus_reads() -> None:
     """Names may contain characters with a meaning in this format."""
     odd = 'ex"1\\x'
-    text = metrics(patch_rows([odd, "away"], {odd: HOSTS["ex1"]}, catalogue.load(), "2026-10-20"), AT)
+    text = metrics(
+        patch_rows([odd, "away"], read_hosts({odd: HOSTS["ex1"]}, "hosts"), catalogue.load(), "2026-10-20"), AT
+    )
     assert 'exchange_patch_read{host="ex\\"1\\\\x"} 1\n' in text
     assert 'exchange_patch_read{host="away"} 0\n' in text
     assert "exchange_patch_looked_timestamp_seconds 1792468800\n" in text
@@ -132,7 +135,7 @@ def test_metrics_are_text_that_prometheus_reads() -> None:
 
 
 def test_users_text_stays_text_on_the_page() -> None:
-    shown = page(patch_rows(["<b>"], {"<b>": {"unreachable": "<script>"}}, {}, "2026-10-20"), AT)
+    shown = page(patch_rows(["<b>"], read_hosts({"<b>": {"unreachable": "<script>"}}, "hosts"), {}, "2026-10-20"), AT)
     assert "<script>" not in shown
     assert "&lt;script&gt;" in shown
 
@@ -164,7 +167,7 @@ def test_a_missing_update_is_listed_by_its_searchable_name() -> None:
         "bare": server("2019", "15.2.1748.10", cumulative_update="CU15"),
     }
     known = {key: each for key, each in catalogue.load().items() if each["release"] != "exchange-2026-12-su"}
-    found = {row["host"]: row for row in patch_rows(hosts, hosts, known, "2026-12-22")}
+    found = {row["host"]: row for row in patch_rows(hosts, read_hosts(hosts, "hosts"), known, "2026-12-22")}
     assert "(the .msp from https://www.catalog.update.microsoft.com/Search.aspx?q=KB5133453, or " in in_words(
         found["new"]
     )
@@ -182,6 +185,6 @@ def test_a_package_that_is_newer_than_the_collection_is_not_asked_for_again(tmp_
     site = tmp_path / "site.yml"
     site.write_text(f"{key}: {{result: {{build: 15.2.2562.60}}, package: {{path: '{path}'}}}}", encoding="utf-8")
     hosts = {"old": server("se", "15.2.2562.58"), "new": server("se", "15.2.2562.60")}
-    old, new = patch_rows(hosts, hosts, catalogue.load([str(site)]), "2027-01-20", [key])
+    old, new = patch_rows(hosts, read_hosts(hosts, "hosts"), catalogue.load([str(site)]), "2027-01-20", [key])
     assert (old["complete"], in_words(old)) == (False, f"lacks updates: {key}. Its package is {path}.")
     assert (new["complete"], new["state"], new["has"]) == (True, "current", key)

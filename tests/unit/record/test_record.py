@@ -13,6 +13,8 @@ from xml.etree import ElementTree
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import DirectoryServer
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure import failure_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.mail import missing_mail_tests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
@@ -553,7 +555,13 @@ def test_the_version_of_a_virtual_server_that_an_earlier_run_has_upgraded() -> N
     groups = {"EVS1": {"virtual_server": True, "network_name": "Mail1"}, "Cluster Group": {"network_name": "C"}}
     record.cluster_seen({"name": "mail", "groups": groups})
     assert "version_shown" not in record.to_dict()["virtual_servers"]["mail/EVS1"]
-    record.directory_seen({"MAIL1": {"serial_number": "Version 6.5 (Build 7638.2: Service Pack 2)"}, "X": None})
+    record.directory_seen(
+        read_as(
+            dict[str, DirectoryServer],
+            {"MAIL1": {"serial_number": "Version 6.5 (Build 7638.2: Service Pack 2)"}, "X": None},
+            "servers",
+        )
+    )
     shown = "Version 6.5 (build 7638.2: Service Pack 2)"
     assert f"  {shown}: virtual server mail/EVS1" in summary(ended(record), "x")
 

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.locked_servers import (
     affected_hosts,
     servers_to_lock,
@@ -28,7 +29,7 @@ ESTATE: dict[str, Any] = {
         "cas1": host("CAS1", "client_access", "2013"),
         "edge1": host("EDGE1", "edge"),
         "fe1": host("FE1", "", "2003", rotation={"set": "web"}),
-        "n1": host("N1", "", "2003", cluster={"name": "MAIL", "nodes": {"N1": {}, "N2": {}}}),
+        "n1": host("N1", "", "2003", cluster={"name": "MAIL", "nodes": {"N1": {"state": "up"}, "N2": {"state": "up"}}}),
         "unread": {"unreachable": "no route"},
     },
     "dags": {"DAG1": {"members": {"EX1": {}, "EX2": {}, "EX3": {}}, "witness": "SINGLE1"}},
@@ -63,7 +64,7 @@ ESTATE: dict[str, Any] = {
     ],
 )
 def test_those_that_stand_for_each_other_are_taken_together(working: list[str], taken: list[str]) -> None:
-    assert servers_to_lock(working, ESTATE) == taken
+    assert servers_to_lock(working, with_complete_facts(ESTATE)) == taken
 
 
 def across(*groups: str, **more: Any) -> dict[str, Any]:
@@ -100,14 +101,14 @@ def across(*groups: str, **more: Any) -> dict[str, Any]:
 def test_a_site_keeps_a_mailbox_server_whatever_two_runs_are_for(
     groups: list[str], working: str, waves: list[list[str]], taken: str
 ) -> None:
-    assert servers_to_lock(working.split(), across(*groups), waves) == taken.split()
+    assert servers_to_lock(working.split(), with_complete_facts(across(*groups)), waves) == taken.split()
 
 
 def test_a_member_that_never_comes_back_serves_no_site() -> None:
     estate = across("rome1 rome2", "rome3 oslo1")
-    assert servers_to_lock(["rome1"], estate) == ["rome1", "rome2"]
+    assert servers_to_lock(["rome1"], with_complete_facts(estate)) == ["rome1", "rome2"]
     estate["dags"]["DAG0"]["members"]["ROME2"] |= {"dead": True, "node": "down"}
-    assert servers_to_lock(["rome1"], estate) == ["rome1", "rome2", "rome3"]
+    assert servers_to_lock(["rome1"], with_complete_facts(estate)) == ["rome1", "rome2", "rome3"]
 
 
 def test_a_plan_without_changes_takes_nobody() -> None:

@@ -11,6 +11,7 @@ from typing import Any
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.rules import REACHING, REACHING_TOO
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import LEFT_OVER
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import groups, machines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.anonymise import anonymise_estate
@@ -109,7 +110,10 @@ def test_an_unread_member_is_left_out_and_reported() -> None:
     }
     dags = {"DAG1": {"members": {"EX1": {}, "EX2": {}}, "manager": "EX2", "databases": databases}}
     seen = ObservedServers(
-        hosts={"ex1": {"exchange": {"installed": True, "computer_name": "EX1", "clustered": False}}}, dags=dags
+        hosts=read_hosts(
+            {"ex1": {"exchange": {"installed": True, "computer_name": "EX1", "clustered": False}}}, "hosts"
+        ),
+        dags=dags,
     )
     found = groups.groups(seen, Names(seen))["DAG1"]
     assert (found["members"], found["databases"]) == (["ex1"], {"DB1": {"copies": ["ex1"]}})

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import security_updates
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import downloads
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.catalogue_age import last_patch_tuesday, with_age
@@ -24,7 +25,7 @@ SEARCH = "https://www.catalog.update.microsoft.com/Search.aspx?q=Exchange+Server
 
 
 def report(today, **hosts):
-    rows = patch_rows(hosts, hosts, catalogue.load(), str(today))
+    rows = patch_rows(hosts, read_hosts(hosts, "hosts"), catalogue.load(), str(today))
     return with_age(rows, date(2026, 12, 8), today)
 
 

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.chain import find_needs
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import Problems
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import Updates, with_required
@@ -33,7 +34,7 @@ def needs(product: str, build: str, *keys: str, chosen: bool = True, **more: Any
     problems = Problems()
     updates = Updates(with_required(known, keys), problems)
     noted = {"maintenance": exchange.pop("maintenance")} if "maintenance" in exchange else {}
-    found = find_needs("ex1", {"exchange": exchange, **noted}, updates, problems)
+    found = find_needs("ex1", read_host_facts({"exchange": exchange, **noted}, "facts"), updates, problems)
     return found.chain if found else (), [f"{each['what']} {each['remedy']}" for each in problems.found]
 
 

@@ -10,6 +10,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import DirectoryFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.domain_hardening import (
     RemainingPreparation,
     preparation_reminders,
@@ -76,7 +78,9 @@ def test_the_newest_exchange_of_the_organisation_does_it() -> None:
 
 def test_domain_preparation_is_listed_for_each_server_that_can_do_it() -> None:
     given = directory(domain(HOME, False), domain(CHILD, False))
-    texts = preparation_reminders(given, {"ex1": OF_2019, "ex2": OF_2019, "done": []})
+    texts = preparation_reminders(
+        read_as(DirectoryFacts, given, "directory"), {"ex1": OF_2019, "ex2": OF_2019, "done": []}
+    )
     assert [text.partition(": ")[0] for text in texts] == ["ex1", "ex2"]
     (same,) = {text.partition(": ")[2] for text in texts}
     for words in ("CVE-2022-21978", HOME, CHILD, "Enterprise Admins", f"{SETUP} /PrepareAllDomains {CHOSEN}"):
@@ -85,12 +89,20 @@ def test_domain_preparation_is_listed_for_each_server_that_can_do_it() -> None:
 
 def test_no_reminder_is_given_if_domains_are_prepared_or_unknown() -> None:
     chains = {"ex1": OF_2019}
-    assert preparation_reminders(directory(domain(HOME, True)), chains) == [], "it is shown"
-    assert preparation_reminders(directory(domain(HOME, None)), chains) == [], "what is not known is not missing"
+    assert preparation_reminders(read_as(DirectoryFacts, directory(domain(HOME, True)), "directory"), chains) == [], (
+        "it is shown"
+    )
+    assert preparation_reminders(read_as(DirectoryFacts, directory(domain(HOME, None)), "directory"), chains) == [], (
+        "what is not known is not missing"
+    )
     assert found(directory(domain(HOME, None)), **chains).unknown == {HOME: "silent"}
-    assert preparation_reminders(directory(domain(HOME, False)), {"ex1": []}) == [], "the run brings nothing"
     assert (
-        preparation_reminders({"servers": {}, "preparation": {}}, chains) == preparation_reminders(None, chains) == []
+        preparation_reminders(read_as(DirectoryFacts, directory(domain(HOME, False)), "directory"), {"ex1": []}) == []
+    ), "the run brings nothing"
+    assert (
+        preparation_reminders(read_as(DirectoryFacts, {"servers": {}, "preparation": {}}, "directory"), chains)
+        == preparation_reminders(read_as(DirectoryFacts, None, "directory"), chains)
+        == []
     ), "nobody has asked"
 
 
@@ -100,4 +112,4 @@ def test_preparation_done_by_the_run_needs_no_reminder(update: str, texts: int) 
     old = {"schema": 15332, "organization": 16221, "domain": 13241}
     master = {"name": f"dc1.{HOME}", "domain": HOME, "site": "Rome"}
     given = directory(domain(HOME, False), **old, master=master, controllers=[])
-    assert len(preparation_reminders(given, {"ex1": [KNOWN[update]]})) == texts
+    assert len(preparation_reminders(read_as(DirectoryFacts, given, "directory"), {"ex1": [KNOWN[update]]})) == texts

@@ -9,6 +9,9 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.directory import Preparation
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory_requirements import (
     DOMAIN_ADMINS,
     ENTERPRISE_ADMINS,
@@ -42,12 +45,16 @@ def controller(
     return {**where, "numbers": told, "problem": "off" if told is None else None}
 
 
+def complete(preparation: dict[str, Any]) -> Preparation:
+    return read_as(Preparation, preparation, "preparation")
+
+
 def found(*controllers: dict[str, Any]) -> dict[str, Any]:
     return {"master": {"name": f"dc1.{HOME}", "site": "Rome", "domain": HOME}, "controllers": list(controllers)}
 
 
 def due(*controllers: dict[str, Any]) -> Due:
-    left = find_due(UPDATE, found(*controllers))
+    left = find_due(UPDATE, complete(found(*controllers)))
     assert left is not None
     return left
 
@@ -88,7 +95,7 @@ def test_what_setup_is_told_and_who_may(
 
 def test_a_hybrid_organisation_gives_the_settings_of_exchange_online() -> None:
     hybrid = {**UPDATE, "tenant_configuration": r"\\fs\tenant.xml"}
-    left = find_due(hybrid, found(controller("dc1", OLD), controller("dc9", OLD, CHILD)))
+    left = find_due(hybrid, complete(found(controller("dc1", OLD), controller("dc9", OLD, CHILD))))
     assert left is not None
     assert [command.partition("/Accept")[2] for command in left.commands()] == [
         r' /TenantOrganizationConfig:"\\fs\tenant.xml"',
@@ -98,21 +105,23 @@ def test_a_hybrid_organisation_gives_the_settings_of_exchange_online() -> None:
 
 def test_nothing_is_left_when_every_controller_shows_it() -> None:
     shown = found(controller("dc1", NEW), controller("dc2", (17003, 16763, 13244)))
-    assert (find_due(UPDATE, shown), late(UPDATE, shown)) == (None, {})
-    assert find_due(UPDATE, UPDATE["directory"]) is None, "one that was asked alone"
+    assert (find_due(UPDATE, complete(shown)), late(UPDATE, complete(shown))) == (None, {})
+    assert find_due(UPDATE, complete(UPDATE["directory"])) is None, "one that was asked alone"
 
 
 def test_numbers_that_may_not_be_read_are_no_reason_to_prepare_anything() -> None:
     nothing = dict.fromkeys(("schema", "organization", "domain"))
-    assert find_due(UPDATE, {**nothing, "unknown": ["organization"]}) is None
-    assert find_due(UPDATE, {**nothing, "unknown": ["organization"], **found(controller("dc1", None))}) is None
-    left = find_due(UPDATE, nothing)
+    assert find_due(UPDATE, complete({**nothing, "unknown": ["organization"]})) is None
+    assert (
+        find_due(UPDATE, complete({**nothing, "unknown": ["organization"], **found(controller("dc1", None))})) is None
+    )
+    left = find_due(UPDATE, complete(nothing))
     assert left is not None and left.parts == ("schema", "organization", "domain"), "where there are none, it is due"
 
 
 def test_who_is_late_and_why() -> None:
     shown = found(controller("dc1", NEW), controller("dc2", (17003, 16762, 13243)), controller("dc3", None))
-    assert late(UPDATE, shown) == {
+    assert late(UPDATE, complete(shown)) == {
         f"dc2.{HOME}": "organization 16762 instead of 16763",
         f"dc3.{HOME}": "off",
     }
@@ -132,8 +141,10 @@ def test_where_it_can_be_done() -> None:
         "edge": {"computer_name": "EDGE", "domain": None},
     }
     sites = {"EX1": "Milan", "EX2": "Rome"}
-    assert fitting(due(controller("dc1", OLD)), servers, sites) == ["ex2"]
-    assert fitting(due(controller("dc1", (17003, 16763, 13242))), servers, sites) == ["ex2", "ex1"]
+    assert fitting(due(controller("dc1", OLD)), read_as(dict[str, Exchange], servers, "servers"), sites) == ["ex2"]
+    assert fitting(
+        due(controller("dc1", (17003, 16763, 13242))), read_as(dict[str, Exchange], servers, "servers"), sites
+    ) == ["ex2", "ex1"]
 
 
 def test_which_domain_controllers_count() -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.follow_up import still_lacking
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import in_words, patch_rows
@@ -26,7 +27,7 @@ def offered(build, number, title=TITLE):
 
 
 def report(found):
-    return patch_rows(["ex1"], {"ex1": found}, catalogue.load(), "2027-01-13", ["windows-updates"])
+    return patch_rows(["ex1"], read_hosts({"ex1": found}, "hosts"), catalogue.load(), "2027-01-13", ["windows-updates"])
 
 
 def after_plan(found, build):

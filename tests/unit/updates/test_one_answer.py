@@ -87,7 +87,9 @@ def planned(found: dict[str, Any], keys: list[str], known: dict[str, dict[str, A
     problems = Problems()
     updates = Updates(with_required(known, keys), problems)
     order, problems = bool(problems.found), Problems()
-    host = read_estate(with_complete_facts({"hosts": {"mbx1": found}}), updates, problems).hosts.get("mbx1")
+    host = read_estate(
+        with_complete_facts(with_complete_facts({"hosts": {"mbx1": found}})), updates, problems
+    ).hosts.get("mbx1")
     # Only problems of the server count, not those of its cluster.
     about = [each for each in problems.found if "cluster" not in each["what"].lower()]
     return [*(host.chain if host else ())], bool(about) or order

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import for_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
 
 
@@ -34,13 +35,13 @@ def job(phase: str, *, reported: bool = False) -> dict[str, Any]:
     ],
 )
 def test_what_counts_as_begun(found: dict[str, Any], expected: bool) -> None:
-    whole = {"installations": {}, "cluster": None, **found}
-    assert (server_state(found).unfinished, for_plan(whole, None)["under_way"]) == (expected, expected)
+    whole = read_host_facts(found, "facts")
+    assert (server_state(whole).unfinished, for_plan(whole, None)["under_way"]) == (expected, expected)
 
 
 def test_a_virtual_server_that_a_run_has_left_offline_has_no_mail() -> None:
     groups = {"EVS1": {"virtual_server": True, "state": "partially_online", "owner": "N2"}}
     look = {"exchange": {"computer_name": "n2"}, "cluster": {"groups": groups}, "note": {"owners": {"EVS1": "N1"}}}
-    assert server_state(look).lacking == ("EVS1",)
-    assert server_state({**look, "exchange": {"computer_name": "n1"}}).lacking == ()
-    assert server_state({**look, "note": None}).lacking == ()
+    assert server_state(read_host_facts(look, "facts")).lacking == ("EVS1",)
+    assert server_state(read_host_facts({**look, "exchange": {"computer_name": "n1"}}, "facts")).lacking == ()
+    assert server_state(read_host_facts({**look, "note": None}, "facts")).lacking == ()

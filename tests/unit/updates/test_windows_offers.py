@@ -12,6 +12,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import windows_notices
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import article_of, read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_calls import END, Calls
@@ -107,7 +108,10 @@ def test_entries_that_match_nothing_on_any_server_are_reported() -> None:
         }
         for name, found in (("ex1", result()), ("ex2", result("Beta", kb="5000003")))
     }
-    told = [re.findall(r"(mailops\w+): '(.*)'", text)[0] for text in windows_notices.follow_up_tasks(hosts)]
+    told = [
+        re.findall(r"(mailops\w+): '(.*)'", text)[0]
+        for text in windows_notices.follow_up_tasks(read_hosts(hosts, "hosts"))
+    ]
     assert told == [(ACCEPT, "KB5000001"), (CATEGORIES, "Security"), (REJECT, "Preview")]
 
 

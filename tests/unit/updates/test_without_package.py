@@ -11,6 +11,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, read_hosts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
@@ -116,7 +118,9 @@ def test_verify_does_not_call_a_server_complete_that_needs_windows_updates() -> 
     hosts = {
         name: server(name, update_tasks={WINDOWS: offered(*kbs)}) for name, kbs in (("a", ["KB9900101"]), ("b", []))
     }
-    assert [row["complete"] for row in patch_rows(hosts, hosts, KNOWN, "2026-12-26", [WINDOWS])] == [False, True]
+    assert [
+        row["complete"] for row in patch_rows(hosts, read_hosts(hosts, "hosts"), KNOWN, "2026-12-26", [WINDOWS])
+    ] == [False, True]
 
 
 def test_a_pending_restart_is_all_that_happens_or_comes_first() -> None:
@@ -148,7 +152,7 @@ def test_a_digest_approves_the_choice_of_windows_updates_and_not_their_articles(
 
 def test_follow_up_tasks_include_those_of_the_releases_that_a_server_has_left_out() -> None:
     def tasks(build: str, *keys: str) -> list[str]:
-        return follow_up.follow_up_tasks({"build": build}, keys, KNOWN)
+        return follow_up.follow_up_tasks(read_as(Exchange, {"build": build}, "exchange"), keys, KNOWN)
 
     assert tasks(OLD, SU) == [follow_up.HEALTH_CHECKER]
     assert ["hybrid app" in text for text in tasks("15.2.1748.10", SU)] == [True, False]
@@ -168,7 +172,9 @@ def test_missing_windows_updates_and_declined_packages_are_named_and_counted() -
         "update_tasks": {WINDOWS: offered("KB9900101", "KB9900102")},
         "installations": {"a-msu": {"superseded": True}},
     }
-    (row,) = rows = patch_rows(["ex1"], {"ex1": server("ex1", "mailbox", **more)}, KNOWN, "2026-12-01", [WINDOWS])
+    (row,) = rows = patch_rows(
+        ["ex1"], read_hosts({"ex1": server("ex1", "mailbox", **more)}, "hosts"), KNOWN, "2026-12-01", [WINDOWS]
+    )
     assert f'exchange_patch_lacking_updates{{host="ex1"}} {len(row["lacks"]) + 2}' in metrics(
         rows, "2026-12-01T00:00:00Z"
     )

@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.draft import Draft, Options
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.estate import read_estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.host_turns import install_update
@@ -242,7 +243,7 @@ def test_the_way_out_of_a_group_on_the_older_node() -> None:
 def draft_of(world: World55) -> Draft:
     problems = Problems()
     updates = Updates(world.updates, problems)
-    model = read_estate(world.estate(), updates, problems)
+    model = read_estate(with_complete_facts(world.estate()), updates, problems)
     problems.stop_if_any()
     return Draft(model, updates, Options())
 
