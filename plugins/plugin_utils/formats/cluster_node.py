@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a node of a cluster with Exchange 5.5 reports for an installation on another node."""
+"""The report of a node of a cluster with Exchange 5.5, for an installation on another node."""
 
 from __future__ import annotations
 

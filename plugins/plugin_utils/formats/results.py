@@ -70,7 +70,7 @@ class Result(TypedDict, total=False):
 
 
 class SetupOutcome(TypedDict):
-    """How a setup program has ended. A failure is an outcome, not an exception."""
+    """The outcome of a setup program, which may be a failure: that is not an exception."""
 
     changed: bool
     success: bool

@@ -86,7 +86,7 @@ class SavedHealth(TypedDict, total=False):
 
 
 class SavedRecovery(TypedDict, total=False):
-    """What did not recover when a server returned to service."""
+    """The services, databases and copies that did not recover when a server returned to service."""
 
     services: list[str]
     databases: list[str]

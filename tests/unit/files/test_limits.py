@@ -168,9 +168,10 @@ def test_fields_of_another_type_are_passed_over(tmp_path: Path, field: str, wron
     for name in ("plan.json", "record.json", "rehearsal-d.json"):
         (tmp_path / name).write_text(json.dumps({**good, field: wrong}))
     folder = RecordFolder(str(tmp_path))
-    assert not same(folder.plan(), {"digest": "d", "steps": [{"host": "a", "step": "b", "object": "c"}]})
+    saved = folder.plan()
+    assert saved is None or not same(saved, {"digest": "d", "steps": [{"host": "a", "step": "b", "object": "c"}]})
     assert folder.gates("u", ["mbx1"]) == ([], None)
-    assert find_approved([tmp_path / "plan.json"], "another") == {}
+    assert find_approved([tmp_path / "plan.json"], "another") is None
     assert "rehearsal" in rehearsal_report.in_words(rehearsal_report.last_of(tmp_path, "d"))
 
 
@@ -195,12 +196,12 @@ def test_a_link_counts_as_approved_file_only_if_the_operator_specifies_it(tmp_pa
     plan = two_groups().plan()
     (tmp_path / "kept.json").write_text(json.dumps({**plan, "earlier_digests": ["claimed"]}))
     (link := tmp_path / "plan.json").symlink_to("kept.json")
-    assert find_approved([link], plan["digest"]) == {}
+    assert find_approved([link], plan["digest"]) is None
     given = {"approved_file": str(link), "approved_plan": None, "approved_packed": []}
     assert (
         PLAN._find_approved_plan({**given, "approved_digest": plan["digest"]}, shared=False)["steps"] == plan["steps"]
     )
-    assert PLAN._find_approved_plan({**given, "approved_digest": "claimed"}, shared=False) == {}
+    assert PLAN._find_approved_plan({**given, "approved_digest": "claimed"}, shared=False) is None
 
 
 def test_an_image_is_no_file_with_custom_tasks(tmp_path: Path) -> None:

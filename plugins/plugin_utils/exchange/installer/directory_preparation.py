@@ -38,7 +38,7 @@ ReadDirectory = Callable[[], Preparation]
 
 
 class PreparationOutcome(TypedDict):
-    """How the preparation has ended."""
+    """The outcome of the preparation."""
 
     changed: bool
     before: Mapping[str, int | None]

@@ -61,7 +61,7 @@ _EMPTIED = r'if exist "{folder}\files" rd /s /q "{folder}\files"'
 
 
 class InstallOutcome(SetupOutcome):
-    """How an installation has ended."""
+    """The outcome of an installation."""
 
     restart_required: bool
     boot_time: str

@@ -25,7 +25,7 @@ IN, OUT, UNKNOWN = "in", "out", "unknown"
 
 
 class ServiceStatus(TypedDict):
-    """Whether a server is in service."""
+    """The status of a server: whether it is in service."""
 
     service: str
     """in, out or unknown."""

@@ -37,7 +37,7 @@ _RIGHTS = "a local administrator"
 
 
 class AddonOutcome(SetupOutcome):
-    """How the upgrade of an add-on has ended."""
+    """The outcome of the upgrade of an add-on."""
 
     before: Addon | None
     after: Addon | None

@@ -47,7 +47,7 @@ _UNKNOWN: SavedOptimizer = {"update": None, "optimizer": None, "tuning_saved": F
 
 
 class OptimizerOutcome(SetupOutcome):
-    """How the optimizer has ended."""
+    """The outcome of the optimizer."""
 
     set: list[dict[str, str]]
     """The values that it has set, from its log."""

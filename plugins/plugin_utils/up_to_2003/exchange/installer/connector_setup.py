@@ -45,7 +45,7 @@ _UNMANNED = (
 
 
 class ConnectorOutcome(SetupOutcome):
-    """How the upgrade of the connector has ended."""
+    """The outcome of the upgrade of the connector."""
 
     restart_required: bool
     before: Connector | None

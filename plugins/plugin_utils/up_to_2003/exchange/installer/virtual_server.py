@@ -69,7 +69,7 @@ class ServerDirectory(Protocol):
 
 
 class UpgradeOutcome(TypedDict):
-    """How the upgrade of a virtual server has ended."""
+    """The outcome of the upgrade of a virtual server."""
 
     changed: bool
     before: DirectoryServer
