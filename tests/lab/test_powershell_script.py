@@ -8,10 +8,12 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Iterator
+from pathlib import Path
 from shutil import copy
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets import local_shell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.cmdlet_errors import CmdletFailed, NoAnswer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.local_shell import FOLDER, LocalShell
 from ansible_collections.mailops.exchange.plugins.plugin_utils.cmdlets.shell import ExchangeShell
@@ -84,3 +86,18 @@ def test_a_shell_that_does_not_open_says_why(server: Server) -> None:
     with opened(server) as shell, pytest.raises(NoAnswer, match="does not open on ex1: No server answers"):
         shell.ask("Get-Queue")
     assert server.file_names(server.own(FOLDER)) == []
+
+
+def test_it_executes_no_input_and_ends_by_itself_without_requests(
+    server: Server, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    text, script = local_shell.SCRIPT.read_text("ascii"), tmp_path / local_shell.SCRIPT.name
+    assert f"$Idle = {15 * 60}," in text
+    script.write_text(text.replace("$Idle = 900,", "$Idle = 10,"), "ascii")
+    monkeypatch.setattr(local_shell, "SCRIPT", script)
+    code = f"$(New-Item {tmp_path}/executed); New-Item {tmp_path}/executed"
+    with opened(server) as shell:
+        assert [each["Value"] for each in shell.ask("Get-Received", Text=code)] == [code]
+        (name,) = server.file_names(server.own(FOLDER)) or []
+        assert Task.running[f"mailops-cmdlets-{name}"].wait(120) == 0
+        assert server.file_names(server.own(FOLDER)) == [] and not (tmp_path / "executed").exists()

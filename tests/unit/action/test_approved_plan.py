@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import importlib
 import json
+import os
 from pathlib import Path
 from typing import Any
 
@@ -170,6 +171,12 @@ def test_a_site_asks_for_a_dress_rehearsal_of_this_very_plan(
     file_of(tmp_path, refused["digest"]).chmod(0o666)
     assert "another user could have written" in planned(world, rehearsed=True)["msg"]
     file_of(tmp_path, refused["digest"]).chmod(0o600)
+    with monkeypatch.context() as another_account:
+        if os.geteuid() == 0:
+            os.chown(file_of(tmp_path, refused["digest"]), 4711, -1)
+        another_account.setattr(os, "geteuid", lambda: 4712)
+        assert "another user could have written" in planned(world, rehearsed=True)["msg"]
+    os.chown(file_of(tmp_path, refused["digest"]), os.geteuid(), -1)
     assert planned(world, rehearsed=True)["failed"] is False
     # In AWX the report comes from the previous job.
     done = planned(world, rehearsed=True, rehearsal={**report, "outcome": "done"})

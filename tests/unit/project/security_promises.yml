@@ -2,19 +2,23 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A phrase from each passage of docs/security.md, with the tests of what it promises.
+# A phrase from each passage of docs/security.md, with the tests of all that the passage promises.
 "No agent is installed":
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
   - lab/test_security_promises.py::test_no_task_or_service_stays_and_powershell_is_not_started
 "The collection downloads nothing":
-  - unit/lab/test_dress_rehearsal.py::test_a_rehearsal_cannot_reach_outside_the_machine
-  - lab/test_dress_rehearsal.py::test_a_user_rehearses_the_run_and_an_injected_fault
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
 "Missing permissions fail a preflight check":
+  - lab/test_gates_driven.py::test_a_failed_preflight_check_stops_the_run_before_any_change
+  - lab/test_preparation_driven.py::test_a_person_is_asked_for_it_first
+  - lab/test_by_hand.py::test_a_service_pack_by_remote_desktop_is_followed_by_a_restart
   - lab/test_gates.py::test_the_gate_fails_alone_and_nothing_is_changed
   - lab/hosts/test_jobs.py::test_an_account_without_the_right_for_jobs_is_refused_and_nothing_stays
 "an outdated approval or Ctrl-C stops a run":
   - lab/test_gates_driven.py::test_a_failed_preflight_check_stops_the_run_before_any_change
   - lab/test_check_mode.py::test_plan_apply_again_and_verify
-  - lab/test_rehearsal_runs.py::test_ctrl_c_ends_the_playbook
+  - lab/test_callback.py::test_a_run_that_is_ended_says_stopped
+  - lab/test_back_in_service.py::test_by_a_rerun_that_finishes_the_update
   - lab/test_back_in_service.py::test_by_a_rerun_whose_plan_is_not_approved
 "only read.":
   - lab/test_security_promises.py::test_the_read_only_playbooks_change_nothing
@@ -23,49 +27,66 @@
   - unit/cmdlets/test_shell.py::test_ask_refuses_cmdlets_that_are_not_read_only
 "tests the accounts with a temporary scheduled task":
   - lab/test_security_promises.py::test_no_task_or_service_stays_and_powershell_is_not_started
+  - unit/action/test_doctor.py::test_a_share_that_cannot_be_opened
   - unit/action/test_doctor.py::test_check_mode_makes_no_connection_to_the_share
 "change what their plan lists":
   - lab/test_check_mode.py::test_check_mode_equals_the_run_and_reaches_no_host_with_a_change
 "in a temporary scheduled task":
   - lab/test_security_promises.py::test_with_local_cmdlets_preflight_starts_powershell_and_leaves_no_task
 "Rehearsals listen on loopback only":
-  - unit/lab/test_dress_rehearsal.py::test_an_estate_cannot_lead_a_run_to_a_server
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
 "verifies libraries against the hashes":
+  - lab/test_make_install.py::test_it_writes_into_two_folders_and_brings_impacket_only_on_request_and_without_programs
   - unit/project/test_security_page.py::test_each_library_of_a_control_node_has_a_hash_and_only_the_legacy_list_has_impacket
   - unit/project/test_install_collections.py::test_a_wrong_hash_stops_it
 "change records contain no secrets":
+  - lab/test_security_promises.py::test_no_password_is_in_the_most_verbose_output_or_in_a_file_of_the_run
+  - unit/action/test_plan_content.py::test_the_digest_depends_on_no_path_line_end_or_password
   - lab/test_callback.py::test_secrets_stay_out
 "Passwords never appear in output":
+  - lab/test_security_promises.py::test_no_password_is_in_the_most_verbose_output_or_in_a_file_of_the_run
   - unit/action/test_base.py::test_secrets_are_hidden_everywhere
   - unit/action/test_wrong_arguments.py::test_no_action_shows_a_secret_with_a_slip
   - unit/hosts/test_hiding.py::test_twenty_thousand_awkward_passwords
 "until Setup ends":
+  - lab/test_security_promises.py::test_no_task_or_service_stays_and_powershell_is_not_started
   - lab/test_no_trace.py::test_a_failed_night_leaves_none
   - lab/test_no_trace.py::test_what_a_killed_run_has_left_goes_with_the_next
 "stored likewise while the shell is open":
+  - lab/test_security_promises.py::test_with_local_cmdlets_preflight_starts_powershell_and_leaves_no_task
+  - unit/cmdlets/test_local_shell.py::test_the_next_shell_removes_leftovers_of_a_restart
   - lab/test_after_a_bad_night.py::test_the_task_of_a_local_shell_is_deleted_after_a_crash
   - lab/test_security_promises.py::test_a_task_that_stores_a_password_is_reported
 "sent in an encrypted WMI message":
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
+  - lab/test_security_promises.py::test_a_password_on_the_command_line_of_net_use_is_reported
   - lab/hosts/test_wmi.py::test_a_share_is_opened_without_a_password_on_a_command_line
   - lab/hosts/test_wmi.py::test_a_slow_file_server_brings_no_password_onto_a_command_line
 "opens its own WinRM session":
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
   - unit/action/test_own_connection.py::test_the_variables_and_defaults_of_ansibles_connection_count
   - unit/action/test_own_connection.py::test_winrm_instead_of_ssh_is_said
 "never use NTLM":
+  - lab/test_security_promises.py::test_the_cmdlets_use_kerberos_although_the_connection_uses_ntlm
+  - unit/action/test_directory_logon.py::test_without_the_choice_ntlm_follows
   - lab/hosts/test_chosen_logon.py::test_no_logon_by_ntlm_arrives_at_the_smb_port
   - lab/test_kerberos.py::test_without_a_ticket_there_is_no_logon
   - unit/action/test_directory_logon.py::test_no_action_tries_ntlm
   - unit/action/test_directory_logon.py::test_the_choice_of_any_host_of_the_run_counts
 "A logon sends the password only with":
   - lab/test_samba_directory.py::test_the_logon_encrypts_what_is_read
-  - unit/hosts/test_redirects.py::test_no_logon_to_a_host_goes_elsewhere
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
 "operators cannot update without an approver":
   - lab/test_awx.py::test_the_teams_have_the_permissions_of_the_guide
   - lab/test_awx.py::test_administrators_can_cancel_a_scheduled_workflow_unless_the_site_declines_the_role
 "Only administrators and SYSTEM can read":
   - lab/hosts/test_place.py::test_a_new_working_folder_is_restricted_to_administrators
 "| Path | Contents | Kept until |":
-  - lab/test_security_promises.py::test_no_task_or_service_stays_and_powershell_is_not_started
+  - lab/test_kept_files.py::test_each_state_file_goes_when_its_work_is_done_and_the_package_stays
+  - lab/test_kept_files.py::test_the_files_of_a_cumulative_update_stay
+  - lab/test_kept_files.py::test_a_declined_update_is_remembered_until_it_is_installed
+  - lab/test_kept_files.py::test_marks_that_survive_a_reboot_are_remembered_until_another_one_clears_them
+  - lab/test_one_end.py::test_the_rerun_after_a_failed_last_hook_restarts_nothing
   - unit/cmdlets/test_local_shell.py::test_check_mode_reads_and_leaves_nothing
   - unit/hosts/test_earlier.py::test_a_state_file_of_an_earlier_release_is_used_and_moved
 "If the folder is a link":
@@ -80,13 +101,20 @@
   - lab/exchange/test_install.py::test_before_each_start_the_package_is_proved_and_alone
   - unit/exchange/test_package_names.py::test_a_name_that_contradicts_the_catalogue_is_refused
 "must be valid computer names":
-  - lab/test_exchange_directory.py::test_a_name_that_looks_like_a_template_stays_a_text
+  - lab/test_exchange_directory.py::test_only_a_name_of_a_computer_is_that_of_a_host
+  - lab/test_exchange_directory.py::test_an_address_outside_the_forest_is_reported_and_not_used
   - unit/action/test_named_controller.py::test_only_a_listed_controller_is_taken
 "decides where the cmdlet account logs on":
+  - unit/action/test_server_names.py::test_where_the_account_logs_on
+  - unit/action/test_server_names.py::test_the_directory_confirms_a_name
+  - unit/action/test_accounts.py::test_the_account_realm_does_not_depend_on_server_addresses
   - lab/test_server_names.py::test_the_account_logs_on_where_the_inventory_says
   - lab/test_server_names.py::test_a_run_stops_for_a_server_that_calls_itself_another_one
   - lab/test_server_names.py::test_it_does_not_enter_maintenance_mode_but_leaves_it
 "are shown as plain text":
+  - lab/test_security_promises.py::test_the_page_has_the_limits_of_responses
+  - lab/test_security_promises.py::test_a_response_beyond_the_limit_is_given_up
+  - lab/test_security_promises.py::test_output_of_a_command_beyond_the_limit_is_given_up
   - unit/files/test_printable.py::test_what_a_terminal_would_obey_is_a_blank
   - unit/hosts/test_sockets.py::test_a_response_that_does_not_end_is_given_up
   - unit/hosts/test_wmi.py::test_a_query_without_an_end_is_given_up
@@ -111,9 +139,11 @@
 "| File | Limit |":
   - unit/files/test_limits.py::test_the_manual_has_each_limit
 "starts `powershell.exe` only":
+  - lab/test_security_promises.py::test_with_local_cmdlets_preflight_starts_powershell_and_leaves_no_task
   - lab/test_security_promises.py::test_no_task_or_service_stays_and_powershell_is_not_started
   - unit/action/test_doctor.py::test_powershell_starts_on_a_server_only_with_the_setting
 "runs only the cmdlets listed in it":
+  - lab/test_powershell_script.py::test_it_executes_no_input_and_ends_by_itself_without_requests
   - unit/cmdlets/test_local_shell.py::test_the_script_runs_exactly_the_cmdlets_that_are_used
   - unit/cmdlets/test_local_shell.py::test_every_shell_ends_before_a_setup
   - unit/cmdlets/test_local_shell.py::test_the_security_page_describes_the_script
