@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -291,3 +292,19 @@ def test_only_a_name_of_a_computer_is_that_of_a_host(
     variables = unwrapped(json.loads(done.stdout))["_meta"]["hostvars"]
     assert set(variables) == {"fe1", "mbx1", "older", *filter(None, [host])}
     assert "ansible_host" not in variables.get(host, {})
+
+
+def test_the_manuals_file_works_in_awx_without_the_lines_that_the_credential_replaces(lab: Lab, tmp_path: Path) -> None:
+    docs, file = Path(__file__).parents[2] / "docs", tmp_path / "estate.exchange_directory.yml"
+    (example,) = re.findall(
+        r"```yaml\n(# estate.*?)```", (docs / "inventory.md").read_text(encoding="utf-8"), re.DOTALL
+    )
+    assert "every line with `uri`, `user` or `password`" in (docs / "awx.md").read_text(encoding="utf-8")
+    file.write_text(re.sub(r".*(uri|user|password).*\n", "", example), encoding="utf-8")
+    credential = {
+        "MAILOPS_EXCHANGE_DIRECTORY_URI": f"ldap://{lab.controller_address}:{lab.ldap_port}",
+        "MAILOPS_EXCHANGE_DIRECTORY_USER": "exadmin@contoso.example",
+        "MAILOPS_EXCHANGE_DIRECTORY_PASSWORD": lab.password("exadmin"),
+    }
+    listed = subprocess.check_output([TOOL, "-i", file, "--list"], env=os.environ | credential, text=True)
+    assert json.loads(listed)["_meta"]["hostvars"]["mbx1"]["ansible_connection"] == "mailops.exchange.winrm"

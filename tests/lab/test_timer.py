@@ -107,7 +107,6 @@ class Site:
         job.lead_to_lab(folder, theirs)
         variables = {
             **{name: theirs["vars"][name] for name in ("ansible_connection", "ansible_user")},
-            "ansible_password": "{{ vault_exadmin_password }}",
             "mailops_exchange_directory": theirs["vars"]["mailops_exchange_directory"],
             "mailops_exchange_catalogue": ["packages", str(write(folder, "lab.yml", stand_ins(lab)))],
             "mailops_exchange_metrics": str(folder / "exchange.prom"),
