@@ -21,6 +21,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
     log_path,
     merge,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.levels import applies
 
@@ -186,9 +188,9 @@ def test_the_fix_of_windows_is_for_server_2003_without_a_service_pack(
     system: str, service_pack: int, expected: bool
 ) -> None:
     host = {"product": "2003", "os": {"name": system, "service_pack": service_pack}}
-    assert applies(load()["windows2003-kb831464"], host) is expected
-    assert applies(load()["exchange2003-sp2"], host) is True
-    assert applies(load()["exchange2000-sp3"], host) is False
+    assert applies(load()["windows2003-kb831464"], read_as(Exchange, host, "exchange")) is expected
+    assert applies(load()["exchange2003-sp2"], read_as(Exchange, host, "exchange")) is True
+    assert applies(load()["exchange2000-sp3"], read_as(Exchange, host, "exchange")) is False
 
 
 def test_an_update_for_current_windows_is_defined_in_five_lines(tmp_path: Path) -> None:
@@ -204,8 +206,10 @@ def test_an_update_for_current_windows_is_defined_in_five_lines(tmp_path: Path) 
     assert fill(update["command"], update, "C:\\x.msu", "") == 'wusa.exe "C:\\x.msu" /quiet /norestart'
     assert update["exit_codes"][3010]["restart"]
     exchange = {"product": None, "os": {"name": "server2019", "service_pack": 0}}
-    assert applies(update, exchange)
-    assert not applies(update, {**exchange, "os": {"name": "server2022", "service_pack": 0}})
+    assert applies(update, read_as(Exchange, exchange, "exchange"))
+    assert not applies(
+        update, read_as(Exchange, {**exchange, "os": {"name": "server2022", "service_pack": 0}}, "exchange")
+    )
 
 
 def test_the_catalogue_lists_prerequisite_updates() -> None:
@@ -231,9 +235,9 @@ def test_the_pack_of_the_suite_is_for_its_edition_alone() -> None:
         "suite_service_pack": 1,
     }
     assert update["restart"] == "always"
-    assert applies(update, {"product": "2000", "edition": "small_business"})
-    assert not applies(update, {"product": "2000", "edition": None})
-    assert not applies(update, {"product": "2003", "edition": "small_business"})
+    assert applies(update, read_as(Exchange, {"product": "2000", "edition": "small_business"}, "exchange"))
+    assert not applies(update, read_as(Exchange, {"product": "2000", "edition": None}, "exchange"))
+    assert not applies(update, read_as(Exchange, {"product": "2003", "edition": "small_business"}, "exchange"))
 
 
 @pytest.mark.parametrize(

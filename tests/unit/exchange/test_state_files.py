@@ -20,6 +20,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_fi
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan, no_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.state_files.owners import (
     STATE_FILE,
@@ -94,7 +95,7 @@ def test_on_a_host(session: LabSession) -> None:
 
 
 def test_an_approved_plan_lies_on_a_host_until_it_is_carried_out(session: LabSession) -> None:
-    plan = {"digest": "3f9c", "steps": [{"words": f"Büro {number}"} for number in range(2000)]}
+    plan = {**no_plan(), "digest": "3f9c", "steps": [{**no_step(), "words": f"Büro {each}"} for each in range(2000)]}
     assert (approved_plan.read(session), approved_plan.remove(session)) == ("", False)
     assert approved_plan.leave(session, pack(plan)) is True
     assert approved_plan.leave(session, pack(plan)) is False
