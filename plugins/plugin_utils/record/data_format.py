@@ -283,7 +283,7 @@ class Activity(TypedDict):
 
 
 class Launch(TypedDict):
-    """What has launched and approved a run."""
+    """The launch and the approval of a run."""
 
     workflow: str
     schedule: str

@@ -310,7 +310,7 @@ class Summary(TypedDict):
 
 
 class RoleInputs(TypedDict):
-    """What the roles need of a plan besides its steps."""
+    """The values that the roles need of a plan besides its steps."""
 
     peers: dict[str, list[str]]
     """Node -> the other nodes of its cluster, with those that are up first."""
@@ -325,7 +325,7 @@ class RoleInputs(TypedDict):
 
 
 class DagScope(TypedDict):
-    """What stays the same in a DAG during a whole update."""
+    """The parts of a DAG that stay the same during a whole update."""
 
     members: list[str]
     databases: dict[str, ActiveCopy]

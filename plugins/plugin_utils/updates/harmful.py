@@ -27,7 +27,7 @@ class HarmfulUpdate(_Builds):
 
 
 class Workaround(TypedDict, total=False):
-    """What helps until an update repairs the harm."""
+    """A measure that helps until an update repairs the harm."""
 
     do: str
     registry: dict[str, str | int]

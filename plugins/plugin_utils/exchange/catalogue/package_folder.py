@@ -56,7 +56,7 @@ _UPDATE = re.compile(r"(?:Security|Hotfix) Update for Exchange|^Exchange.{0,200}
 
 
 class Recognised(TypedDict, total=False):
-    """What a package tells of its update, as far as the catalogue lacks it."""
+    """The fields that a package shows of its update, as far as the catalogue lacks them."""
 
     title: str
     kb: str | None
