@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A plugin for mypy that reports unknown keys in ``get`` of a TypedDict. mypy only checks ``[...]``."""
+"""A plugin for mypy that checks the key in ``get`` of a TypedDict. mypy only checks ``[...]``.
+
+An unknown key is a misspelling. A required key needs no ``get``, which would tell the reader that it may be missing.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +37,12 @@ class KnownKeys(Plugin):
 def _check_key(default: Hook | None, call: MethodContext) -> Type:
     owner = get_proper_type(call.type)
     key = call.args[0][0] if call.args and call.args[0] else None
-    if isinstance(owner, TypedDictType) and isinstance(key, StrExpr) and key.value not in owner.items:
-        call.api.fail(f'TypedDict "{owner.fallback.type.name}" has no key "{key.value}"', key, code=TYPEDDICT_ITEM)
+    if isinstance(owner, TypedDictType) and isinstance(key, StrExpr):
+        name = owner.fallback.type.name
+        if key.value not in owner.items:
+            call.api.fail(f'TypedDict "{name}" has no key "{key.value}"', key, code=TYPEDDICT_ITEM)
+        elif key.value in owner.required_keys:
+            call.api.fail(f'Use [...], because TypedDict "{name}" always has "{key.value}"', key, code=TYPEDDICT_ITEM)
     return default(call) if default else call.default_return_type
 
 

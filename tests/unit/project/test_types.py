@@ -93,7 +93,7 @@ def test_the_catalogue_has_only_keys_of_the_type() -> None:
     assert {key for update in load().values() for key in update} <= get_type_hints(Update).keys()
 
 
-def test_mypy_refuses_a_misspelt_key(tmp_path: Path) -> None:
+def test_mypy_refuses_a_misspelt_key_and_a_needless_defence(tmp_path: Path) -> None:
     """It has the configuration of ``make lint``, and only the files with the types, which takes a second."""
     utils = ROOT / "plugins/plugin_utils"
     shutil.copytree(utils / "formats", tmp_path / "own/formats")
@@ -109,6 +109,7 @@ from .rolling.data_format import Step
 
 def read(step: Step, facts: HostFacts, update: Update) -> None:
     print(step["host"], step.get("node"), facts["exchange"]["build"], update["kb"])
+    print(step.get("host"))
     print(step["hots"], step.get("noed"))
     print(facts["exchnage"], facts["exchange"].get("biuld"))
     print(update["titel"], update.get("kbb"))
@@ -120,4 +121,4 @@ def read(step: Step, facts: HostFacts, update: Update) -> None:
         [sys.executable, "-m", "mypy", *options, "own/reader.py"], cwd=tmp_path, capture_output=True, text=True
     )
     refused = [line.split('"')[-2] for line in done.stdout.splitlines() if ": error: " in line]
-    assert (done.returncode, refused) == (1, ["hots", "noed", "exchnage", "biuld", "titel", "kbb"])
+    assert (done.returncode, refused) == (1, ["host", "hots", "noed", "exchnage", "biuld", "titel", "kbb"])
