@@ -9,8 +9,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from ..formats.host import HostFacts
+from ..formats.host import DirectoryServer, HostFacts
 from ..gates.authentication import USE
+from ..gates.model import preflight_facts
 from ..hosts.errors import Refused
 from ..settings.spec import PREFIX
 from ..settings.values import is_blank
@@ -79,10 +80,12 @@ def estate(seen: ObservedServers) -> Written:
 
 def _routes(seen: ObservedServers, names: Names, sites: Collection[Any]) -> Written:
     """Return the hub sites and the Send connectors, as far as servers of the estate are in them."""
-    routes = seen.organization.get("routes") or {}
-    connectors = {name: names.all_of(sources) for name, sources in (routes.get("send_connectors") or {}).items()}
+    routes = seen.organization["routes"]
+    if not routes:
+        return {}
+    connectors = {name: names.all_of(sources) for name, sources in routes["send_connectors"].items()}
     written = {
-        "hub_sites": [site for site in routes.get("hub_sites") or [] if site in sites],
+        "hub_sites": [site for site in routes["hub_sites"] if site in sites],
         "send_connectors": {name: sources for name, sources in connectors.items() if sources},
     }
     return {key: value for key, value in written.items() if value}
@@ -114,19 +117,18 @@ def _around(seen: ObservedServers, names: Names) -> Written:
     if controllers:
         written["controllers"] = controllers
     directory = seen.directory
-    preparation = directory.get("preparation") or {}
     if not directory:
         # Without a configured directory, the estate needs none that does not respond.
         written["directory"] = {"given": bool(_first_setting(seen, "directory"))}
         next(iter(controllers.values()), {})["ldap"] = not written["directory"]["given"]
-    if prepared := preparation.get("prepared_for"):
+    elif (preparation := directory["preparation"]) and (prepared := preparation["prepared_for"]):
         written["directory"] = {"prepared_for": prepared[0]}
         master = str((preparation.get("master") or {}).get("name") or "").partition(".")[0]
         if master.casefold() in {name.casefold(): name for name in controllers}:
             written["directory"]["schema_master"] = master
-        if (directory.get("lost_mailboxes") or {}).get("names"):
+        if (lost := directory.get("lost_mailboxes")) and lost["names"]:
             written["directory"]["lost_mailbox"] = True
-    organizations = directory.get("organizations") or {}
+    organizations = directory["organizations"] if directory else {}
     if any(not each.get("content_filter", True) for each in organizations.values()):
         written["content_filter"] = False
     if not _first_setting(seen, "setup_user") and not seen.is_gate_closed("setup_account"):
@@ -151,11 +153,12 @@ def _first_setting(seen: ObservedServers, setting: str) -> Any:
 def _controller(seen: ObservedServers, names: Names, name: str) -> Written:
     if name in names.hosts:
         return {}
-    facts = (seen.controllers[name] or {}).get("facts") or {}
+    controller = seen.controllers[name]
+    facts = preflight_facts(controller)
     written: Written = {"inventory_name": name} if names.controllers[name] != name else {}
-    if facts.get("system"):
+    if facts["system"]:
         written["os"] = facts["system"]
-    return written | machines.machine(facts) | ({"backups": machines.backups(facts)} if facts else {})
+    return written | machines.machine(facts) | ({"backups": machines.backups(facts)} if controller.get("facts") else {})
 
 
 def _account(seen: ObservedServers) -> Written:
@@ -164,13 +167,13 @@ def _account(seen: ObservedServers) -> Written:
         return {"not_given": True}
     if seen.is_gate_closed("remote_shell"):
         return {"not_organization_admin": True}
-    told = seen.directory.get("account") or {}
+    told = seen.account
     if told.get("accepted") is False:
         return {word: True for words, word in _LOCKED.items() if words in str(told.get("problem"))}
     written: Written = {}
-    if told.get("groups") is not None:
+    if (joined := told.get("groups")) is not None:
         lacking = {518: "not_schema_admin", 519: "not_enterprise_admin"}
-        written |= {word: True for number, word in lacking.items() if number not in told["groups"]}
+        written |= {word: True for number, word in lacking.items() if number not in joined}
     if told.get("organization_management") is False:
         written["not_exchange_admin"] = True
     if told.get("may_add_content_filter") and not all(told["may_add_content_filter"].values()):
@@ -194,7 +197,7 @@ def _connector(seen: ObservedServers, names: Names) -> Written:
 def _authentication(seen: ObservedServers) -> Written:
     """Return the state of the certificate with which the servers authenticate to each other."""
     organization = seen.organization
-    told = organization.get("authentication")
+    told = organization["authentication"]
     if told is None:
         return {}
     certificates = [each for row in organization["servers"].values() for each in row.get("certificates") or []]
@@ -208,12 +211,10 @@ def _authentication(seen: ObservedServers) -> Written:
 
 def _organizations(seen: ObservedServers, names: Names) -> Written:
     """Return the hosts of each organisation, if there are several, or one with another name than the domain."""
-    servers = seen.directory.get("servers") or {}
     members: dict[str, list[str]] = {}
     for name, each in seen.usable_hosts.items():
-        exchange = each["exchange"]
-        entry = servers.get(exchange["computer_name"]) or _of_cluster(each, servers)
-        members.setdefault(str(entry.get("organization") or ""), []).append(names.hosts[name])
+        entry = seen.directory_entry(each["exchange"]["computer_name"]) or _of_cluster(seen, each)
+        members.setdefault((entry["organization"] if entry else None) or "", []).append(names.hosts[name])
     nameless = members.pop("", [])
     if not members or list(members) == [_domain(seen).partition(".")[0]]:
         return {}
@@ -222,11 +223,11 @@ def _organizations(seen: ObservedServers, names: Names) -> Written:
     return {"organizations": members}
 
 
-def _of_cluster(facts: HostFacts, servers: Mapping[str, Any]) -> Mapping[str, Any]:
+def _of_cluster(seen: ObservedServers, facts: HostFacts) -> DirectoryServer | None:
     """Return the directory's entry of a virtual server that a node may own."""
     groups = facts["cluster"]["groups"].values() if facts["cluster"] else ()
-    named = [servers.get(str(group["network_name"]).upper()) for group in groups if group["virtual_server"]]
-    return next(filter(None, named), {})
+    named = [seen.directory_entry(str(group["network_name"]).upper()) for group in groups if group["virtual_server"]]
+    return next(filter(None, named), None)
 
 
 def _stood_for(settings: Mapping[str, Any]) -> list[str]:

@@ -9,7 +9,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..dag.state import HEALTHY, MOUNTED
-from .observed_servers import Found, Names, ObservedServers, Written
+from ..formats.cluster import ClusterFacts, GroupFacts
+from ..formats.dag import DagFacts, DatabaseFacts
+from ..formats.organization import MailboxDatabase
+from .observed_servers import Names, ObservedServers, Written
 
 #: States of a copy that the lab can simulate. Copies in a transient state count as healthy.
 COPY_STATES = ("Suspended", "Failed", "FailedAndSuspended", "Seeding", "Resynchronizing")
@@ -36,7 +39,7 @@ def down(seen: ObservedServers, names: Names) -> dict[str, str]:
     return {name: state for name, state in states.items() if name and state in ("paused", "down")}
 
 
-def _cluster(seen: ObservedServers, names: Names, view: Found) -> Written:
+def _cluster(seen: ObservedServers, names: Names, view: ClusterFacts) -> Written:
     nodes = sorted(view["nodes"], key=lambda node: view["nodes"][node]["id"])
     written: Written = {"nodes": names.all_of(nodes)}
     servers, others = {}, {}
@@ -50,7 +53,7 @@ def _cluster(seen: ObservedServers, names: Names, view: Found) -> Written:
             others[name] = {"owner": owner} | (
                 {"state": group["state"]} if group["state"] in ("offline", "failed") else {}
             )
-    if view.get("quorum_resource") is None:
+    if view["quorum_resource"] is None:
         written.setdefault("quorum", {})["found"] = False
     coordinators = [row for row in view["resources"].values() if row["type"] == "Distributed Transaction Coordinator"]
     if any(row["state"] == "offline" for row in coordinators):
@@ -63,18 +66,18 @@ def _cluster(seen: ObservedServers, names: Names, view: Found) -> Written:
 
 
 def _virtual_server(
-    seen: ObservedServers, names: Names, name: str, group: Found, nodes: list[str], view: Found
+    seen: ObservedServers, names: Names, name: str, group: GroupFacts, nodes: list[str], view: ClusterFacts
 ) -> Written:
     written: Written = {"owner": names.of(group["owner"])}
-    hold = group.get("hold") or {}
-    possible = names.all_of(hold.get("possible_owners") or group["possible_owners"])
+    held = group["hold"]["possible_owners"] if group["hold"] else None
+    possible = names.all_of(held or group["possible_owners"])
     if sorted(possible) != sorted(names.all_of(nodes)):
         written["possible_owners"] = possible
     written["preferred_owners"] = names.all_of(group["preferred_owners"])
     if group.get("failback"):
         written["failback"] = True
-    entry = (seen.directory.get("servers") or {}).get(str(group["network_name"]).upper()) or {}
-    if entry.get("product"):
+    entry = seen.directory_entry(str(group["network_name"]).upper())
+    if entry and entry["product"]:
         written |= {"product": entry["product"], "service_pack": entry["service_pack"]}
     states = [row["state"] for row in view["resources"].values() if row["group"] == name]
     if "failed" in states or group["state"] == "failed":
@@ -104,13 +107,13 @@ def groups(seen: ObservedServers, names: Names) -> dict[str, Written]:
     return {name: _group(names, dag) for name, dag in seen.dags.items() if names.all_of(dag["members"])}
 
 
-def _group(names: Names, dag: Found) -> Written:
+def _group(names: Names, dag: DagFacts) -> Written:
     written: Written = {"members": names.all_of(dag["members"])}
-    witness = dag.get("witness")
+    witness = dag["witness"]
     written["witness"] = witness.lower() if witness else None
-    if core := names.of(dag.get("manager")):
+    if core := names.of(dag["manager"]):
         written["core"] = core
-    every = dag.get("moves_home_every")
+    every = dag["moves_home_every"]
     written["moves_home_every"] = every / 60 if every else None
     written["databases"] = {
         name: _database(names, each) for name, each in dag["databases"].items() if names.all_of(each["copies"])
@@ -118,8 +121,8 @@ def _group(names: Names, dag: Found) -> Written:
     return written
 
 
-def _database(names: Names, database: Found) -> Written:
-    copies: Mapping[str, Found] = database["copies"]
+def _database(names: Names, database: DatabaseFacts) -> Written:
+    copies = database["copies"]
     order = sorted(copies, key=lambda member: (copies[member]["preference"], member))
     written: Written = {"copies": names.all_of(order)}
     if (active := names.of(database["active"])) and active != written["copies"][0]:
@@ -143,13 +146,13 @@ def databases(seen: ObservedServers, names: Names, grouped: Mapping[str, Written
     """Return the databases without copies that are in no availability group."""
     known = {name for group in grouped.values() for name in group["databases"]}
     written = {}
-    for name, each in (seen.organization.get("databases") or {}).items():
+    for name, each in (seen.organization["databases"] or {}).items():
         host = names.of(each["server"])
         if host and name not in known:
             written[name] = {"host": host} | _idle(each)
     return written
 
 
-def _idle(database: Found) -> Written:
+def _idle(database: DatabaseFacts | MailboxDatabase) -> Written:
     written: Written = {"recovery": True} if database.get("recovery") else {}
-    return written | ({"mounted": False} if database.get("mounted") is False else {})
+    return written | ({"mounted": False} if database["mounted"] is False else {})

@@ -9,10 +9,11 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
+from ..formats.host import EngineBackups, HostFacts, PreflightFacts
 from ..gates import interfering
 from ..gates.concurrent_work import BACKUPS, INSTALLERS, LEFT_OVER, MODERN_INSTALLERS, UNSURE_INSTALLERS
-from ..gates.model import read_data
-from .observed_servers import Found, Written, hours
+from ..gates.model import preflight_facts, read_data
+from .observed_servers import Written, hours
 
 MEGABYTE = 2**20
 #: Beginnings of the names of databases, and their kind in the estate.
@@ -31,11 +32,11 @@ _START_TYPES = {"auto": "auto", "demand": "manual", "manual": "manual", "disable
 _OF_ITSELF = frozenset({*INSTALLERS, *MODERN_INSTALLERS, *UNSURE_INSTALLERS, *BACKUPS})
 
 
-def machine(facts: Found) -> Written:
+def machine(facts: PreflightFacts) -> Written:
     """Return the parts that any computer has in the estate, from the facts for the gates."""
     written: Written = {}
-    if abs(facts.get("drift") or 0) > SKEW:
-        written["clock_skew"] = round(facts["drift"])
+    if abs(drift := facts["drift"] or 0) > SKEW:
+        written["clock_skew"] = round(drift)
     if facts.get("rights") == "none":
         written["admin_rights"] = False
     volumes = (facts.get("drives") or {}).items()
@@ -48,17 +49,17 @@ def machine(facts: Found) -> Written:
     return written
 
 
-def restart(facts: Found) -> str | None:
+def restart(facts: PreflightFacts) -> str | None:
     """Return the reason for a pending restart. One that prevents an update takes precedence over old files."""
     marks = [RESTARTS[each] for each in facts.get("pending_restart") or [] if each in RESTARTS]
     return min(marks, key=lambda mark: mark == RESTARTS[LEFT_OVER], default=None)
 
 
-def places(facts: Found) -> Written:
+def places(facts: PreflightFacts) -> Written:
     """Return the drives with the programs and the mail queue of Exchange 2013 or later, unless they are on C:."""
     written: Written = {}
     for volume, row in (facts.get("drives") or {}).items():
-        letter, purposes = volume[0].upper(), row.get("for") or []
+        letter, purposes = volume[0].upper(), row["for"]
         if "exchange" in purposes and letter != "C":
             written["exchange_drive"] = letter
         if "queue" in purposes and "exchange" not in purposes:
@@ -67,18 +68,18 @@ def places(facts: Found) -> Written:
     return written
 
 
-def _processes(facts: Found) -> Iterator[str]:
+def _processes(facts: PreflightFacts) -> Iterator[str]:
     """Yield the programs that a gate looks for, and that do not belong to a service."""
     services = facts.get("services") or {}
-    explained = set(interfering.programs(facts.get("processes") or [], services))
+    explained = set(interfering.programs(facts["processes"] or [], services))
     open_files = read_data("setup.yml")["open_files"]
-    for image in facts.get("processes") or []:
+    for image in facts["processes"] or []:
         name = image.casefold()
         if image in explained or name in open_files or name in _OF_ITSELF or interfering.monitors([image]):
             yield image
 
 
-def services(host: Found, *, modern: bool) -> dict[str, Any]:
+def services(host: HostFacts, *, modern: bool) -> dict[str, Any]:
     """Return the services that interfere with an update, running or not, in the form of the estate.
 
     They include services of Windows that do not run as setup requires, and those that depend on an interfering one,
@@ -86,9 +87,8 @@ def services(host: Found, *, modern: bool) -> dict[str, Any]:
     """
     result: dict[str, Any] = {}
     wanted = read_data("setup.yml")["services"]
-    seen = host.get("interfering") or {}
-    held, needed_by = seen.get("held") or {}, seen.get("needed_by") or {}
-    for name, each in ((host.get("facts") or {}).get("services") or {}).items():
+    held, needed_by = host["interfering"]["held"], host["interfering"]["needed_by"]
+    for name, each in (preflight_facts(host).get("services") or {}).items():
         state = "running" if each["state"] in interfering.ACTIVE else "stopped"
         start = _START_TYPES.get(str(each["start_type"]))
         display = str(each["display_name"])
@@ -121,31 +121,31 @@ def service(
     return {"state": state, **more} if more else state
 
 
-def backups(facts: Found, others: Iterable[Found] = ()) -> Written:
+def backups(facts: PreflightFacts, others: Iterable[PreflightFacts] = ()) -> Written:
     """Return the ages of a computer's backups from its event logs, without databases of Exchange 2013 and later.
 
     ``others``: the facts of the other nodes in its cluster, because each backs up what it has at that moment.
     """
-    told = facts.get("backup") or {}
-    if not told or told.get("problem") or facts.get("server_backup"):
+    evidence = facts["backup"]
+    if not evidence or evidence["problem"] or facts.get("server_backup"):
         return {}
-    written: Written = {"system_state": hours(told.get("system_state"))}
-    if told.get("engine") is None:
+    written: Written = {"system_state": hours(evidence["system_state"])}
+    if (engine := evidence["engine"]) is None:
         return written
-    engine = told["engine"]
-    written["databases"] = _of_databases([engine, *((each.get("backup") or {}).get("engine") or {} for each in others)])
-    if engine.get("running"):
+    engines = (each["backup"]["engine"] for each in others if each["backup"])
+    written["databases"] = _of_databases([engine, *filter(None, engines)])
+    if engine["running"]:
         written["running"] = True
-    if engine.get("failed"):
+    if engine["failed"]:
         written["failed"] = 0
     return written
 
 
-def _of_databases(engines: Iterable[Found]) -> Any:
+def _of_databases(engines: Iterable[EngineBackups]) -> Any:
     """Return the age of the oldest of the newest backups: one for all, or one for each kind of database."""
     newest: dict[str, float] = {}
     for engine in engines:
-        for file, row in (engine.get("databases") or {}).items():
+        for file, row in engine["databases"].items():
             if not row["spoiled"]:
                 newest[file] = min(row["age"], newest.get(file, row["age"]))
     kinds: dict[str, float | None] = dict.fromkeys(_KINDS.values())

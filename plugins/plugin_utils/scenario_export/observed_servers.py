@@ -12,12 +12,15 @@ from typing import Any
 
 from ..formats.checks import CheckResult
 from ..formats.dag import DagFacts
-from ..formats.host import HostFacts
+from ..formats.directory import AccountLogon, DirectoryFacts
+from ..formats.host import DirectoryServer, Exchange, HostFacts, PreflightFacts
+from ..formats.incoming import read_as
+from ..formats.organization import OrganizationFacts
 from ..formats.update import Update
+from ..gates.model import preflight_facts
 from ..updates.problems import not_read
 from ..updates.security import parts
 
-Found = Mapping[str, Any]
 Written = dict[str, Any]
 
 LONGEST = 15
@@ -30,14 +33,14 @@ class ObservedServers:
 
     hosts: Mapping[str, HostFacts]
     """By their names in the inventory, with ``facts``."""
-    controllers: Mapping[str, Found] = field(default_factory=dict)
+    controllers: Mapping[str, HostFacts] = field(default_factory=dict)
     """By their names in the inventory."""
-    directory: Found = field(default_factory=dict)
-    organization: Found = field(default_factory=dict)
+    directory: DirectoryFacts | None = None
+    organization: OrganizationFacts = field(default_factory=lambda: read_as(OrganizationFacts, {}, ""))
     dags: Mapping[str, DagFacts] = field(default_factory=dict)
     connections: Mapping[str, str] = field(default_factory=dict)
     """The connection plugin of each host (winrm, rpc)."""
-    said: Mapping[str, Found] = field(default_factory=dict)
+    said: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """The settings of each host from the inventory."""
     named: Sequence[str] = ()
     """The updates as the operator has named them. A release has one name."""
@@ -52,19 +55,28 @@ class ObservedServers:
             row["id"] == gate and row["result"] == "failed" and host in (None, row["host"]) for row in self.gates
         )
 
+    def directory_entry(self, name: str | None) -> DirectoryServer | None:
+        """Return a server or virtual server as Active Directory shows it, if it does."""
+        return self.directory["servers"].get(name or "") if self.directory else None
+
+    @property
+    def account(self) -> AccountLogon:
+        """Active Directory's answers about the account that runs setups."""
+        return self.directory.get("account", {}) if self.directory else {}
+
     @property
     def usable_hosts(self) -> dict[str, HostFacts]:
         """The hosts with sufficient data: they have Exchange, and the cluster of a node was read."""
         return {name: each for name, each in self.hosts.items() if not self.missing(name)}
 
-    def preflight_facts(self, host: str) -> Found:
+    def preflight_facts(self, host: str) -> PreflightFacts:
         """Return the facts that the preflight checks have read of a host. Empty if they have read none."""
-        return self.hosts[host].get("facts") or {}
+        return preflight_facts(self.hosts[host])
 
     @property
     def time(self) -> float:
         """The latest time that a server has reported, in epoch seconds."""
-        return max(float(self.preflight_facts(name).get("time") or 0) for name in self.usable_hosts)
+        return max(float(self.preflight_facts(name)["time"] or 0) for name in self.usable_hosts)
 
     def missing(self, host: str) -> str:
         """Return why a host cannot be in the estate, or "" if it can."""
@@ -122,9 +134,9 @@ def free(name: str, taken: Iterable[str]) -> str:
     return candidate
 
 
-def is_modern(exchange: Found) -> bool:
+def is_modern(exchange: Exchange) -> bool:
     """Return whether a server has Exchange 2013 or later, whose builds have four parts."""
-    return bool(parts(exchange.get("build")))
+    return bool(parts(exchange["build"]))
 
 
 def hours(value: object) -> float | None:
@@ -132,4 +144,4 @@ def hours(value: object) -> float | None:
     return round(float(str(value)), 1) if value is not None else None
 
 
-__all__ = ["Found", "Names", "ObservedServers", "Written", "free", "hours", "is_modern", "plain"]
+__all__ = ["Names", "ObservedServers", "Written", "free", "hours", "is_modern", "plain"]

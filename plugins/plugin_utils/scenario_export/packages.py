@@ -9,11 +9,12 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..formats.host import HostFacts
+from ..formats.host import HostFacts, SourceFile
 from ..formats.update import Update, unknown_update
+from ..gates.model import preflight_facts
 from ..updates.kinds import kind_of
 from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, row_of
-from .observed_servers import Found, ObservedServers, Written, is_modern
+from .observed_servers import ObservedServers, Written, is_modern
 
 
 def packages(seen: ObservedServers) -> dict[str, Written]:
@@ -60,14 +61,14 @@ def wrong(seen: ObservedServers) -> Written:
     return {}
 
 
-def _files(seen: ObservedServers) -> dict[str, Found]:
+def _files(seen: ObservedServers) -> dict[str, SourceFile]:
     """Return the files that were found at the packages' sources, by their paths in small letters."""
     machines = [*seen.controllers.values(), *seen.usable_hosts.values()]
-    files = [((each.get("facts") or {}).get("packages") or {}) for each in machines]
+    files = [preflight_facts(each)["packages"] for each in machines]
     return {path.casefold(): row for of_host in files for path, row in of_host.items()}
 
 
-def _package(update: Update, files: Mapping[str, Found]) -> Written:
+def _package(update: Update, files: Mapping[str, SourceFile]) -> Written:
     package, result = update["package"], update["result"]
     path = str(package["path"] or package["file"] or "")
     written: Written = {"product": update["product"], "kind": _kind(update)}

@@ -12,11 +12,14 @@ from typing import Any
 
 from ..dag.state import UNRESTRICTED
 from ..exchange.maintenance.default_start_types import default_start_type
+from ..formats.host import Exchange, HostFacts, PreflightFacts, ServiceFacts
+from ..formats.incoming import read_as
+from ..formats.organization import OrganizationServer
 from ..gates.authentication import USE
-from ..gates.model import read_data
+from ..gates.model import preflight_facts, read_data
 from ..updates.procedures import PROCEDURES
 from . import machines
-from .observed_servers import Found, Names, ObservedServers, Written, hours, is_modern
+from .observed_servers import Names, ObservedServers, Written, hours, is_modern
 
 YEAR = 8760.0
 _HOTFIX = re.compile(r"(KB|Q)[0-9]{6,7}")
@@ -51,10 +54,7 @@ def server(seen: ObservedServers, names: Names, name: str) -> Written:
     written |= _load_balancing(host) | machines.machine(facts)
     if facts.get("keeps_no_passwords"):
         written["keeps_no_passwords"] = True
-    elif (
-        seen.is_gate_closed("setup_account", name)
-        and (seen.directory.get("account") or {}).get("accepted") is not False
-    ):
+    elif seen.is_gate_closed("setup_account", name) and seen.account.get("accepted") is not False:
         written["setup_rights"] = False
     if mark := machines.restart(facts):
         written["pending_restart"] = mark if is_modern(exchange) else True
@@ -69,15 +69,15 @@ def server(seen: ObservedServers, names: Names, name: str) -> Written:
     return written
 
 
-def _nodes(seen: ObservedServers, host: Found) -> list[Found]:
+def _nodes(seen: ObservedServers, host: HostFacts) -> list[PreflightFacts]:
     """Return the facts of the nodes in the same cluster."""
-    cluster = (host.get("cluster") or {}).get("name")
+    cluster = host["cluster"] and host["cluster"]["name"]
     nodes = [
         each
         for each in seen.usable_hosts.values()
         if cluster and each["cluster"] and each["cluster"]["name"] == cluster
     ]
-    return [each.get("facts") or {} for each in nodes]
+    return [preflight_facts(each) for each in nodes]
 
 
 def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
@@ -89,9 +89,9 @@ def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
         written["edition"] = exchange["edition"]
     if exchange["suite_service_pack"]:
         written["suite_service_pack"] = exchange["suite_service_pack"]
-    entry = (seen.directory.get("servers") or {}).get(exchange["computer_name"]) or {}
+    entry = seen.directory_entry(exchange["computer_name"])
     said = host.get("front_end")
-    if (entry.get("front_end") if said is None else said) and PROCEDURES[str(exchange["product"])].front_end:
+    if (entry and entry["front_end"] if said is None else said) and PROCEDURES[str(exchange["product"])].front_end:
         written["role"] = "front_end"
     if exchange["clustered"] and host["cluster"] and (cluster := host["cluster"]["name"]):
         written["cluster"] = cluster
@@ -107,7 +107,7 @@ def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
     return written | ({"lacks": lacking} if lacking else {})
 
 
-def _lacking_fixes(exchange: Found) -> list[str]:
+def _lacking_fixes(exchange: Exchange) -> list[str]:
     """Return the missing hotfix of Windows. In an estate, a server outside a cluster has it by default."""
     asked = "KB831464"
     system = exchange["os"]
@@ -115,22 +115,22 @@ def _lacking_fixes(exchange: Found) -> list[str]:
     return [asked] if due and asked not in exchange["hotfixes"] else []
 
 
-def _components(exchange: Found) -> dict[str, Any]:
+def _components(exchange: Exchange) -> dict[str, Any]:
     """Return the optional services of a version, and those that are off after its installation."""
     if is_modern(exchange):
         return {}
-    if not PROCEDURES[exchange["product"]].active_directory:
+    if not PROCEDURES[str(exchange["product"])].active_directory:
         extra = [name for name in exchange["services"] if name.startswith("MSExchange") and name not in _CORE_55]
     else:
         extra = [name for name in _OFF_AT_FIRST if _runs(exchange["services"].get(name))]
     return {name: _plain_service(name, exchange["services"][name]) for name in extra}
 
 
-def _runs(service: Found | None) -> bool:
-    return bool(service) and service is not None and service["start_type"] != "disabled"
+def _runs(service: ServiceFacts | None) -> bool:
+    return service is not None and service["start_type"] != "disabled"
 
 
-def _plain_service(name: str, service: Found) -> Any:
+def _plain_service(name: str, service: ServiceFacts) -> Any:
     return machines.service(name, "", "running" if service["state"] == "running" else "stopped", service["start_type"])
 
 
@@ -139,23 +139,23 @@ def _modern_server(seen: ObservedServers, names: Names, name: str) -> Written:
     host = seen.hosts[name]
     exchange, facts = host["exchange"], seen.preflight_facts(name)
     computer = exchange["computer_name"]
-    told = (seen.organization.get("servers") or {}).get(computer) or {}
-    entry = (seen.directory.get("servers") or {}).get(computer) or {}
+    told = seen.organization["servers"].get(computer or "") or read_as(OrganizationServer, {}, name)
+    entry = seen.directory_entry(computer)
     written: Written = {"build": exchange["build"]}
     if exchange["role"] != "mailbox":
         written["role"] = exchange["role"]
     if exchange["role"] == "edge" and entry:
         written["subscribed"] = True
-    if edition := str(told.get("edition") or "").lower():
+    if edition := str(told["edition"] or "").lower():
         written["edition"] = "enterprise" if edition.startswith("enterprise") else "standard"
-    if site := told.get("site") or entry.get("site") or exchange.get("site"):
+    if site := told["site"] or (entry and entry["site"]) or exchange.get("site"):
         written["site"] = site
     if host.get("internet_facing"):
         written["internet_facing"] = True
     if exchange["unfinished_setup"] == "install":
         written["installation_broken_off"] = True
     written |= _member(seen, str(computer), told)
-    if components := {part: each["registry"] | each["directory"] for part, each in _inactive_components(told)}:
+    if components := dict(_inactive_components(told)):
         written["components"] = components
     if types := _start_types(exchange["services"]):
         written["start_types"] = types
@@ -163,29 +163,30 @@ def _modern_server(seen: ObservedServers, names: Names, name: str) -> Written:
         written["lacks"] = lacks
     if any(name.endswith(":444") for name in facts.get("lost_web_certificates") or []):
         written["lost_certificate"] = True
-    ends = _certificate(told, facts, facts.get("time") or 0)
+    ends = _certificate(told, facts, facts["time"] or 0)
     return written | ({"certificate_ends": ends} if ends is not None and ends < YEAR - 24 else {})
 
 
-def _inactive_components(told: Found) -> Iterator[tuple[str, Found]]:
+def _inactive_components(told: OrganizationServer) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield each component that somebody has set inactive, with the state for each requester."""
     for part, each in (told.get("components") or {}).items():
-        if each["registry"] or each["directory"]:
-            yield part, each
+        if states := (each["registry"] or {}) | (each["directory"] or {}):
+            yield part, states
 
 
-def _member(seen: ObservedServers, computer: str, told: Found) -> Written:
+def _member(seen: ObservedServers, computer: str, told: OrganizationServer) -> Written:
     """Return an administrator's limits for the databases that the server takes over."""
-    member: Found = next((dag["members"][computer] for dag in seen.dags.values() if computer in dag["members"]), {})
-    policy = member.get("policy") or told.get("activation_policy")
+    member = next((dag["members"][computer] for dag in seen.dags.values() if computer in dag["members"]), None)
+    policy = (member and member.get("policy")) or told["activation_policy"]
     written: Written = {"activation_policy": policy} if policy not in (None, UNRESTRICTED) else {}
-    if member.get("move_now"):
+    if member and member.get("move_now"):
         written["move_now"] = True
-    if member.get("max_active") is not None:
+    if member and member["max_active"] is not None:
         written["max_active"] = member["max_active"]
     return written
 
 
-def _start_types(services: Mapping[str, Found]) -> dict[str, str]:
+def _start_types(services: Mapping[str, ServiceFacts]) -> dict[str, str]:
     """Return the start types of Exchange's services that differ from those after an installation."""
     types = {
         name: (default_start_type(name), each["start_type"])
@@ -195,7 +196,7 @@ def _start_types(services: Mapping[str, Found]) -> dict[str, str]:
     return {name: _START[now] for name, (was, now) in types.items() if was and now in _START and was != now}
 
 
-def _lacks(setup: Found) -> list[str]:
+def _lacks(setup: Mapping[str, Any]) -> list[str]:
     """Return the prerequisites of setup that Windows lacks, in the words of the estate."""
     if not setup:
         return []
@@ -211,7 +212,7 @@ def _lacks(setup: Found) -> list[str]:
     return lacking
 
 
-def _certificate(told: Found, facts: Found, now: float) -> float | None:
+def _certificate(told: OrganizationServer, facts: PreflightFacts, now: float) -> float | None:
     """Return the hours until the first certificate expires that a service of Exchange uses."""
     bound = facts.get("web_certificates") or []
     ends = [
@@ -222,25 +223,26 @@ def _certificate(told: Found, facts: Found, now: float) -> float | None:
     return hours(min(ends, default=None))
 
 
-def _modern_backups(seen: ObservedServers, exchange: Found) -> Written:
+def _modern_backups(seen: ObservedServers, exchange: Exchange) -> Written:
     """Return the oldest last full backup of the databases that are active on the server, and whether one is running."""
-    databases = seen.organization.get("databases")
+    databases = seen.organization["databases"]
     own = [each for each in (databases or {}).values() if each["server"] == exchange["computer_name"]]
     own = [each for each in own if not each["recovery"] and each["mounted"] is not False]
     if databases is None or not own:
         return {}
     running = {"running": True} if any(each.get("backup_running") for each in own) else {}
-    if any(not each["last_full_backup"] for each in own):
+    backups = [each["last_full_backup"] for each in own if each["last_full_backup"]]
+    if len(backups) < len(own):
         return {**running, "databases": None}
     now = seen.time
-    oldest = min(datetime.fromisoformat(each["last_full_backup"]).timestamp() for each in own)
+    oldest = min(datetime.fromisoformat(each).timestamp() for each in backups)
     return {**running, "databases": hours((now - oldest) / 3600)}
 
 
-def _load_balancing(host: Found) -> Written:
+def _load_balancing(host: HostFacts) -> Written:
     """Return the load-balanced set of the server."""
-    rotation = host.get("rotation") or {}
-    if not rotation.get("set"):
+    rotation = host["rotation"]
+    if not rotation or not rotation.get("set"):
         return {}
     method = _BALANCERS.get(str(rotation.get("method")), "hardware")
     modern = is_modern(host["exchange"])

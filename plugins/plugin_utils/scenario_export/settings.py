@@ -10,7 +10,7 @@ from typing import Any
 
 from ..settings.spec import PREFIX
 from ..settings.values import is_blank
-from .observed_servers import Found, ObservedServers, Written
+from .observed_servers import ObservedServers, Written
 
 #: Limits for what is out of service at once. The estate has them elsewhere, so that the lab's referee knows them, too.
 ALLOWED = ("members_at_once", "sites_at_once", "copies_left")
@@ -70,7 +70,7 @@ def model_settings(seen: ObservedServers) -> tuple[Written, dict[str, Written]]:
     return common, {name: {key: own[key] for key in own if key not in common} for name, own in each.items()}
 
 
-def _own(said: Found) -> Written:
+def _own(said: Mapping[str, Any]) -> Written:
     left = {f"{PREFIX}{name}" for name in (*SAID_OTHERWISE, *REPLACED)}
     return {name: value for name, value in sorted(said.items()) if name not in left and not is_blank(value)}
 

@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.lab.errors import EstateError
 from ansible_collections.mailops.exchange.lab.windows.services import Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import interfering_services
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import path_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import interfering as pick
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
@@ -345,7 +346,7 @@ def test_service_dependencies_are_kept_in_the_exported_estate() -> None:
         name: {"display_name": each.display_name, "state": each.state, "start_type": each.start_type}
         for name, each in session.all_services().items()
     }
-    model = machines.services({"facts": {"services": told}, "interfering": seen}, modern=False)
+    model = machines.services(read_host_facts({"facts": {"services": told}, "interfering": seen}, "mbx1"), modern=False)
     assert model["AcmeAgent"] == services["AcmeAgent"] and "AcmeUpdate" not in model
     again = LabSession(world_of({**ESTATE, "hosts": {"mbx1": {"services": model}}}), "mbx1")
     assert interfering_services.observe(again, pick, protected) == seen

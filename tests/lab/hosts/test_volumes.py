@@ -16,6 +16,8 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.rehearsal.world_factory import make_world
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.drives import read_drives
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import PreflightFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
@@ -99,8 +101,9 @@ def test_unknown_free_space_is_not_taken_from_the_parent_drive() -> None:
 
 def test_the_model_has_the_same_volumes() -> None:
     drives = {"C:": {"free": 3000 * MEGABYTE, "for": ["system", "exchange"]}, FIRST: {"free": 0, "for": ["queue"]}}
-    assert machines.machine({"drives": drives})["free_mb"] == {"C": 3000, FIRST: 0}
-    moved = machines.places({"drives": drives})["site_settings"][r"Bin\EdgeTransport.exe.config"]["appSettings"]
+    facts = read_as(PreflightFacts, {"drives": drives}, "facts")
+    assert machines.machine(facts)["free_mb"] == {"C": 3000, FIRST: 0}
+    moved = machines.places(facts)["site_settings"][r"Bin\EdgeTransport.exe.config"]["appSettings"]
     assert moved == {"QueueDatabasePath": rf"{FIRST}\Queue"}
 
 

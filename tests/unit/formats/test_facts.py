@@ -92,6 +92,12 @@ UPDATES = {"updates": ["exchange2003-sp2"]}
         (rolling_plan, {**UPDATES, "estate": {"hosts": {"n1": WRONG}}}, "estate.hosts.n1.exchange.hotfixes"),
         (patch_report, {"hosts": {"n1": WRONG}}, "hosts.n1.exchange.hotfixes"),
         (estate_file, {**UPDATES, "path": "unused.yml", "hosts": {"n1": WRONG}}, "hosts.n1.exchange.hotfixes"),
+        (
+            estate_file,
+            {**UPDATES, "path": "unused.yml", "hosts": {}, "directory": {"servers": "x"}},
+            "directory.servers",
+        ),
+        (rolling_plan, {**UPDATES, "estate": {"hosts": {}}, "gates": [{"leaves_out": "n1"}]}, "gates[0].leaves_out"),
         (setup_trial, {**UPDATES, "found": WRONG}, "found.exchange.hotfixes"),
     ],
 )

@@ -11,7 +11,8 @@ from typing import Any
 import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.rules import REACHING, REACHING_TOO
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import read_dag_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts, read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import LEFT_OVER
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import groups, machines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.anonymise import anonymise_estate
@@ -113,7 +114,7 @@ def test_an_unread_member_is_left_out_and_reported() -> None:
         hosts=read_hosts(
             {"ex1": {"exchange": {"installed": True, "computer_name": "EX1", "clustered": False}}}, "hosts"
         ),
-        dags=dags,
+        dags=read_dag_facts(dags, "dags"),
     )
     found = groups.groups(seen, Names(seen))["DAG1"]
     assert (found["members"], found["databases"]) == (["ex1"], {"DB1": {"copies": ["ex1"]}})
@@ -124,7 +125,10 @@ def test_no_secret_and_no_way_to_a_server_goes_along() -> None:
     """A new setting is included automatically, unless it holds a secret or a path."""
     said = {name: "x" for name in settings()}
     common, own = model_settings(
-        ObservedServers(hosts={"ex1": {"exchange": {"installed": True, "clustered": False}}}, said={"ex1": said})
+        ObservedServers(
+            hosts=read_hosts({"ex1": {"exchange": {"installed": True, "clustered": False}}}, "hosts"),
+            said={"ex1": said},
+        )
     )
     assert own == {"ex1": {}} and common
     assert not [name for name in common if settings()[name].secret or settings()[name].type == "path"]
@@ -140,7 +144,7 @@ def test_an_unstoppable_service_is_unstoppable_on_the_model_too() -> None:
     names = {"ekrn": "ESET Antivirus", "SmcService": "SmcService", "SNMP": "SNMP", "WinDefend": "Defender Antivirus"}
     services = {name: found(display) for name, display in names.items()}
     read = {"facts": {"services": services}, "interfering": {"held": {"ekrn": "it cannot be stopped"}}}
-    assert machines.services(read, modern=True) == {
+    assert machines.services(read_host_facts(read, "ex1"), modern=True) == {
         "ekrn": {"state": "running", "display_name": "ESET Antivirus", "refuses": "protected"},
         "SmcService": {"state": "running", "refuses": "protected"},
         "SNMP": "running",
