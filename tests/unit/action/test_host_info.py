@@ -127,9 +127,10 @@ def test_the_plan_gets_all_of_it_in_one_piece(said: bool | None) -> None:
 def test_an_update_begun_by_an_earlier_run_is_reported_as_in_progress(
     phase: str, service: str, under_way: bool
 ) -> None:
-    found = {"installations": {SP2: {"phase": phase}, "other": None}, "cluster": {"service": service}}
-    assert composed.for_plan(found, None)["under_way"] is under_way
-    assert composed.for_plan({**found, "cluster": None}, None)["under_way"] is (phase != "none")
+    given = {"installations": {SP2: {"phase": phase}, "other": None}, "cluster": {"service": service}}
+    facts = read_host_facts(given, "n1")
+    assert composed.for_plan(facts, None)["under_way"] is under_way
+    assert composed.for_plan({**facts, "cluster": None}, None)["under_way"] is (phase != "none")
 
 
 def test_a_set_without_network_load_balancing_is_refused() -> None:

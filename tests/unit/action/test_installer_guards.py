@@ -68,7 +68,7 @@ def test_no_installer_starts_without_the_password_of_its_account(lab: Lab) -> No
 @pytest.mark.parametrize("program", ["ExSetup.exe", "ExSetupUI.exe"])
 def test_active_directory_is_not_prepared_beside_a_running_setup(lab: Lab, program: str) -> None:
     start(lab, program)
-    numbers = {"schema": 17003, "organization": 16762, "domain": 13243}
+    numbers = {"schema": 17003, "organization": 16762, "domain": 13243, "unknown": []}
     with (
         session_to(lab) as session,
         unchanged(lab.world),

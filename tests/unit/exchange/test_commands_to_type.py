@@ -43,6 +43,7 @@ def test_problems_of_a_server_hold_no_second_command() -> None:
     asked = {"state": "Inactive", "registry": {ODD: "Inactive"}, "directory": {}}
     server: dict[str, Any] = {
         "name": ODD,
+        "version": None,
         "cumulative_update": None,
         "newest_update": None,
         "components": {ODD: asked},

@@ -6,8 +6,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -21,6 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
     log_problems,
     relevant_phrases,
 )
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, no_exchange
 
 SP2 = load()["exchange2003-sp2"]
 HOTFIX = load()["exchange2003-kb912442"]
@@ -30,10 +29,8 @@ FINAL = "Setup failed while installing sub-component Microsoft Exchange with err
 HARMLESS = "[12:00:00] Entering CAtomWhatever::ScInstall"
 
 
-def host(
-    service_pack: int = 2, build: int = 7638, hotfixes: tuple[str, ...] = (), restart: bool = False
-) -> dict[str, Any]:
-    return {
+def host(service_pack: int = 2, build: int = 7638, hotfixes: tuple[str, ...] = (), restart: bool = False) -> Exchange:
+    return no_exchange() | {
         "product": "2003",
         "service_pack": service_pack,
         "build": build,
@@ -128,12 +125,12 @@ def test_an_update_that_always_needs_a_restart() -> None:
     ],
 )
 def test_the_version_that_counts(service_pack: int, build: int | None, reached: bool) -> None:
-    assert has_update(SP2, {"product": "2003", "service_pack": service_pack, "build": build}) is reached
+    assert has_update(SP2, no_exchange() | {"product": "2003", "service_pack": service_pack, "build": build}) is reached
 
 
 def test_another_product_never_counts() -> None:
-    assert not has_update(SP2, {**host(), "product": "2000"})
-    assert not has_update(SP2, {"product": None, "service_pack": None, "build": None})
+    assert not has_update(SP2, no_exchange() | {**host(), "product": "2000"})
+    assert not has_update(SP2, no_exchange() | {"product": None, "service_pack": None, "build": None})
 
 
 @given(st.lists(st.sampled_from([ERROR, HARMLESS, IGNORE, FINAL]), max_size=30))

@@ -65,7 +65,8 @@ for owner, attributes in before.items():
     # What is new in a table replaces nothing, and re forgets patterns by itself.
     is_table, now = owner.endswith("[]"), after.get(owner, {})
     for name in () if owner.startswith("re._cache") else attributes if is_table else attributes | now:
-        if attributes.get(name, missing) is not now.get(name, missing):
+        # Python 3.14 saves the annotations of a class when somebody asks for them.
+        if attributes.get(name, missing) is not now.get(name, missing) and not str(name).startswith("__annotat"):
             print(owner, name)
 """
 
