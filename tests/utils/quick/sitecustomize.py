@@ -14,7 +14,7 @@ import gc
 import marshal
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from contextvars import ContextVar
 from functools import cache
@@ -115,6 +115,21 @@ def argument_specs(module: ModuleType) -> None:
     role._get_role_argspecs = once
 
 
+def stack_walk(module: ModuleType) -> None:
+    """Find a caller without reading source files. Ansible reads those of the whole stack for each skipped task."""
+    inspect: Any = vars(module)["_inspect"]
+
+    def iter_stack() -> Iterator[Any]:
+        frame = sys._getframe().f_back
+        while frame:
+            if "_skip_stackwalk" not in frame.f_locals:
+                code = frame.f_code
+                yield inspect.FrameInfo(frame, code.co_filename, frame.f_lineno, code.co_name, None, None)
+            frame = frame.f_back
+
+    vars(module)["iter_stack"] = iter_stack
+
+
 def layouts(module: ModuleType) -> None:
     """Compile each piece of a message's layout once. impacket keeps it as Python text, and does that for each field."""
     compiled = cache(lambda text: compile(text.strip(), "<layout>", "eval"))
@@ -142,6 +157,7 @@ def structures(module: ModuleType) -> None:
 
 
 STEPS_IN = {
+    "ansible.module_utils._internal._stack": stack_walk,
     "ansible.playbook.role": argument_specs,
     "ansible.utils.collection_loader._collection_finder": modules,
     "impacket.dcerpc.v5.ndr": layouts,
