@@ -59,7 +59,8 @@ class Site:
         uri, password = f"ldaps://{self.lab.controller_address}:{self.lab.ldaps_port}", self.lab.password("exadmin")
         forest = Forest(uri, "exadmin@contoso.example", password, ca_file=str(self.folder / AUTHORITY))
         addresses = {name: host.address for name, host in self.lab.world.controller_hosts.items()}
-        return forest.read(forest.preparation(), addresses)
+        numbers = forest.preparation()
+        return {**numbers, **forest.read(numbers, addresses), "unknown": []}
 
     def session(self) -> WindowsSession:
         host, user = self.lab.world.hosts["ex1"], r"CONTOSO\exadmin"
