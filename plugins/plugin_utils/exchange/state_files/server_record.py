@@ -93,6 +93,8 @@ def read_entry(session: Session, name: Literal["missing"]) -> SavedRecovery | No
 def read_entry(session: Session, name: Literal["group"]) -> SavedDatabases | None: ...
 @overload
 def read_entry(session: Session, name: Literal["rotation"]) -> SavedRotation | None: ...
+
+
 def read_entry(session: Session, name: str) -> object:
     """Return an entry, or None if there is none. Raises Unreadable if the record is not valid.
 
