@@ -20,7 +20,7 @@ from contextvars import ContextVar
 from functools import cache
 from hashlib import sha256
 from importlib.abc import MetaPathFinder
-from importlib.machinery import ModuleSpec, PathFinder
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import MAGIC_NUMBER
 from pathlib import Path
 from types import CodeType, ModuleType
@@ -175,7 +175,8 @@ class Finder(MetaPathFinder):
         if fullname not in STEPS_IN:
             return None
         spec = PathFinder.find_spec(fullname, path, target)
-        if spec and spec.loader:
+        # The loader of a zip file, from which Ansible runs a module, serves all files in it.
+        if spec and isinstance(spec.loader, SourceFileLoader):
             run = spec.loader.exec_module
 
             def run_with_it(module: ModuleType) -> None:
