@@ -29,7 +29,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.shell.call import PROGRAMS
 from ansible_collections.mailops.exchange.lab.tables import table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
-from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions
+from ansible_collections.mailops.exchange.tests.lab.driven.direct_calls import DirectCalls
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
 
@@ -125,11 +125,11 @@ def _where(frame: FrameType | None) -> str:
 @contextmanager
 def _watched(tried: Tried) -> Iterator[None]:
     """Record the traceback of a Python error in an action, which Ansible only turns into a failed task."""
-    do = Actions.do
+    do = DirectCalls.do
 
-    def caught(actions: Actions, *arguments: Any) -> dict[str, Any]:
+    def caught(calls: DirectCalls, *arguments: Any) -> dict[str, Any]:
         try:
-            return do(actions, *arguments)
+            return do(calls, *arguments)
         except AnsibleError:
             raise
         except Exception as error:
@@ -149,7 +149,7 @@ def _watched(tried: Tried) -> Iterator[None]:
     before = signal.signal(signal.SIGALRM, alarm)
     signal.alarm(PATIENCE)
     try:
-        with patch.object(Actions, "do", caught), patch.object(HostError, "__init__", raised):
+        with patch.object(DirectCalls, "do", caught), patch.object(HostError, "__init__", raised):
             yield
     finally:
         signal.alarm(0)
