@@ -32,7 +32,7 @@ help: ## Show the targets
 
 # --- The environment ---------------------------------------------------------------------------------------------
 
-# Made anew where the checkout was moved, its Python has gone, or PYTHON= names another one.
+# Made again where the checkout was moved, its Python has gone, or PYTHON= names another one.
 ifneq ($(shell PYTHON="$(PYTHON)" requirements/install.sh check .venv),yes)
 .venv/run.ready .venv/dev.ready: FORCE
 endif
