@@ -221,9 +221,7 @@ def test_a_check_leaves_a_server_alone_and_tasks_can_do_without_a_restart(tmp_pa
         run = done(lab.run())
         assert (run.said, seen.restarts, seen.violations()) == (["ex2: patched"], [], [])
         harms = [row for row in run.record["gates"] if row["id"] == "harmful_updates"]
-        assert [
-            (row["host"], "with KB5126655" in row["observed"]) for row in harms if "5126655" in row["observed"]
-        ] == [("ex2", True)]
+        assert [(row["host"], row["result"]) for row in harms if "KB5126655" in row["observed"]] == [("ex2", "warning")]
 
 
 @pytest.mark.parametrize(

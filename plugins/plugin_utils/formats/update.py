@@ -109,7 +109,7 @@ class ValueSource(TypedDict):
 _From = TypedDict("_From", {"from": list[StartLevel]})
 
 
-class Update(_From):
+class Update(_From):  # pylint: disable=inherit-non-class
     """An update of the catalogue."""
 
     id: str

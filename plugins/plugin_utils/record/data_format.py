@@ -17,7 +17,7 @@ Period = TypedDict("Period", {"from": float, "to": float})
 """Seconds from the first step on."""
 
 
-class ScheduledOutage(Period):
+class ScheduledOutage(Period):  # pylint: disable=inherit-non-class
     """An expected outage. ``part`` is the phase of its step."""
 
     part: str
@@ -183,7 +183,7 @@ class Downtime(TypedDict, total=False):
     missed_to: str
 
 
-class RecordedOutage(_Times, Downtime, total=False):
+class RecordedOutage(_Times, Downtime, total=False):  # pylint: disable=inherit-non-class,inconsistent-mro
     """A measured outage. ``to`` is None if its end was not seen."""
 
     phase: str

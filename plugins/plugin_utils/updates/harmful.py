@@ -19,7 +19,7 @@ from .security import version_tuple
 _Builds = TypedDict("_Builds", {"from": str}, total=False)
 
 
-class HarmfulUpdate(_Builds):
+class HarmfulUpdate(_Builds):  # pylint: disable=inherit-non-class
     """A KB article that does harm, ``from`` one build ``until`` the first one without the problem."""
 
     until: str

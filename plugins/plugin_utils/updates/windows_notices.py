@@ -79,7 +79,7 @@ def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
 def _unmatched_entries(hosts: Hosts) -> Iterator[str]:
     """Yield the entries of the settings that match nothing on any server, if all were searched."""
     rows = [row for facts in hosts.values() if (row := row_of(facts, WINDOWS_UPDATES))]
-    each = [{(setting, text) for setting, text in (row.get("answer") or {}).get("unmatched") or ()} for row in rows]
+    each = [set(map(tuple, (row.get("answer") or {}).get("unmatched") or ())) for row in rows]
     there = {kb for facts in hosts.values() if "exchange" in facts for kb in facts["exchange"]["hotfixes"]}
     for setting, text in sorted(set.intersection(*each)) if each else ():
         if setting != ACCEPT or text not in there:

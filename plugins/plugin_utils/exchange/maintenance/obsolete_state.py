@@ -60,7 +60,7 @@ class Judged:
     """The state file of a server, divided into the entries that count and the obsolete ones."""
 
     entries: ServerRecord
-    obsolete: ServerRecord = field(default_factory=lambda: ServerRecord())
+    obsolete: ServerRecord = field(default_factory=ServerRecord)
     ended: bool = False
     """True if the entry ``maintenance`` counts, although the server has left maintenance mode a short while ago."""
 
