@@ -242,6 +242,7 @@ def test_large_answers_and_odd_ones(shell: ExchangeShell) -> None:
 @remote_alone
 def test_sessions_share_a_process_and_its_numbers(exchange: tuple[Site, RealShells], shell: ExchangeShell) -> None:
     """Message numbers continue over sessions, and a cmdlet's messages to other sessions count as well."""
+    shell.ask("Get-AuthConfig")
     shell.close()
     for what in ("others", "noise"):
         with session(exchange) as opened:

@@ -10,7 +10,7 @@ Plays, strategies, variables, templates, handlers, callbacks and the exit code a
 * The collection's connections reach the lab without a network (``actions.py``).
 * ``wait_for`` does not wait.
 
-This uses private names of the ansible-core in requirements/dev.txt. test_driven.py compares it with ansible-playbook.
+This and ``worker_internals.py`` use private names of Ansible. test_driven.py compares the result with ansible-playbook.
 """
 
 from __future__ import annotations
@@ -32,8 +32,6 @@ from unittest.mock import patch
 
 from ansible import context
 from ansible._internal._errors._alarm_timeout import AnsibleTimeoutError
-from ansible._internal._plugins._strategy import StrategyContext
-from ansible._internal._task import TaskContext, UnifiedTaskResult
 from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 from ansible.executor import task_queue_manager
 from ansible.executor.playbook_executor import PlaybookExecutor
@@ -49,10 +47,10 @@ from ansible.utils.collection_loader import AnsibleCollectionConfig
 from ansible.utils.context_objects import CLIArgs
 from ansible.vars.manager import VariableManager
 from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT
+from ansible_collections.mailops.exchange.tests.lab.driven.worker_internals import execute, own_run
 
 _GET_CONNECTION, _EXECUTE_MODULE = TaskExecutor._get_connection, ActionBase._execute_module
-_PROCESS_RESULTS = strategy.StrategyBase._process_pending_results
-_RESULT_OF_ERROR = UnifiedTaskResult.create_from_action_exception
+_PROCESS_RESULTS, _QUEUE_TASK = strategy.StrategyBase._process_pending_results, strategy.StrategyBase._queue_task
 
 
 class Hosts(Protocol):
@@ -134,7 +132,7 @@ class _Worker:
         self._run, self._given, self._done = run, given, False
 
     def start(self) -> None:
-        current = StrategyContext.current().strategy
+        current = self._run.strategy
         # Ansible would wait for a free worker without asking for results.
         has_room = len(current._workers) >= len(self._given["task_vars"]["ansible_play_batch"])
         if current._load_name.endswith("free") and has_room and not self._run.side_by_side:
@@ -146,21 +144,12 @@ class _Worker:
         self._done = True
         self._run.between()
         given = self._given
-        task, host = given["task"].copy(exclude_parent=True), given["host"]
+        task = given["task"].copy(exclude_parent=True)
         task._parent = given["task"]._parent
         # An action that reads a task file would leave it in the cache without its templates.
         loader = copy(given["loader"])
         loader._FILE_CACHE = dict(loader._FILE_CACHE)
-        shared = (given[name] for name in ("shared_loader_obj", "final_q", "variable_manager"))
-        with TaskContext.create(task=task, task_vars=given["task_vars"].copy(), host_name=host.name):
-            task.squash()
-            with self._run.hosts.working():
-                result = TaskExecutor(host, given["play_context"].copy(), loader, *shared).run()
-            result.finalize_registered_values()
-            if not result.skipped:
-                self._run.files.update(_files_of(task))
-            task.ignore_errors, task.ignore_unreachable = result.ignore_errors, result.ignore_unreachable
-            given["final_q"].send_task_result(host, task, result)
+        execute(task, loader, given, self._run.hosts.working(), lambda: self._run.files.update(_files_of(task)))
 
     def is_alive(self) -> bool:
         return not self._done
@@ -194,15 +183,14 @@ def _execute_module(action: ActionBase, *arguments: Any, **options: Any) -> dict
     return _EXECUTE_MODULE(action, *arguments, **options)
 
 
-def _result_of_error(error: BaseException, **options: Any) -> UnifiedTaskResult:
-    task, causes = TaskContext.current().task, [error]
+def _raise_if_crashed(task: Any, error: BaseException) -> None:
+    causes = [error]
     while causes[-1].__cause__:
         causes.append(causes[-1].__cause__)
     undefined = any(isinstance(each, AnsibleUndefinedVariable) for each in causes)
     foreign = not all(isinstance(each, AnsibleError | AnsibleTimeoutError) for each in causes[:2])
     if (undefined or foreign) and next(_files_of(task), "").startswith("roles/"):
         raise Crashed(f"{task.get_path()}: {causes[-1]}") from error
-    return _RESULT_OF_ERROR(error, **options)
 
 
 @dataclass
@@ -231,6 +219,8 @@ class InProcess:
     unreachable: set[str] = field(default_factory=set)
     status: int | None = None
     """Exit code of ansible-playbook."""
+    strategy: Any = None
+    """That of the current play."""
 
     def run(self, playbook: str | Path) -> None:
         """Run a playbook of the collection, or one given by its path, to its end."""
@@ -276,20 +266,24 @@ class InProcess:
             self.waiting.work()
             return _PROCESS_RESULTS(*arguments, **options)
 
+        def queue_task(current: Any, *arguments: Any) -> None:
+            self.strategy = current
+            _QUEUE_TASK(current, *arguments)
+
         with ExitStack() as stack:
+            stack.enter_context(own_run(_raise_if_crashed))
             for owner, name, value in (
                 (strategy, "WorkerProcess", partial(_Worker, self)),
                 (strategy.StrategyBase, "_process_pending_results", process_results),
+                (strategy.StrategyBase, "_queue_task", queue_task),
                 (task_queue_manager, "FinalQueue", _Results),
                 (TaskExecutor, "_get_connection", get_connection),
                 (ActionBase, "_execute_module", _execute_module),
-                (UnifiedTaskResult, "create_from_action_exception", staticmethod(_result_of_error)),
                 # Ansible keeps these for its whole process, and a test may start a run within another one.
                 (context, "CLIARGS", CLIArgs(self._options())),
                 (variables.load_extra_vars, "extra_vars", None),
                 (variables.load_options_vars, "options_vars", None),
                 (AnsibleCollectionConfig, "_default_collection", None),
-                (StrategyContext, "_current", None),
             ):
                 stack.enter_context(patch.object(owner, name, value, create=name.endswith("_vars")))
             for number in (signal.SIGINT, signal.SIGTERM):
