@@ -93,7 +93,7 @@ def find_gaps(servers: Mapping[str, Iterable[Given]]) -> Iterator[Gap]:
         written = (each for own in variables.values() for each in own if setting_of(each.name) is rules)
         if len(values) != 1 or any(each.unreadable or read(rules, each.value)[1] for each in written):
             continue
-        source, value = next(iter(values.items()))
+        source, value = values.popitem()
         for host, own in given.items():
             if _value_at(path, own) != value:
                 whole = {**value_of(name, own), key: value} if key else value
