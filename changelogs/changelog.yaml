@@ -345,3 +345,300 @@ releases:
           name: with_servers
           namespace: null
     release_date: '2026-12-26'
+  1.2.0:
+    changes:
+      bugfixes:
+        - A custom task that includes a missing role is refused. If a variable hides
+          it, the run fails, where it ended with 0.
+        - A second ``apply`` in one command installs its own updates. It repeated
+          the steps of the first one, and ended with 0.
+        - After a failure in the hooks ``after_run`` or ``always``, the rerun no longer
+          patches and restarts finished servers.
+        - Handlers of custom tasks run at once, in maintenance mode and before the
+          health checks. They ran when the server was in service again.
+        - If ``end_host`` or ``end_play`` in a custom task cuts a run short, the server
+          is returned to service, and the exit code is 2.
+        - The end of a maintenance window that is computed from the current time is
+          evaluated once. It never came.
+        - The locks are released after the hook ``always``, which took them again.
+        - With ``private_role_vars``, a rerun returns an interrupted server to service
+          although another one cannot be read.
+        - apply - a rerun ends maintenance mode on the interrupted server although
+          another server cannot be read, also one of the same DAG. It does not restart
+          the server for that if the DAG would lose quorum.
+        - apply - a rerun more than six hours later checks again whether the servers
+          in service need Windows updates or custom tasks.
+        - apply - a rerun that is refused for lack of approval first ends maintenance
+          mode on the interrupted server.
+        - apply - a service that fails to start at first, and runs while the run waits
+          for it, no longer stops the run.
+        - apply - a state file with a missing field no longer ends the plan with ``KeyError``.
+        - apply - after custom tasks of an update have failed, the server gets the
+          restart that Windows asks for before it leaves maintenance mode.
+        - apply - the check after a cumulative Windows update (``.msu``) no longer
+          expects its predecessor, which Windows has stopped listing.
+        - apply - the hooks ``before_run`` and ``always`` run also if the first server
+          of the inventory cannot be read.
+        - awx - ``awx_setup_update`` accepts a list, and every list of names accepts
+          a text. Any other form is refused before the first change.
+        - change record - a front-end that has returned to its pool, because another
+          member could not leave it, is no longer reported as out of service.
+        - change record - a planned restart counts as changed if it took place between
+          two rounds of Windows updates, as check mode predicts.
+        - change_record - a failure in a site's play after an imported ``apply`` no
+          longer makes the record say ``stopped``.
+        - change_record - a server that restarts by itself during a run is reported,
+          and the downtime of its databases is called unknown.
+        - change_record - each playbook has its own record and summary if one command
+          runs or imports several. A later ``verify`` no longer replaces the plan.
+        - change_record - if Ansible ends a run with an error, such as a missing handler,
+          the last lines no longer say that it was interrupted.
+        - change_record - the upgrade of a virtual server counts for the headline
+          of the record, and with Exchange 2000 also for the rollback text of a stopped
+          run.
+        - doctor - a certificate error or a missing right is no longer reported as
+          a refused NTLM logon, and a check that fails only because another one has
+          failed is skipped.
+        - maintenance - hooks get every key of a plan in ``exchange_roll_current``
+          and ``exchange_roll_turn``, so that those written for updates no longer
+          fail.
+        - maintenance - the playbook refuses if it cannot read whether the server
+          is the last Mailbox server in service in its site.
+        - make install - a download with a wrong hash stops the installation with
+          pip's reason, and ``ansible.windows`` is upgraded with the collection.
+        - pending-restart - a mark that survives the restart is reported, and causes
+          no further restart.
+        - plan - the measured duration of a move that upgrades a virtual server or
+          its databases is used for such moves, and no longer for ordinary ones.
+        - playbooks - Windows variables in ``group_vars/all``, such as ``ansible_shell_type``,
+          no longer break the wait for the maintenance window or a wave, or the playbook
+          ``awx``.
+        - playbooks - an import no longer ends a playbook with other plays if the
+          inventory or ``--limit`` leaves no Exchange server. It is skipped with a
+          warning.
+        - preflight - ``dag_copies`` no longer advises to wait or to accept fewer
+          copies if a copy has been unhealthy since its member's update.
+        - preflight - a failed search for Windows updates no longer fails ``backup_controllers``.
+        - settings - a setting of the whole run that only some of its servers have,
+          such as the directory beside an Edge Transport server, applies to all of
+          them instead of being refused. Different values are still refused.
+        - settings - a time such as ``22.30`` is read as 22:30 instead of 22:00, and
+          is printed as it was understood. ``22.5``, and offsets that no time zone
+          has, are refused.
+        - 'settings - an unquoted ``mailops_exchange_backup_age: 24:00``, which YAML
+          reads as 1440 hours, is refused, and a notice says what a timeout such as
+          ``1:30`` means (ansible-core 2.19 and later).'
+        - verify - ``exchange_patch_lacking_updates`` counts missing Windows updates,
+          and a package that Windows has declined is named.
+        - windows-updates - a failed search, a lost connection and a second restart
+          of Windows no longer stop the run, and each update is tried twice.
+        - windows-updates - each call of Windows Update ends after ``mailops_exchange_install_timeout``.
+        - windows-updates - if one update fails, the others get their restart and
+          are recorded. While Windows still installs, the server stays in maintenance
+          mode.
+        - windows-updates - the accept and reject lists understand several KB numbers
+          in one entry, and titles. An entry that matches nothing is reported.
+        - 'windows-updates - the advice to change to ``psrp`` names ``ansible_psrp_protocol:
+          http`` and ``ansible_psrp_auth``. Without the first, ``psrp`` uses port
+          5986.'
+        - windows-updates - the categories work on Windows in other languages. ``verify``
+          fails if an unknown or mistyped category may have hidden an update.
+        - windows-updates - the plan no longer drops what exceeds 500 updates, and
+          a search no longer accepts license terms.
+        - winrm - ``ansible_winrm_connection_timeout`` overrides the two other timeouts,
+          as in Ansible.
+      minor_changes:
+        - A playbook of your own that fails runs the hook ``always`` and releases
+          its locks. The new task file ``last_hook`` runs that hook.
+        - If a hook fails before the first change, no package is copied to any server.
+        - In custom tasks, the collection's modules get the options for Exchange's
+          cmdlets from the run.
+        - Playbooks can follow each other in one command or in a ``site.yml``. Each
+          does its whole work.
+        - The demonstration installs a fictitious month's security update together
+          with Windows updates.
+        - The modules ``server_claim``, ``host_look`` and ``host_note`` are called
+          ``server_lock``, ``host_info`` and ``cluster_state_file``. The old names
+          still work.
+        - The plan says in words why a wave waits, and the doctor calls its check
+          ``dialect`` "Protocol".
+        - The security page says what each playbook does on a server, when NTLM is
+          used, and which test holds each promise.
+        - '``make practice`` opens a shell in which the commands of the manual reach
+          four simulated servers.'
+        - apply - a DAG member is in maintenance mode about 45 seconds less, and a
+          standalone server about 25 (in the lab).
+        - apply - a DAG member's update reads only its own DAG and the databases that
+          it switches over, not the whole organization.
+        - 'apply - custom tasks that would end the playbook with a server in maintenance
+          mode are refused before the first change, also in includes and roles: ``pause``
+          and ``add_host`` where servers are updated, ``meta: end_*``, and a missing
+          module or handler.'
+        - awx_setup - ``awx_setup_admin_role=false`` revokes the role Admin, with
+          which administrators can extract the stored passwords.
+        - awx_setup - ``awx_setup_schedule`` launches the workflow each month after
+          Patch Tuesday. Administrators then get Admin on the workflow, to cancel
+          it.
+        - awx_setup - the workflow sends one notification, and its job templates none.
+          List those that you also launch alone in ``awx_setup_notifying_templates``.
+        - awx_setup - the workflow's first job fixes the dates of the maintenance
+          window. Rerun the playbook ``awx``, or administrators cannot relaunch an
+          update.
+        - awx_setup - with nothing to install, the workflow skips the approval and
+          succeeds. The approver reads the KB articles.
+        - change_record - the record has the approved digest, the window, the workflow
+          and the schedule, and after a relaunch the first job's versions and outages.
+        - dag_info, organization_info - from ten servers on, these modules use up
+          to 8 Exchange sessions side by side, which shortens ``preflight`` and ``plan``.
+        - host_restart - Windows begins to shut down 2 seconds after the request,
+          instead of 5.
+        - host_restart - with the new option ``cluster_node``, a DAG member is not
+          restarted if its cluster would lose quorum.
+        - lab - an estate can have Windows servers without Exchange (``plain_servers``).
+        - make conformance - contract tests check the collection's assumptions about
+          Windows on any Windows Server without Exchange, or on the lab.
+        - plan - with a maintenance window, the terminal and ``plan.html`` show it,
+          give clock times, and name the servers that will not fit.
+        - plan, verify - with ``windows-updates``, an update of Exchange that Windows
+          Update offers and the catalogue does not know is named as missing, with
+          a link to its download. The metric ``exchange_patch_lacking_update_info``
+          names each missing update of Exchange.
+        - plan, verify, doctor - a security update without a known KB article has
+          a link to a search of the Microsoft Update Catalog.
+        - preflight - ``disk_space`` counts 5000 MB on the system drive for ``windows-updates``,
+          also towards back pressure.
+        - preflight - a confirmation in an inventory or a schedule is recorded as
+          a standing one. One that confirms the release notes of any update gets a
+          warning.
+        - preflight - the new check ``automatic_updates`` warns if a policy lets Windows
+          install updates and restart by itself.
+        - preflight, rolling_plan, patch_report, estate_file, setup_trial - facts
+          that a playbook passes in a wrong form, such as a text instead of a list,
+          are refused with the name of the key.
+        - 'settings - the maintenance window can recur: ``mailops_exchange_start_after``
+          accepts ``22:00`` and ``Saturday 22:00``, ``mailops_exchange_stop_after``
+          also ``+6h``, and both a time zone such as ``Europe/Berlin``. A run that
+          starts inside the window does not wait for the next one.'
+        - update_install - a running installer is checked with fewer queries, and
+          its end is noticed sooner. An installer that ends without an exit code is
+          noticed up to three minutes later.
+        - verify - it shows the date of the catalogue, and warns once a Patch Tuesday
+          has passed since (``exchange_patch_catalogue_outdated`` in the metrics).
+        - windows-updates - Defender's definitions no longer put a server into maintenance
+          mode. They are installed only if the accept list has their number.
+        - windows-updates - a KB number or title in ``mailops_exchange_windows_accept``
+          is installed whatever its category.
+        - windows-updates - a new .NET Framework is installed only if the accept list
+          specifies it, and the category ``*`` brings no upgrade of Windows.
+        - windows-updates - the last search runs while Exchange starts. ``host_restart``
+          has the new option ``settle`` for that.
+        - windows-updates - the plan, the change record, ``verify`` and the new metric
+          ``exchange_patch_left_out`` name each offered update that is left out, and
+          why.
+      release_summary: "A month can run by itself, from a systemd timer or an AWX\
+        \ schedule, in a recurring maintenance window. A run proves the\nresult of\
+        \ Windows updates and custom tasks before it ends with 0, and an approval\
+        \ also covers packages and custom tasks.\nPlaybooks can follow each other\
+        \ in a ``site.yml``. A server spends less time in maintenance mode.\n\nThis\
+        \ release finishes an update that 1.1.0 has begun, and approved plans stay\
+        \ approved. After the upgrade:\n\n* Use ansible-core 2.18.1 or later, and\
+        \ read the security fixes.\n* AWX: rerun the playbook ``awx``, and rebuild\
+        \ the execution environment.\n* Run ``preflight``. ``windows-updates`` now\
+        \ needs 5000 MB more on the system drive, and custom tasks that could leave\
+        \ a\n  server in maintenance mode are refused.\n\nIt has not yet updated a\
+        \ real Windows or Exchange server.\n"
+      security_fixes:
+        - Active Directory - NTLM is no longer used if Kerberos is chosen for any
+          host of the run.
+        - ansible-core 2.18.1 or later is required. With 2.18.0, a value in a server's
+          registry could run a command on the control node (CVE-2024-11079).
+        - apply, maintenance - a host that has the computer name of another server
+          is refused, because the cmdlets would change that one.
+        - cmdlets - a server's registry no longer chooses where the cmdlet account
+          logs on. If neither the inventory nor Active Directory confirms the server's
+          name, ``negotiate`` and ``basic`` use its address in the inventory.
+        - 'doctor - it no longer starts PowerShell on a server when remote PowerShell
+          fails. It suggests ``mailops_exchange_cmdlets: local`` instead.'
+        - packages - a file name can no longer change the build of a known update,
+          which made ``apply`` and ``verify`` report a missing security update as
+          installed. A name that contradicts the catalogue is refused.
+        - plan - the digest also covers packages, command lines and custom tasks,
+          so a change of these after the approval is refused. Digests of earlier releases
+          stay valid for the steps, and ``plan.json`` has them as ``steps_digest``.
+        - 'playbooks - ``mailops_exchange_cmdlets: local`` of a first server without
+          cmdlets no longer starts PowerShell on another server.'
+    fragments:
+      - conformance.yml
+      - custom-tasks-and-approval.yml
+      - doctor-and-settings.yml
+      - facts-checked.yml
+      - less-waiting.yml
+      - manual.yml
+      - module-names.yml
+      - names-and-packages.yml
+      - new-security-updates.yml
+      - one-run.yml
+      - recorded-upgrades.yml
+      - records-and-awx.yml
+      - recurring-window.yml
+      - reruns-and-checks.yml
+      - summary.yml
+      - windows-updates.yml
+    modules:
+      - description: 'Internal: Read the DAGs and mail routes that a plan needs'
+        name: layout_info
+        namespace: ''
+      - description: 'Internal: Lock the servers at the start of a run'
+        name: run_lock
+        namespace: ''
+      - description: 'Internal: Choose the calls of Windows Update, and evaluate their
+          results'
+        name: windows_update_calls
+        namespace: ''
+    plugins:
+      filter:
+        - description: 'Internal: Finds the mistakes in the variables of the role
+            awx\_setup'
+          name: awx_mistakes
+          namespace: null
+        - description: 'Internal: Converts a variable of the role awx\_setup to the
+            form that AWX takes'
+          name: awx_value
+          namespace: null
+        - description: 'Internal: One value of each result of a loop'
+          name: by_item
+          namespace: null
+        - description: 'Internal: The places at which any server has custom tasks'
+          name: custom_places
+          namespace: null
+        - description: 'Internal: The result that has made a task fail'
+          name: failed_item
+          namespace: null
+        - description: 'Internal: The state of a host after an event of a run'
+          name: host_after
+          namespace: null
+        - description: 'Internal: The hosts that lack a value'
+          name: hosts_without
+          namespace: null
+        - description: 'Internal: The servers that are not in maintenance mode'
+          name: in_service
+          namespace: null
+        - description: 'Internal: The active runs that have locked certain servers'
+          name: other_runs
+          namespace: null
+        - description: 'Internal: The state of a run after an event'
+          name: run_after
+          namespace: null
+        - description: 'Internal: The other Mailbox servers of a site'
+          name: site_peers
+          namespace: null
+        - description: 'Internal: Answers about the facts of a server'
+          name: summary
+          namespace: null
+        - description: 'Internal: Answers about all servers of a run'
+          name: survey
+          namespace: null
+        - description: 'Internal: The current or next maintenance window, as two dates'
+          name: window
+          namespace: null
+    release_date: '2026-12-26'
