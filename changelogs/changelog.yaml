@@ -368,6 +368,8 @@ releases:
           the server for that if the DAG would lose quorum.
         - apply - a rerun more than six hours later checks again whether the servers
           in service need Windows updates or custom tasks.
+        - apply - a rerun right after a failure fails databases back to a member whose
+          copies are still catching up. It left them on another member.
         - apply - a rerun that is refused for lack of approval first ends maintenance
           mode on the interrupted server.
         - apply - a service that fails to start at first, and runs while the run waits

@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan impo
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import active_on, database, plain
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.fewest_moves import Group, any_group, fewest
-from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import UPDATES, DagWorld, two_groups
+from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import NEW, UPDATES, DagWorld, two_groups
 
 
 def world_of(group: Group) -> DagWorld:
@@ -343,6 +343,44 @@ def test_a_database_is_found_in_its_state_file_in_any_spelling() -> None:
     for host in world.hosts.values():
         host["dag_note"] = {"dag": "DAG1", "databases": {"db01": "ex2.contoso.example"}, "moves_home_every": 3600.0}
     assert world.plan(databases_home="found")["final"]["dags"]["DAG1"] == {"DB01": {"active": "EX2"}}
+
+
+def returned_after_a_failure(copy: dict[str, Any], *, updated: bool = True, tried: bool = True) -> DagWorld:
+    """Return a group whose run has stopped with EX1 in service, its copies as ``copy`` says, and DB01 on EX2."""
+    world = small({"DB01": "1234", "DB02": "2134"}, 4, witness="FS1")
+    for step in world.plan()["steps"]:
+        if step["step"] == "note_databases":
+            world.do(step)
+    databases, ex1 = world.dags["DAG1"]["databases"], world.hosts["ex1"]
+    active_on(databases["DB01"], "EX2")
+    for each in databases.values():
+        each["copies"]["EX1"].update(copy)
+    if updated:
+        ex1["exchange"]["build"] = NEW
+    elif tried:
+        key = next(step["object"] for step in world.plan()["steps"] if step["step"] == "install_update")
+        ex1["installations"][key] = {"phase": "finished", "exit_code": 1603, "restart_pending": False}
+    return world
+
+
+@pytest.mark.parametrize("home", ["preference", "found"])
+@pytest.mark.parametrize("updated", [True, False])
+@pytest.mark.parametrize("copy", [{"replay_queue": 53}, {"copy_queue": 400}, {"status": "Resynchronizing"}])
+def test_a_rerun_fails_back_to_a_copy_that_is_catching_up(copy: dict[str, Any], updated: bool, home: str) -> None:
+    """Other databases do not wait for that member."""
+    plan = returned_after_a_failure(copy, updated=updated).plan(databases_home=home)
+    assert plan["final"]["dags"]["DAG1"] == {"DB01": {"active": "EX1"}, "DB02": {"active": "EX2"}}
+    assert "move_database DB02 EX1" not in words(plan["steps"]) or not updated
+
+
+@pytest.mark.parametrize(
+    ("copy", "tried"), [({"status": "Failed"}, True), ({"status": "Suspended"}, True), ({"copy_queue": 400}, False)]
+)
+def test_a_rerun_expects_no_other_copy_to_recover(copy: dict[str, Any], tried: bool) -> None:
+    """Such a copy needs an administrator, or is behind although no run has worked on its member."""
+    plan = returned_after_a_failure(copy, updated=tried, tried=tried).plan()
+    assert plan["final"]["dags"]["DAG1"]["DB01"] == {"active": "EX2"}
+    assert any(notice.startswith("DB01 of DAG1 ends on EX2, not on EX1") for notice in plan["notices"])
 
 
 @pytest.mark.parametrize(("members", "spared"), [(4, True), (3, False)])

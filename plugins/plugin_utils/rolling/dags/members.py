@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -16,6 +16,7 @@ from ...dag.names import short
 from ...dag.state import HEALTHY, Dag, Member
 from ...formats.estate import Estate
 from ...updates.procedures import PROCEDURES
+from ...updates.server_state import STARTED
 from ...updates.updates import Updates
 from ..data_format import Step
 from ..model import Host, Model
@@ -67,8 +68,32 @@ def serving(dag: Dag, name: str, policy: str | None = None) -> Dag:
     changes: dict[str, Any] = {"up": True, "node": "up", "held": {}, "move_now": False}
     # During maintenance the member has the policy of the run instead of its own.
     dag = dag.change_member(name, **changes, policy=policy or ("Unrestricted" if member.held else member.policy))
+    return _caught_up(dag, name, dag.databases)
+
+
+def ready_for_failback(dag: Dag, hosts: Mapping[str, Host], original: Mapping[str, str]) -> Dag:
+    """Return the group as it is when the copies to which databases fail back have caught up after an earlier run.
+
+    A failed run returns a member to service without waiting for its copies. The switchover waits for them, so a rerun
+    that follows at once still plans the failback. original: database -> member on which it was active.
+    """
+    for host in hosts.values():
+        had_turn = host.state_file and (host.is_updated or not STARTED.isdisjoint(host.phases.values()))
+        if had_turn and host.dag == dag.name and host.node and not dag.members[host.node].away:
+            own = [
+                name
+                for name, database in dag.databases_in_use.items()
+                if host.node in (original.get(name), *database.by_preference[:1])
+            ]
+            dag = _caught_up(dag, host.node, own)
+    return dag
+
+
+def _caught_up(dag: Dag, name: str, which: Collection[str]) -> Dag:
+    """Return the group as it is when the passive copies of some databases on a member have caught up."""
     databases = dict(dag.databases)
-    for each, database in databases.items():
+    for each in which:
+        database = databases[each]
         copy = database.copies.get(name)
         if copy and database.active != name:
             status = HEALTHY if copy.status in SETTLING else copy.status
