@@ -164,7 +164,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_collection_finish() -> None:
-    """Exempt the collected tests from garbage collection, which pefile starts for each program that it closes."""
+    """Exempt the collected tests from garbage collection."""
     gc.freeze()
 
 

@@ -23,7 +23,7 @@ from importlib.abc import MetaPathFinder
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from importlib.util import MAGIC_NUMBER
 from pathlib import Path
-from types import CodeType, ModuleType
+from types import CodeType, ModuleType, SimpleNamespace
 from typing import Any
 
 from last_release import hide_later_releases
@@ -130,6 +130,28 @@ def stack_walk(module: ModuleType) -> None:
     vars(module)["iter_stack"] = iter_stack
 
 
+def tagged_texts(module: ModuleType) -> None:
+    """Share the texts of a task file among its copies, as Python does with plain texts. They cannot change."""
+    vars(module)["_AnsibleTaggedStr"].__deepcopy__ = lambda text, memo: text
+
+
+def filters(module: ModuleType) -> None:
+    """Look for each filter of the collection once. Ansible loads all files with filters again for each use."""
+    intercept: Any = vars(module)["JinjaPluginIntercept"]
+    find = intercept.__getitem__
+
+    def once(self: Any, name: str) -> Any:
+        self._wrapped_funcs[name] = found = find(self, name)
+        return found
+
+    intercept.__getitem__ = once
+
+
+def programs(module: ModuleType) -> None:
+    """Close a program without a search for garbage, which takes long in a process that has run many tests."""
+    vars(module)["gc"] = SimpleNamespace(collect=lambda: 0)
+
+
 def layouts(module: ModuleType) -> None:
     """Compile each piece of a message's layout once. impacket keeps it as Python text, and does that for each field."""
     compiled = cache(lambda text: compile(text.strip(), "<layout>", "eval"))
@@ -157,12 +179,15 @@ def structures(module: ModuleType) -> None:
 
 
 STEPS_IN = {
+    "ansible._internal._templating._jinja_plugins": filters,
+    "ansible.module_utils._internal._datatag": tagged_texts,
     "ansible.module_utils._internal._stack": stack_walk,
     "ansible.playbook.role": argument_specs,
     "ansible.utils.collection_loader._collection_finder": modules,
     "impacket.dcerpc.v5.ndr": layouts,
     "impacket.structure": structures,
     "jinja2.environment": templates,
+    "pefile": programs,
     "yaml": hide_later_releases,
 }
 
