@@ -508,7 +508,7 @@ def test_a_waiting_job_says_that_it_blocks_others_and_can_be_cancelled(tmp_path:
 
 
 def test_plan_and_approval_are_passed_on_if_a_result_is_too_large_for_its_event(tmp_path: Path) -> None:
-    """ansible-runner drops a result above MAX_EVENT_RES: by default 700,000 characters, as for a DAG of 16."""
+    """ansible-runner drops a result above MAX_EVENT_RES: by default 700,000 characters. A DAG of 16 comes close."""
     small: dict[str, Any] = {"environment": {"MAX_EVENT_RES": "2000"}, "launched": "workflow"}
     with serving(tmp_path, two_nodes()) as lab:
         jobs = Jobs(lab, tmp_path, mounted=tmp_path)

@@ -10,12 +10,14 @@ the connection breaks. A server sends nothing twice.
 
 from __future__ import annotations
 
+import codecs
 import logging
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ..hosts import libraries
 from ..hosts.errors import Refused
+from .output_objects import decode
 from .runner import Outcome
 
 IMPORT_ERROR: ImportError | None = None
@@ -24,7 +26,6 @@ try:
         ClientPowerShell,
         ClientRunspacePool,
         ErrorRecordEvent,
-        PipelineOutputEvent,
         PipelineStateEvent,
         PSRPPayload,
         StreamType,
@@ -39,6 +40,9 @@ PROBLEM = libraries.problem("psrpcore", IMPORT_ERROR)
 # A fragment: number of the message (8 bytes), number in the message (8), flags (1), length (4), data.
 _HEAD = 21
 _LAST = 2
+# A message: its destination (4 bytes), its type (4), pool (16), pipeline (16), XML.
+_TYPE, _XML = slice(4, 8), slice(40, None)
+_OUTPUT = (0x00041004).to_bytes(4, "little")
 
 
 class IncompleteMessage(Exception):
@@ -62,7 +66,8 @@ class Conversation:
         self._pool = ClientRunspacePool()
         self._pipeline: Any = None
         self._outcome = Outcome()
-        self._awaited: tuple[int, int] | None = None
+        self._fragments: list[bytes] = []
+        """Those of a message whose last one has not arrived."""
 
     @property
     def id(self) -> str:
@@ -88,7 +93,7 @@ class Conversation:
         """Return the identifier of a new pipeline with one cmdlet, and its message in parts that fit into ``room``."""
         self._outcome = Outcome()
         # The rest of the pool's own messages is not read.
-        self._awaited = None
+        self._fragments = []
         self._pipeline = ClientPowerShell(self._pool)
         self._pipeline.add_command(cmdlet)
         for name, value in parameters.items():
@@ -102,34 +107,46 @@ class Conversation:
 
     def read(self, data: bytes) -> Outcome:
         """Process whole fragments, and return the pipeline's output so far. Raises IncompleteMessage."""
-        self._check_parts(data)
+        messages = list(self._complete_messages(data))
         try:
-            self._pool.receive_data(PSRPPayload(data, StreamType.default, None))
-            while event := self._pool.next_event():
-                self._take(event)
+            for fragments in messages:
+                self._process(fragments)
         except Exception as error:
             # For a message that is incomplete or no XML, the library raises exceptions of many types.
             raise IncompleteMessage(f"a response cannot be read: {type(error).__name__}") from None
         return self._outcome
 
-    def _check_parts(self, data: bytes) -> None:
-        """Refuse a part of a fragment, and a message that lacks one: they arrive in order, one after the other [V]."""
+    def _complete_messages(self, data: bytes) -> Iterator[list[bytes]]:
+        """Yield the fragments of each message that ends in ``data``.
+
+        Refuse a part of a fragment, and a message that lacks one: they arrive in order, one after the other [V].
+        """
         left = memoryview(data)
         while left:
             end = _HEAD + int.from_bytes(left[_HEAD - 4 : _HEAD], "big")
             if len(left) < max(_HEAD, end):
                 raise IncompleteMessage("a response is truncated")
-            message, part = int.from_bytes(left[:8], "big"), int.from_bytes(left[8:16], "big")
-            if (message, part) != (self._awaited or (message, 0)):
+            fragment, left = bytes(left[:end]), left[end:]
+            first = self._fragments[0] if self._fragments else fragment
+            if fragment[:8] != first[:8] or int.from_bytes(fragment[8:16], "big") != len(self._fragments):
                 raise IncompleteMessage("part of a response is missing")
-            self._awaited = None if left[16] & _LAST else (message, part + 1)
-            left = left[end:]
+            self._fragments.append(fragment)
+            if fragment[16] & _LAST:
+                yield self._fragments
+                self._fragments = []
+
+    def _process(self, fragments: list[bytes]) -> None:
+        message = b"".join(each[_HEAD:] for each in fragments)
+        if message[_TYPE] == _OUTPUT:
+            self._outcome.objects.append(decode(message[_XML].removeprefix(codecs.BOM_UTF8)))
+            return
+        self._pool.receive_data(PSRPPayload(b"".join(fragments), StreamType.default, None))
+        while event := self._pool.next_event():
+            self._take(event)
 
     def _take(self, event: Any) -> None:
         outcome = self._outcome
-        if isinstance(event, PipelineOutputEvent):
-            outcome.objects.append(event.data)
-        elif isinstance(event, ErrorRecordEvent):
+        if isinstance(event, ErrorRecordEvent):
             outcome.errors.append(event.record)
         elif isinstance(event, WarningRecordEvent):
             outcome.warnings.append(str(event.record.Message))
