@@ -70,6 +70,9 @@ class ActionModule(UpdateAction, HostAction):
             }
         else:
             result = super()._attempt(options)
+            if result.get("failed"):
+                # The tasks have run to their end, and only their result is refused or cannot be saved.
+                result |= {"changed": True, "details": {**result.get("details", {}), "over": True}}
         return {**result, "started": after["started"], "step": recorded_step(after["step"])}
 
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:

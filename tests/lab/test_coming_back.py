@@ -27,6 +27,7 @@ from ansible_collections.mailops.exchange.tests.lab.test_every_month import Seen
 
 SCANNED = {**ALONE, "hosts": {"post": {**SE, "services": {"ScanMail_Master": "running"}}}}
 STANDING = {"mailops_exchange_overrides": [{"gate": "backup_system_state", "reason": "The backup team watches it."}]}
+NO_BUILD = {"host": "post", "on": "answer CIM_DataFile Version", "do": "missing", "after": "out", "times": 9999}
 NOT_APPROVED = {"approved_plan": "0" * 64}
 
 
@@ -88,6 +89,23 @@ def test_a_restart_that_fails_after_a_failed_update_is_a_follow_up_task(tmp_path
         run = lab.run(extra={"mailops_exchange_step_tasks": {"restart_host": str(refusal)}})
         assert (run.status, unavailable(lab), pending(lab)) == (FAILED, [], ["post"])
         assert "post: The restart after its update could not be made. The hypervisor refuses." in last_lines(run)
+
+
+def test_an_unreadable_server_is_not_restarted_if_nothing_was_installed(tmp_path: Path) -> None:
+    with lab_of(tmp_path, ALONE, NO_BUILD) as lab:
+        seen = Seen(lab)
+        assert_restored(lab, lab.run(), "exchange_mailbox_server", "put_back")
+        assert seen.restarts == []
+
+
+def test_an_unreadable_server_is_restarted_if_the_result_of_its_tasks_was_refused(tmp_path: Path) -> None:
+    endless = {"update_tasks_again": True, "update_tasks_restart": False, "update_tasks_articles": ["KB5000001"]}
+    with lab_of(tmp_path, ALONE, NO_BUILD) as lab:
+        seen = Seen(lab)
+        run = lab.run(extra=site_tool(tmp_path, [{"ansible.builtin.set_fact": endless}]))
+        lab.settle()
+        assert "was installed twice" in run.record["problems"][0]["what"]
+        assert (run.status, seen.restarts, unavailable(lab)) == (FAILED, ["post"], [])
 
 
 @pytest.mark.parametrize("night", ["ordinary", "failed", "interrupted"])

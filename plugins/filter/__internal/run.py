@@ -164,6 +164,8 @@ def summary(
     listed: Mapping[str, object] | None = None,
     before: object = None,
     installed: Mapping[str, Any] | None = None,
+    *,
+    restart_due: bool = False,
 ) -> Mapping[str, object]:
     """See ``server_summary.summarise``. With ``before``, the answers of ``way_back`` are added."""
     now = read_host_facts(facts, "facts")
@@ -173,7 +175,8 @@ def summary(
     answers = summarise(now, read_as(dict[str, DirectoryServer], own, "listed"))
     if before is None:
         return answers
-    return {**answers, **way_back(now, read_host_facts(before, "before"), Attempt.of(installed or {}))}
+    attempt = Attempt.of(installed or {}, restart_due=restart_due)
+    return {**answers, **way_back(now, read_host_facts(before, "before"), attempt)}
 
 
 def hosts_with_pending_hooks(hosts: object) -> dict[str, list[str]]:

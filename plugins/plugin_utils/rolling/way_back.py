@@ -34,13 +34,19 @@ class Attempt:
     begun: bool = False
     may_go_on: bool = False
     """True if its task has failed after a change, and nothing shows that the installation is over."""
+    needs_no_restart: bool = False
+    """True if its task has failed before any change, and no installer before it waits for their shared restart."""
 
     @classmethod
-    def of(cls, result: Mapping[str, Any]) -> Self:
-        """Return the attempt in the result of ``update_install`` or ``update_tasks``, which may be empty."""
+    def of(cls, result: Mapping[str, Any], *, restart_due: bool) -> Self:
+        """Return the attempt in the result of ``update_install`` or ``update_tasks``, which may be empty.
+
+        ``restart_due``: an earlier installer of this run has asked for the restart that follows this one.
+        """
         begun = bool(result) and not result.get("skipped")
         over = (result.get("details") or {}).get("over")
-        return cls(begun, begun and bool(result.get("failed") and result.get("changed", True) and not over))
+        failed, changed = begun and bool(result.get("failed")), bool(result.get("changed", True))
+        return cls(begun, failed and changed and not over, failed and not changed and not restart_due)
 
 
 def way_back(now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
@@ -51,7 +57,9 @@ def way_back(now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
     if "unfinished_work" not in now:
         why = "it cannot be read, and its installer may still be running. Rerun when it responds." * attempt.may_go_on
         # A reading that has failed is no proof that the restart has happened.
-        restarts = attempt.begun or server_state(before).restart_pending
+        found = server_state(before)
+        installed = attempt.begun and (found.installer_started or not attempt.needs_no_restart)
+        restarts = installed or found.restart_pending
         return {"stays": why, "untouched": bool(why), "restarts": restarts and not why}
     work, exchange = now["unfinished_work"], now["exchange"]
     if attempt.begun and (armed := [key for key, job in now["installations"].items() if job["phase"] == "armed"]):

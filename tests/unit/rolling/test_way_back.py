@@ -15,6 +15,8 @@ UNREAD = {"failed": True, "msg": "The host is not reachable."}
 DUE = {"unfinished_work": {"installing": "", "restart_pending": True}}
 ASKED = {"su": {"phase": "finished", "restart_pending": True}}
 FAILED = {"failed": True, "changed": True}
+REFUSED = {"failed": True, "changed": False}
+RUNNING = {"installations": {"su": {"phase": "running"}}}
 
 
 def read(installing: str = "", *, restart: bool = False, jobs: Any = None, **exchange: str) -> dict[str, Any]:
@@ -40,7 +42,9 @@ CASES: dict[str, tuple[Any, Any, Any, str, bool, bool]] = {
     "unread after a skipped one": (UNREAD, {}, {"skipped": True}, "", False, False),
     "unread with an earlier run's restart": (UNREAD, DUE, {}, "", False, True),
     "unread after an installation": (UNREAD, {}, {"changed": True}, "", False, True),
-    "unread after a second one was refused": (UNREAD, {}, {"failed": True, "changed": False}, "", False, True),
+    "unread after the only one was refused": (UNREAD, {}, REFUSED, "", False, False),
+    "unread after an earlier run's installer": (UNREAD, RUNNING, REFUSED, "", False, True),
+    "unread after a refusal, with an earlier run's restart": (UNREAD, DUE, REFUSED, "", False, True),
     "unread after Windows has answered": (UNREAD, {}, {**FAILED, "details": {"over": True}}, "", False, True),
     "unread after a task without a result": (UNREAD, {}, {"failed": True}, "cannot be read", True, False),
     "unread during an installation": (UNREAD, DUE, FAILED, "cannot be read", True, False),
@@ -53,3 +57,7 @@ def test_the_way_back(case: str) -> None:
     way = summary(now, before=before, installed=installed)
     assert (bool(way["stays"]), word in way["stays"]) == (bool(word), True)
     assert (way["untouched"], way["restarts"]) == (untouched, restarts)
+
+
+def test_a_refused_second_update_does_not_drop_the_restart_of_the_first() -> None:
+    assert summary(UNREAD, before={}, installed=REFUSED, restart_due=True)["restarts"]
