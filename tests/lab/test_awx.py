@@ -619,7 +619,7 @@ def test_from_the_setup_to_an_approved_update_that_is_cancelled_and_goes_on(
         done = templates.relaunch(ADMINISTRATOR, launched, environment={"MAILOPS_EXCHANGE_RECORD_DIR": str(another)})
         assert done.status == "successful", done.output
         verified = templates.launch(OPERATOR, "Exchange verify")
-        assert verified.status == "successful" and "Nothing to do" in templates.page(APPROVER, verified)
+        assert verified.status == "successful" and "2 of 2 servers patched" in templates.page(APPROVER, verified)
     record = json.loads((another / "record.json").read_text(encoding="utf-8"))
     assert record["outcome"] == "done" and (another / "record.html").exists()
     assert f"Record: {another}/record.html" in done.page
