@@ -17,7 +17,7 @@ bugfixes:
   - apply - if the Information Store starts late, the run waits for it before it mounts databases.
   - apply - the last lines say why a server stays in maintenance mode, and have the cmdlet if a DAG's automatic failback
     could not be resumed.
-  - change_record - a run that is refused before it reaches a server repeats which servers the last run has left out of
-    service.
+  - change_record - a run that is refused or stopped before it reaches a server repeats which servers the last run has left
+    out of service, or a later ``preflight``, ``plan`` or ``verify`` has found so.
   - preflight - TiWorker.exe and TrustedInstaller.exe no longer cause a warning, because the run's own query starts
     them.

@@ -179,11 +179,13 @@ class RecordFolder:
         return None
 
     def left_out(self) -> dict[str, str]:
-        """Return the servers that the last run in this folder has left out of service, and since when."""
-        # They count even if another part of the record is damaged.
-        content, ours = read_believed(self.path / RECORD)
-        servers = content.get("out_of_service") if ours else None
-        return {str(host): iso(since, "") for host, since in servers.items()} if isinstance(servers, dict) else {}
+        """Return the servers that the last run in this folder has left out of service, and since when.
+
+        A killed run may not have recorded them all. So those that a read-only run has found since then count, too.
+        """
+        record, checked = self.path / RECORD, self.path / f"{_CHECKED}.json"
+        is_later = _modification_time(checked) > _modification_time(record)
+        return _out_of_service(record) | (_out_of_service(checked) if is_later else {})
 
     def gates(
         self, update: Any, hosts: Collection[str], *, asked: Sequence[str] | None = None, title: str = ""
@@ -220,6 +222,13 @@ class RecordFolder:
         if {RECORD, PAGE} & set(self._written):
             return f"{page} is not complete, the rest could not be written: {self._why}"
         return f"it could not be written: {self._why}"
+
+
+def _out_of_service(file: Path) -> dict[str, str]:
+    """Return the servers that a record names as out of service, even if another part of it is damaged."""
+    content, ours = read_believed(file)
+    servers = content.get("out_of_service") if ours else None
+    return {str(host): iso(since, "") for host, since in servers.items()} if isinstance(servers, dict) else {}
 
 
 def _reason(folder: Path, error: OSError | ValueError) -> str:
