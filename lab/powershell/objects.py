@@ -102,9 +102,9 @@ def _object(thing: Thing, properties: Mapping[str, Any]) -> PSObject:
     written = PSObject()
     written.PSObject.type_names = [*thing.kinds, OBJECT]
     written.PSObject.to_string = thing.text
-    written.PSObject.adapted_properties = notes = [PSNoteProperty(name) for name in properties]
+    written.PSObject.adapted_properties = [PSNoteProperty(name) for name in properties]
     # Several times as fast as a value in the constructor.
-    for note in notes:
+    for note in written.PSObject.adapted_properties:
         note.set_value(properties[note.name], written)
     return written
 

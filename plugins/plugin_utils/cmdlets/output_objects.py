@@ -42,7 +42,7 @@ def decode(xml: bytes) -> Any:
         return deserialize(root, PSCryptoProvider())
     simple = _simple_properties(group)
     group[:] = [each for place, each in enumerate(group) if place not in simple]
-    thing = deserialize(root, PSCryptoProvider())
+    thing: Any = deserialize(root, PSCryptoProvider())
     properties = thing.PSObject.adapted_properties
     for place, (name, value) in simple.items():
         made = PSNoteProperty(name)
