@@ -189,7 +189,7 @@ def test_a_role_with_too_many_files_is_covered_in_part(site: Site, monkeypatch: 
     assert site.plan(approved_digest=first["digest"])["failed"]
 
 
-@pytest.mark.parametrize("name", ["../../../shared.yml", ".hidden.yml", "../other/work.yml"])
+@pytest.mark.parametrize("name", ["../../../common.yml", ".hidden.yml", "../other/work.yml"])
 def test_a_file_that_a_role_includes_from_elsewhere_is_covered(site: Site, name: str) -> None:
     site.write("roles/patching/tasks/main.yml", [{"include_tasks": name}])
     site.write(f"roles/patching/tasks/{name}", SAY)
