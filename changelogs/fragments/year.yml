@@ -3,6 +3,8 @@ bugfixes:
   - The last lines of every playbook now begin with the servers that are unreachable, or that somebody has put into maintenance
     mode manually. Before, ``plan``, ``verify``, and a run with nothing to install could end without a word of the latter.
     ``record.json`` has them in ``unreachable`` and ``manual_maintenance``.
+  - The last lines name a server as out of service after ``maintenance=entered``, and no longer after ``maintenance=left``.
+    They show the command that returns it. ``record.json`` has such servers in ``held_in_maintenance``.
   - A run that is stopped while it puts a server into maintenance mode now names that server as out of service.
   - With an unusable package or catalogue file, ``preflight``, ``plan`` and ``verify`` now read the servers before they fail, so
     that they name those that are out of service, and ``verify`` rewrites its metrics.

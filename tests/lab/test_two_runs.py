@@ -20,6 +20,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record import out_of_service
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.driven.relay import Relay
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import BY_TOOL, ESTATES, QUICK, WEB, WINDOWS_2000
@@ -175,10 +176,17 @@ def test_a_server_that_an_administrator_put_into_maintenance_mode_is_left_alone(
         def maintain(host: str, state: str) -> Ended:
             return lab.run("maintenance", limit=[host], extra={"maintenance": state})
 
-        assert maintain("ex1", "entered").outcome == "done"
-        for run in (lab.run(), lab.run(limit=["ex2"]), maintain("ex2", "entered")):
+        way_back = "mailops.exchange.maintenance --limit ex1 -e maintenance=left returns it to service."
+        entered = maintain("ex1", "entered")
+        assert entered.outcome == "done"
+        update, without_it, second = lab.run(), lab.run(limit=["ex2"]), maintain("ex2", "entered")
+        for run in (update, without_it, second):
             assert run.outcome == "refused" and "has ex1 in maintenance mode in a run on" in told(run), told(run)
-        assert maintain("ex1", "left").outcome == "done"
+        for run in (entered, update, second):
+            assert out_of_service.lines(run.record)[0].endswith(way_back)
+        for state in ("left", "restarted"):
+            run = maintain("ex1", state)
+            assert (run.outcome, out_of_service.lines(run.record)) == ("done", [])
         run = lab.run()
         assert run.outcome == "done", told(run)
 

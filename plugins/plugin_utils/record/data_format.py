@@ -322,6 +322,7 @@ class ChangeRecord(Origin, Launch, Activity):
     standing: EstateStatus | None
     other_runs: dict[str, str]
     out_of_service: dict[str, str]
+    held_in_maintenance: list[str]
     manual_maintenance: list[str]
     unreachable: list[str]
     without_mail: dict[str, str]
