@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 from ..world import World
@@ -24,8 +25,21 @@ ATTENDANCE = "attendance.log"
 #: and the start of the next one, which shows how busy the machine is. Minimum and maximum are in real seconds.
 _PATIENCE, _SHORTEST, _LONGEST = 4.0, 0.05, 3.0
 #: Real seconds without a report or call after which tasks no longer count as busy: they wait for something else, or
-#: were killed.
-_SILENCE = 30.0
+#: were killed. Less than the 30 s after which the client of a waiting call times out.
+_SILENCE = 20.0
+#: Real seconds without a report or call before each look at the system's file locks, which are slow to read.
+_LULL = 0.25
+
+
+def _count_blocked_children(parent: str) -> int:
+    """Return how many children of a process wait for a file lock. /proc/locks marks them with an arrow."""
+    count = 0
+    # Without an answer they count as busy.
+    with suppress(OSError):
+        for line in Path("/proc/locks").read_bytes().splitlines():
+            if waiter := line.partition(b"->")[2].split():
+                count += f"\nPPid:\t{parent}\n".encode() in Path(f"/proc/{int(waiter[3])}/status").read_bytes()
+    return count
 
 
 class RunningTasks:
@@ -38,7 +52,8 @@ class RunningTasks:
         self._file = path.open("rb", buffering=0)
         self._rest = b""
         self._usual = _SHORTEST
-        self._told = self._heard = -_SILENCE
+        self._told = self._heard = self._looked = -_SILENCE
+        self._process, self._blocked = "", 0
         self._ended = False
         self._hosts: set[str] = set()
         self._tasks: set[str] = set()
@@ -68,20 +83,31 @@ class RunningTasks:
             return 0
         patience = min(max(self._usual * _PATIENCE, _SHORTEST), _LONGEST)
         starts_more = self._hosts > self._tasks and now - self._told < patience
-        return max(len(self._tasks) - waiting, 0) + starts_more
+        busy = len(self._tasks) - waiting
+        if waiting and busy > 0:
+            busy -= self._count_blocked(now)
+        return max(busy, 0) + starts_more
+
+    def _count_blocked(self, now: float) -> int:
+        """Return how many tasks wait for a lock of another task. That one may need time to pass before it is done."""
+        if now - max(self._told, self._heard) < _LULL:
+            return 0
+        if now - self._looked >= _LULL:
+            self._looked, self._blocked = now, _count_blocked_children(self._process)
+        return self._blocked
 
     def _take(self, line: str) -> None:
-        """Read a line: time (real seconds), event (``play``, ``begin`` or ``end``) and host."""
-        moment, what, host = line.split(" ", 2)
+        """Read a line: time (real seconds), then ``play`` and a process, or ``begin`` or ``end`` and a host."""
+        moment, what, subject = line.split(" ", 2)
         when = float(moment)
         if what == "play":
-            self._hosts, self._tasks = set(), set()
+            self._hosts, self._tasks, self._process = set(), set(), subject
         elif what == "begin":
             if self._ended:
                 self._usual += (when - self._told - self._usual) / 8
-            self._hosts.add(host)
-            self._tasks.add(host)
+            self._hosts.add(subject)
+            self._tasks.add(subject)
         else:
-            self._tasks.discard(host)
+            self._tasks.discard(subject)
         self._ended = what == "end"
         self._told = when

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from pathlib import Path
 from typing import Any
@@ -30,17 +31,17 @@ class CallbackModule(CallbackBase):
         self.disabled = not found
         self._file = None if self.disabled else found[0].open("ab", buffering=0)
 
-    def _tell(self, what: str, host: str = "") -> None:
+    def _tell(self, what: str, subject: str) -> None:
         if self._file is not None:
-            self._file.write(f"{time.monotonic()} {what} {host}\n".encode())
+            self._file.write(f"{time.monotonic()} {what} {subject}\n".encode())
 
     def _ended(self, result: Any) -> None:
         # `host` is public since ansible-core 2.19.
         self._tell("end", (getattr(result, "host", None) or result._host).get_name())
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
-        """Report the start of a play."""
-        self._tell("play")
+        """Report the start of a play, and the process that starts its tasks."""
+        self._tell("play", str(os.getpid()))
 
     def v2_runner_on_start(self, host: Any, task: Any) -> None:
         """Report the start of a task on a host."""

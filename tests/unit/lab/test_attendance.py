@@ -3,6 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 from __future__ import annotations
 
+import fcntl
+import os
+import subprocess
+import time
 from pathlib import Path
 
 import pytest
@@ -46,6 +50,31 @@ def test_each_task_is_at_work_until_it_waits_or_ends(play: Play) -> None:
     assert play.attendance.working(1) == 0
 
 
+def test_a_task_that_waits_for_the_lock_of_a_waiting_one_lets_time_pass(play: Play, tmp_path: Path) -> None:
+    play.tell(f"play {os.getpid()}", "begin ex1", "begin ex2")
+    with (tmp_path / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        with subprocess.Popen(["flock", lock.name, "true"]) as task:
+            try:
+                deadline = time.monotonic() + 30
+                while f" {task.pid} " not in Path("/proc/locks").read_text(encoding="ascii"):
+                    assert time.monotonic() < deadline
+                    time.sleep(0.01)
+                play.now += 1
+                assert play.attendance.working(1) == 0
+                play.tell(f"play {task.pid}", "begin ex1", "begin ex2")
+                play.now += 1
+                assert play.attendance.working(1) == 1, "the lock is that of another playbook"
+            finally:
+                task.kill()
+
+
+def test_a_silent_task_holds_a_call_for_less_than_the_timeout_of_its_client(play: Play) -> None:
+    play.tell("play", "begin ex1", "begin ex2")
+    play.now += 25
+    assert play.attendance.working(1) == 0
+
+
 def test_who_has_had_a_task_may_be_about_to_get_the_next_one(play: Play) -> None:
     play.tell("play", "begin ex1", "begin ex2", "end ex1")
     assert play.attendance.working(1) == 1
@@ -77,17 +106,11 @@ def test_what_has_ended_is_forgotten(play: Play) -> None:
     assert play.attendance.working(0) == 0
 
 
-def test_who_is_not_heard_of_any_more_was_killed(play: Play) -> None:
-    play.tell("play", "begin ex1", "begin ex2")
-    play.now += 31
-    assert play.attendance.working(0) == 0
-
-
 def test_a_task_that_asks_a_server_is_heard_of(play: Play) -> None:
     play.tell("play", "begin ex1")
-    play.now += 29
+    play.now += 19
     play.attendance._observe("call", {})
-    play.now += 29
+    play.now += 19
     assert play.attendance.working(0) == 1
 
 
