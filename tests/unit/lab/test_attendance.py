@@ -106,6 +106,12 @@ def test_what_has_ended_is_forgotten(play: Play) -> None:
     assert play.attendance.working(0) == 0
 
 
+def test_who_is_not_heard_of_any_more_was_killed(play: Play) -> None:
+    play.tell("play", "begin ex1", "begin ex2")
+    play.now += 31
+    assert play.attendance.working(0) == 0
+
+
 def test_a_task_that_asks_a_server_is_heard_of(play: Play) -> None:
     play.tell("play", "begin ex1")
     play.now += 19
