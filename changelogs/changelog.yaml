@@ -644,3 +644,247 @@ releases:
           name: window
           namespace: null
     release_date: '2026-12-26'
+  1.3.0:
+    changes:
+      bugfixes:
+        - A long wait for the maintenance window now ends on time. It ended up to
+          three minutes late, and a little later for each three minutes that it lasted.
+        - A run that is stopped while it puts a server into maintenance mode now names
+          that server as out of service.
+        - A server that an interrupted run had only just taken out of maintenance
+          mode is no longer said to have been taken out manually.
+        - Exchange 2003 and earlier - a virtual server is brought back online even
+          if ``cluster.exe`` reports its state with a word that the collection does
+          not know.
+        - The last lines name a server as out of service after ``maintenance=entered``,
+          and no longer after ``maintenance=left``. They show the command that returns
+          it. ``record.json`` has such servers in ``held_in_maintenance``.
+        - The last lines of every playbook now begin with the servers that are unreachable,
+          or that somebody has put into maintenance mode manually. Before, ``plan``,
+          ``verify``, and a run with nothing to install could end without a word of
+          the latter. ``record.json`` has them in ``unreachable`` and ``manual_maintenance``.
+        - The record of a plan or of a stopped run no longer lists the packages of
+          other Exchange versions. ``record.json`` has the chosen ones in ``installs``.
+        - With an unusable package or catalogue file, ``preflight``, ``plan`` and
+          ``verify`` now read the servers before they fail, so that they name those
+          that are out of service, and ``verify`` rewrites its metrics.
+        - apply - a Windows update whose KB article is no number, as from a third
+          party in WSUS, is installed. If ``win_updates`` does not select an offered
+          update, the run names it after two attempts.
+        - apply - a failed Windows update no longer leaves the server in maintenance
+          mode because TiWorker.exe is running.
+        - apply - a file that arrives in the package folder during a run no longer
+          stops the run, or makes it skip a restart.
+        - apply - a server that an interrupted run has left in maintenance mode gets
+          its pending restart before it returns to service, even weeks later and in
+          a run with other updates.
+        - apply - deletes the lock of a run that was killed over a week ago, also
+          from a server that needs no update.
+        - apply - if the Information Store starts late, the run waits for it before
+          it mounts databases.
+        - apply - the change record no longer says ``NO MEMBER IN SERVICE`` after
+          a failed update has returned a server to its pool.
+        - apply - the last lines say why a server stays in maintenance mode, and have
+          the cmdlet if a DAG's automatic failback could not be resumed.
+        - begin - there is no warning of missing Kerberos libraries if the cmdlets
+          are set to work without Kerberos, as in ``make practice``.
+        - change_record - a run that is refused or stopped before it reaches a server
+          repeats which servers the last run has left out of service, or a later ``preflight``,
+          ``plan`` or ``verify`` has found so.
+        - connection_doctor - the role's variable ``connection_doctor_share`` is no
+          longer ignored.
+        - documentation - an execution environment whose libraries are pinned by hash
+          gets ``tzdata``. Without it, a minimal image refused time zones such as
+          ``Europe/Berlin``.
+        - documentation - the recipes for the tarball and for a Git URL include the
+          Linux packages that Kerberos needs, and ``ansible.windows``.
+        - dress_rehearsal - a Windows package (``.msu``) no longer stops with "it
+          shows no hotfix" if the server has old files that wait for a restart.
+        - maintenance window - ``Saturday 22:00`` to ``Saturday 04:00`` was open for
+          150 hours, and is now refused. Write ``Sunday 04:00`` for one night, or
+          ``+150h`` to keep the window as it was.
+        - maintenance window - a time such as ``22:00`` works also where YAML has
+          turned it into the number 1320.
+        - modules - in check mode, a task of your own no longer fails for a state
+          that an earlier task would have established, such as a stopped Cluster service.
+          It reports a change, warns, and lists the state in ``expects``.
+        - nlb_node - a front-end server that a run has taken out of its pool rejoins
+          even if ``wlbs query`` reports its state with a word that the collection
+          does not know.
+        - package folder - the build in an ``.msp`` is no longer misread if a number
+          follows it in the file.
+        - plan.html and the steps in record.html fit a phone's screen.
+        - preflight - TiWorker.exe and TrustedInstaller.exe no longer cause a warning,
+          because the run's own query starts them.
+        - preflight - ``backup_running`` only warns if Windows Server Backup (``wbengine.exe``)
+          is running, because it may be idle. A running database backup still fails
+          the check.
+        - preflight - an expired certificate no longer blocks Windows updates or a
+          pending restart, only updates of Exchange.
+        - preflight, plan, apply, verify - harmful updates are also reported for servers
+          that have nothing to install.
+        - update_install - check mode returns ``boot_time``, ``exchange`` and ``method``,
+          and fails for a package that no task can copy.
+        - update_package - check mode returns ``package``, and fails for a file that
+          is missing on a share that the server can already read.
+        - verify - a missing Windows package or hotfix counts in the report and in
+          the metrics.
+        - verify - in AWX, a failure advises you to launch the workflow instead of
+          ``apply``, which would bypass the approval. It also says if the plan job
+          has failed.
+        - verify - no longer asks for the download of an update that Windows Update
+          offers, if its package is in the package folder.
+        - verify - the French categories ``Outil``, ``Feature Pack``, ``Service Pack``
+          and ``Pilote`` are known. An update with an unknown category fails ``verify``
+          only if it may belong to one of the selected categories.
+        - verify - with ``exchange-newest-su`` or ``newest``, it also fails for a
+          server that lacks a known security update which no run would install, such
+          as one that needs a paid contract or a later cumulative update.
+        - verify - with ``exchange-newest-su`` or ``newest``, it fails while Windows
+          Update offers an update of Exchange, and names its KB article and download.
+          So a scheduled workflow of AWX no longer succeeds in such a month. An update
+          whose KB number is in ``mailops_exchange_windows_reject`` does not fail.
+        - windows-updates - an update of Defender whose number is in ``mailops_exchange_windows_accept``
+          is no longer installed if ``mailops_exchange_windows_reject`` excludes it
+          by its title or by a regular expression.
+        - windows-updates over ``psrp``, and the first request of the collection's
+          own connection, no longer go to a proxy in the control node's environment.
+          ``begin`` writes ``ansible_psrp_ignore_proxy``.
+        - winrm - if WinRM ends a slow WMI query with a timeout, the query is repeated.
+      deprecated_features:
+        - carry_out - no role uses this internal module any more, and it will be removed
+          in 2.0.0. Call each module in a task of its own.
+      minor_changes:
+        - The mail of the timer's service in ``docs/unattended.md`` now begins with
+          the last lines of the run.
+        - ansible-doc - only the modules that are meant for your playbooks are listed
+          and documented. Internal modules and filters go on working. ``docs/public.yml``
+          lists everything that you may rely on.
+        - apply - a member of a large DAG enters maintenance mode sooner, because
+          it reads only the settings that concern its databases.
+        - apply - a server's update takes less processor time on the control node,
+          and no longer reads the facts of all other servers. The output of Exchange's
+          cmdlets is decoded faster.
+        - apply - an unusable file in a package folder, or a mistake in a catalogue
+          file, fails the preflight check ``package``, and no longer ends the run
+          at its start. So a server that is out of service comes back first.
+        - apply - in a maintenance window, the run waits up to two hours for a running
+          backup (``mailops_exchange_backup_timeout``), instead of refusing to start.
+        - apply - mail scanners and other stopped services start before maintenance
+          mode ends, also after a failure. Digests of earlier releases still approve
+          such a plan.
+        - cumulative updates - if Setup refuses ``/PrepareAD`` in a hybrid organization,
+          the remedy names ``tenant_configuration``.
+        - doctor - if ``psrp`` or ``winrm`` would use a proxy from the control node's
+          environment, the doctor tests that proxy.
+        - documentation - the guide for Exchange 2003 has the cluster procedure of
+          KB 328839 as one playbook of modules.
+        - documentation - the manual explains its rules with examples, and says how
+          to get a control node with WSL.
+        - exchange_info - the option ``unfinished_work`` reports whether an installer
+          is running or a restart is pending, whichever update has left it.
+        - maintenance - ``maintenance=left`` starts the agents that an interrupted
+          update has stopped, and reports a pending restart.
+        - maintenance window - ``Saturday 22h30``, ``UTC+1`` and Windows' names of
+          time zones, such as ``W. Europe Standard Time``, are accepted. Windows'
+          names need the library ``tzlocal``. If a window is refused, the message
+          names the word that is wrong.
+        - maintenance window - the window is printed with its length. The terminal,
+          the plan and the change record show all times in its time zone, or in that
+          of the control node if it has none. Times in ``record.json`` stay in UTC.
+        - make install - it also works in the unpacked tarball, and brings the Python
+          library ``tzdata``.
+        - modules - every example in ``ansible-doc`` shows the tasks that it needs
+          first, and runs as written.
+        - modules - in your own playbook, a module that needs an earlier task, such
+          as the copy of a package, names the module for that task. The instructions
+          for a manual step no longer promise that a failed server will be restored.
+        - plan - the last lines say whether the preflight checks have run, and which
+          have failed.
+        - plan - the last lines show the path of ``plan.html``. If the preflight checks
+          have failed or have not run, ``preflight`` is the suggested next command.
+        - plan - the names of the rules for the order of the waves are shown only
+          with ``-v``.
+        - plan.html and plan.md list only the packages and command lines that the
+          plan uses. The digest and ``plan.json`` are unchanged.
+        - preflight - a check is counted once, whatever the number of servers, also
+          in ``gates.passed`` of ``plan.json``. A run that passes ends with ``preflight
+          checks passed`` instead of ``planned``.
+        - preflight - before the maintenance window, certificates and stored confirmations
+          of backups are checked for the time of the window, and a running backup
+          is only a warning.
+        - record.html describes each change in plain words, and a finished or printed
+          record no longer repeats the plan.
+        - timer - the recipe has its own page, ``docs/unattended.md``, and runs the
+          preflight checks on Wednesday and Friday. Its service no longer sends mail
+          as root, and is installed below ``/opt``, where SELinux lets systemd start
+          it.
+        - update_install - the error 0x800f0838 of a ``.msu`` is explained as a missing
+          checkpoint update of Windows Server 2025.
+        - verify - each server has one verdict, which is patched, missing something,
+          or not known. The terminal, ``patches.html``, the change record, the exit
+          code and the new metric ``exchange_patch_verdict`` show it.
+        - verify - if Windows Update offers nothing, the report shows the build of
+          Windows and the date of its newest update. If that is before the last Patch
+          Tuesday, the verdict is "not known", which is a warning. The verdict is
+          the same if the collection's list of security updates is older than the
+          last Patch Tuesday, unless the server uses Microsoft Update.
+        - verify - with ``exchange-newest-su`` or ``newest``, Windows Update is asked
+          for updates of Exchange also without ``windows-updates``, if the connection
+          allows it.
+      release_summary: "``verify`` gives each server one verdict: patched, missing\
+        \ something, or not known. After a failure or an interruption,\na server with\
+        \ Exchange 2013 or later comes back even if a package is unusable or another\
+        \ server cannot be read. A run\ninstalls only packages that are proved to\
+        \ be updates, and that its plan has seen.\n\n**verify now fails where 1.2.0\
+        \ succeeded**, if you specify ``exchange-newest-su`` or ``newest``. Your timer's\
+        \ mail and\nAWX's workflow then report a failure, too:\n\n* Windows Update\
+        \ offers an update of Exchange, even one that the collection does not know.\
+        \ Download and install it. To go\n  without it, put its KB number into ``mailops_exchange_windows_reject``.\n\
+        * A server lacks a known security update that no run would install, because\
+        \ it needs a paid contract or a later\n  cumulative update. To accept that,\
+        \ specify one release, such as ``exchange-2026-10-su``, which gives a warning.\n\
+        \nThis release finishes an update that 1.2.0 has begun, and approved plans\
+        \ stay approved. After the upgrade:\n\n* Run ``make install`` again, or rebuild\
+        \ the execution environment, to get the library ``tzlocal``.\n* Run ``preflight``.\
+        \ It refuses a package that only its file name identifies, and shows the two\
+        \ lines that accept a\n  genuine one.\n* A maintenance window from ``Saturday\
+        \ 22:00`` to ``Saturday 04:00`` is now refused. Write ``Sunday 04:00``.\n\
+        * If you use the timer, add ``exchange@preflight.timer`` and take the new\
+        \ service from ``docs/unattended.md``.\n\nIt has not yet updated a real Windows\
+        \ or Exchange server.\n"
+      security_fixes:
+        - apply - packages, installation media and custom tasks that change after
+          the plan are no longer copied or included.
+        - conformance tests - ``make conformance INVENTORY=FILE`` installs only what
+          the tests need, verified against hashes, and without impacket.
+        - conformance tests - a traceback no longer shows the administrator's password.
+        - package folder - a file counts as an update only by its signed metadata,
+          or by its SHA-256 in a catalogue file. Before, any program signed by Microsoft
+          passed if it had an update's file name. If a genuine package is refused,
+          the message has the two lines that accept it.
+        - packages and installation media - a file name with a backslash could replace
+          any file on the servers. Such names are refused.
+        - plan - the digest covers all files of a role, all files of installation
+          media on the control node, and all characters of a command line, so a new
+          password in one needs a new approval. Digests of earlier releases stay valid.
+        - security page - it says who may write to the package folder, to shares and
+          to the timer's vault. Whoever can write to a share with installation media
+          can run code as the setup account, even with ``mailops_exchange_copy_medium``.
+        - windows-updates - line breaks in categories and error texts no longer reach
+          the output, where they could pose as lines of the run.
+    fragments:
+      - 1.3.0.yml
+      - beliefs.yml
+      - board-pages.yml
+      - coming-back.yml
+      - installation.yml
+      - large-sites.yml
+      - maintenance-window.yml
+      - own-tasks.yml
+      - proved_content.yml
+      - public.yml
+      - rejected-definitions.yml
+      - verdict.yml
+      - year.yml
+    release_date: '2026-12-28'
