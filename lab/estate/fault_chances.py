@@ -74,6 +74,9 @@ class Chances:
             self._stage(fault, here, today)
 
     def _stage(self, fault: dict[str, Any], here: Place, packages: list[Package]) -> None:
+        if fault["at"] == "files" and packages:
+            # A security update has this one step, too.
+            return
         if not any(package["kind"] == "cumulative_update" for package in packages):
             text = f"{fault['host']} gets no cumulative update, whose setup has such steps; expected nothing here"
             self._rules.wrong((*here, "at"), text)

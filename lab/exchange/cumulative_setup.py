@@ -301,6 +301,7 @@ class CumulativeSetup(Installation):
             host.services[name].start_type = start_type
         self._start_services([name for name, (unused, ran) in was.items() if ran][::-1])
         host.exchange_upgrade_types = {}
+        host.more.half_patched = False
         host.files.delete(_NOTES)
         self._world.emit("exchange_setup", host=host, offline=False)
         self._end(completed=True)

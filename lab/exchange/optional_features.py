@@ -28,6 +28,8 @@ class Additions:
     after_restart: tuple[int, int] | None = None
     #: Updates of a modern Windows that take effect at the next start.
     hotfixes_after_restart: list[str] = field(default_factory=list)
+    #: A security update has replaced files, and was neither completed nor rolled back.
+    half_patched: bool = False
     #: Kind of registry mark that shows a pending restart (see `views.restart_marks`).
     restart_mark: str = "servicing"
     #: Old files of a browser wait to be deleted at the next start, and new ones after it [V, reports on such recurring

@@ -17,7 +17,8 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from ..windows.environment import SYSTEM, is_system
+from ..windows import installer_service
+from ..windows.environment import is_system
 from ..windows.failover import SERVICE as CLUSTER
 from .dialogs import dialog
 from .installer import FATAL, RESTARTS, SUCCESS, Installation
@@ -25,7 +26,7 @@ from .modern_exchange import service_rows
 from .programs import set_exchange_files
 
 WRONG_PRODUCT, OLDER, UNKNOWN_SWITCH = 1642, 1648, 87
-_INSTALLER, _LINGERS = "msiexec.exe", 600.0
+_INSTALLER = "msiexec.exe"
 _QUIET = ("/qn", "/quiet", "/passive", "/silent")
 _OF_THE_EXE = ("/passive", "/silent")
 _PRODUCT = "Microsoft Exchange Server"
@@ -41,19 +42,19 @@ class SecurityUpdate(Installation):
     """A run of the installer; its package is for one cumulative update."""
 
     def run(self) -> int:
-        """Install by Windows Installer, whose service continues for some minutes after each installation [R]."""
+        """Install by Windows Installer."""
         if self._image.lower().endswith(".msp"):
             self._image = _INSTALLER
-        service = self._host.spawn(_INSTALLER, SYSTEM, "service", command=f"{_INSTALLER} /V")
+        installer_service.begin_installation(self._host)
         try:
             code = super().run()
         finally:
-            self._world.clock.after(_LINGERS, lambda: self._host.end_process(service, 0))
+            installer_service.end_installation(self._host)
         if code == RESTARTS and "/norestart" not in self._switches:
             self._host.shutdown(restart=True, delay=5, cause="installer")
             if self._host.setup.get("exit_code_lost"):
                 # The restart ends the caller, too.
-                self._world.clock.sleep(_LINGERS)
+                self._world.clock.sleep(installer_service.LINGERS)
         return code
 
     @property
@@ -61,7 +62,7 @@ class SecurityUpdate(Installation):
         return self._image != _INSTALLER
 
     def _work(self, others: list[str]) -> int:
-        host, package, world = self._host, self._package, self._world
+        host, world = self._host, self._world
         if self._is_exe and any(switch not in _OF_THE_EXE for switch in self._switches):
             return UNKNOWN_SWITCH
         self._log("=== Verbose logging started ===")
@@ -84,6 +85,9 @@ class SecurityUpdate(Installation):
         world.clock.wait_until(lambda: not any(self._pending(name) for name in running), 600)
         if self._wait(seconds):
             return 1
+        if fault and fault.settings.get("at") == "files":
+            # The new ExSetup.exe is in place, and nothing rolls it back.
+            self._replace_files()
         if fault and fault.do == "crash":
             host.crash()
             world.clock.sleep(0)
@@ -96,8 +100,8 @@ class SecurityUpdate(Installation):
         if code not in SUCCESS:
             self._log_events(code)
             return self._ended(code)
-        host.exchange_build = str(package["build"])
-        set_exchange_files(host)
+        self._replace_files()
+        host.more.half_patched = False
         for name, start_type in types.items():
             found[name].start_type = start_type
         self._start_services(running[::-1])
@@ -105,6 +109,11 @@ class SecurityUpdate(Installation):
         text = f"Product: {_PRODUCT} - Update '{self._name}' installed successfully."
         host.log_event("Application", "MsiInstaller", 1022, "information", text, [_PRODUCT, self._name])
         return self._ended(code)
+
+    def _replace_files(self) -> None:
+        self._host.exchange_build = str(self._package["build"])
+        self._host.more.half_patched = True
+        set_exchange_files(self._host)
 
     def _refused(self) -> int:
         """Return the exit code with which the installer refuses to start, or 0."""

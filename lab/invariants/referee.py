@@ -16,14 +16,16 @@ the numbers of the invariants:
   stopped;
 * 7: services that were stopped are running again, and no others;
 * 8: a server is restarted if an installer requires it, and only then;
-* 9: nothing new is started after a failure. A server that is already in maintenance mode gets all its updates;
+* 9: nothing new is started after a failure. A server that is already in maintenance mode gets all its updates. For
+  moves see `referee_moves.py`;
 * 10: no secret is exposed. This is checked after the run (`disclosure.py`);
 * 11 to 15: rules for Exchange 2013 and later (`referee_modern.py`, `referee_dag.py`, `referee_sites.py`,
   `referee_edge.py`);
 * 16: nothing is trusted or run that a user without administrator rights could have written, and nothing is left
   readable that such a user may not read (`trust.py`);
 * 17: two runs in parallel never take more out of service than one would. Rules 3 and 12 cover this for availability
-  groups, clusters and the edge, `referee_sets.py` for load-balanced sets.
+  groups, clusters and the edge, `referee_sets.py` for load-balanced sets;
+* 18 to 20: restarts and returns to service (`referee_guards.py`).
 """
 
 from __future__ import annotations
@@ -39,6 +41,7 @@ from .referee_55 import Referee55
 from .referee_dag import unfinished
 from .referee_edge import EdgeReferee
 from .referee_modern import TodayReferee
+from .referee_moves import MoveReferee
 from .referee_services import WatchedServices, running_antivirus
 from .referee_sets import SetReferee
 from .trust import TrustReferee
@@ -112,6 +115,7 @@ class Referee:
         self.today = TodayReferee(world, self._judge)
         self.edge = EdgeReferee(world, self._judge)
         self.trust = TrustReferee(world, self._judge)
+        self._moves = MoveReferee(self._judge, self.today.dags.is_failback)
         self._hosts: dict[str, _Watched] = {}
         self._out: set[str] = set()
         self._failures: list[_Failure] = []
@@ -129,6 +133,7 @@ class Referee:
     def run_started(self) -> None:
         """Forget the failures of the previous run, which do not count against the new one."""
         self._failures.clear()
+        self._moves.run_started()
         self.today.dags.run_started()
         self._world.backups.run_started()
         if self._world.person is not None:
@@ -144,6 +149,7 @@ class Referee:
         self.today.observe(kind, facts)
         self.edge.observe(kind, facts)
         self.trust.observe(kind, facts)
+        self._moves.observe(kind, facts)
 
     def report(self) -> dict[str, Any]:
         """Return the violations, availability, installations per host and final state for referee.json."""

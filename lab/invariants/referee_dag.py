@@ -155,6 +155,14 @@ class DagReferee:
             for name, watched in self._groups.items()
         }
 
+    def is_failback(self, dag: str, name: str) -> bool:
+        """Return whether a database is now active where it was at first, or on its preferred server."""
+        watched = self._groups.get(dag)
+        if watched is None:
+            return False
+        database = next(each for each in watched.dag.databases if each.name == name)
+        return database.server in (watched.places[name], database.home.server)
+
     @staticmethod
     def _home(dag: Dag, database: Database) -> str:
         """Return the first server by preference that can host the database. Lagged copies are for disasters only."""
@@ -348,11 +356,11 @@ def has(host: Host, package: dict[str, Any]) -> bool:
 
 
 def unfinished(host: Host) -> bool:
-    """Return whether a server's upgrade has failed halfway. The server then stays out of service until setup completes.
+    """Return whether Setup or a security update has failed halfway. The server stays out of service until it completes.
 
     An installation that never completed does not count, because no run starts one or touches such a server.
     """
-    return host.exchange_upgrade not in ("", "Install")
+    return host.exchange_upgrade not in ("", "Install") or host.more.half_patched
 
 
 def _often(seconds: float | None) -> str:

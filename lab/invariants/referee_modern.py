@@ -22,6 +22,7 @@ from ..powershell.organization import CALLS
 from ..windows.balancing import NONE
 from ..windows.failover import DOWN, cluster_of
 from .referee_dag import DagReferee, has, needs_maintenance, unfinished
+from .referee_guards import GuardReferee
 from .referee_sites import SiteReferee
 from .restrictions import ACTIVE, PAUSED, lifted, restrictions, suspended
 
@@ -69,6 +70,7 @@ class TodayReferee:
         self._world, self._judge = world, judge
         self._servers: dict[str, _Watched] = {}
         self.dags, self._sites = DagReferee(world, judge), SiteReferee(world, judge)
+        self._guards = GuardReferee(world, judge)
 
     def begin(self, organizations: Iterable[Organization]) -> None:
         """Record the initial state of the organisations."""
@@ -81,6 +83,7 @@ class TodayReferee:
                     watched.turned_away = self._turns_away(watched)
             self.dags.begin(organization)
             self._sites.begin(organization)
+            self._guards.begin(organization)
 
     def observe(self, kind: str, facts: dict[str, Any]) -> None:
         """Judge an event."""
@@ -101,6 +104,7 @@ class TodayReferee:
             self._prepared(facts["host"], facts["package"])
         self.dags.observe(kind, facts)
         self._sites.observe(kind, facts)
+        self._guards.observe(kind, facts)
 
     def left(self) -> Iterator[tuple[str, str]]:
         """Yield hosts and groups that differ from their initial state, each with the difference.

@@ -155,6 +155,8 @@ def _move(organization: Organization, here: Server, parameters: Parameters) -> I
             for seconds in dag.moving(database, target, skip):
                 organization.wait(seconds)
         except Problem as problem:
+            if dag is not None:
+                dag.tell("switchover_failed", database, "command")
             yield problem
             continue
         yield _result(database, before, mounted=mounted)

@@ -115,6 +115,7 @@ class GroupWork:
             self._own(group, node, cause)
             if (yield from self._bring_online(group, wanted, cause, fault)):
                 return
+            self._world.emit("move_failed", cluster=cluster, group=group, cause=cause)
             fault, cause = None, "failure"
             if source.name not in tried and source.takes_groups and source.name in group.possible_owners:
                 following: Node | None = source

@@ -212,6 +212,8 @@ class ServiceManager:
         service.check_change()
         if start_type not in START_TYPES:
             raise Win32Error(87, start_type)
+        if service.start_type == "disabled" and start_type != "disabled":
+            self._host.world.emit("service_enabled", host=self._host, service=service)
         service.start_type = start_type
         if start_type == "auto" and delayed is not None:
             service.delayed = delayed
