@@ -63,6 +63,9 @@ EXAMPLES = r"""
   loop:
     - Cluster Group
     - EVS1
+  register: moved
+  loop_control:
+    break_when: moved is failed
 
 - name: Stop the Cluster service
   mailops.exchange.cluster_service:

@@ -53,6 +53,12 @@ def stand_ins(action: str) -> dict[str, str]:
     return {name: match[1] for name, text in texts.items() if (match := _STANDS_IN.search(text))}
 
 
+@cache
+def changes_hosts(action: str) -> bool:
+    """Return whether it is the purpose of an action to change its host."""
+    return "mailops.exchange.attributes.CHANGES" in _documentation(action)["extends_documentation_fragment"]
+
+
 def read_documentation(action: str) -> dict[str, Any]:
     """Return the documentation of an action. An internal one has it in a YAML file, which ansible-doc does not list."""
     internal = _MODULES / f"{action}.yml"
@@ -61,10 +67,13 @@ def read_documentation(action: str) -> dict[str, Any]:
     return dict(yaml.load(import_module(f"{_PLUGINS}.modules.{action}").DOCUMENTATION, _Loader))
 
 
+_documentation = cache(read_documentation)
+
+
 @cache
 def _read_options(action: str) -> dict[str, Any]:
     """Return the documented options of an action. Its own ones override those of a fragment."""
-    documentation = read_documentation(action)
+    documentation = _documentation(action)
     options: dict[str, Any] = {}
     for name in documentation["extends_documentation_fragment"]:
         module, _dot, part = name.removeprefix("mailops.exchange.").partition(".")

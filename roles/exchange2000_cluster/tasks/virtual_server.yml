@@ -14,6 +14,8 @@
   loop: "{{ exchange2000_cluster_evs.restore_owners | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2000_cluster_result is failed
+  register: exchange2000_cluster_result
 
 - name: Move the group to the updated node
   mailops.exchange.cluster_group:
@@ -24,6 +26,8 @@
   loop: "{{ exchange2000_cluster_evs.move_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2000_cluster_moved is failed
+  register: exchange2000_cluster_moved
 
 - name: Bring the virtual server online for its upgrade, if it was offline
   mailops.exchange.cluster_resource:
@@ -43,6 +47,8 @@
   loop: "{{ exchange2000_cluster_evs.limit_owners | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2000_cluster_result is failed
+  register: exchange2000_cluster_result
 
 - name: Bring the virtual server online, if it is still offline
   mailops.exchange.cluster_resource:

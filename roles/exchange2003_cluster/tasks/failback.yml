@@ -23,6 +23,8 @@
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2003_cluster_moved is failed
+  register: exchange2003_cluster_moved
 
 # Without these files, the next run does not repeat the failover test.
 - name: Remove the state files of the nodes (cluster_state_file)

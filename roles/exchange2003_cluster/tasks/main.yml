@@ -14,6 +14,8 @@
   loop: "{{ exchange_roll_todo.limit_owners | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2003_cluster_result is failed
+  register: exchange2003_cluster_result
 
 # The group of the quorum resource goes first: it shows that another node can take over, and no user notices it.
 - name: Move every group off the node
@@ -25,6 +27,8 @@
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2003_cluster_moved is failed
+  register: exchange2003_cluster_moved
 
 # Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
 - name: Save that a full backup will be due after the service pack

@@ -20,6 +20,8 @@
   loop: "{{ exchange2003_cluster_evs.restore_owners | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2003_cluster_result is failed
+  register: exchange2003_cluster_result
 
 - name: Move the group to the updated node
   mailops.exchange.cluster_group:
@@ -30,6 +32,8 @@
   loop: "{{ exchange2003_cluster_evs.move_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2003_cluster_moved is failed
+  register: exchange2003_cluster_moved
 
 - name: Page the operator for the upgrade
   ansible.builtin.include_role:
@@ -62,6 +66,8 @@
   loop: "{{ exchange2003_cluster_evs.limit_owners | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange2003_cluster_result is failed
+  register: exchange2003_cluster_result
 
 - name: Bring the resources online
   mailops.exchange.cluster_resource:

@@ -17,6 +17,8 @@
   loop: "{{ exchange_roll_todo.move_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange55_cluster_moved is failed
+  register: exchange55_cluster_moved
 
 # Before anything is stopped, so that the backup is not forgotten if the run is interrupted after the installation.
 - name: Save that a full backup will be due after the service pack
@@ -53,6 +55,8 @@
   loop: "{{ exchange_roll_todo.move_offline_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange55_cluster_moved is failed
+  register: exchange55_cluster_moved
 
 - name: Install each update (update_install)
   ansible.builtin.include_role:

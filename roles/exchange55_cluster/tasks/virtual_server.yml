@@ -21,6 +21,8 @@
   loop: "{{ exchange55_cluster_evs.move_group | default([]) }}"
   loop_control:
     label: "{{ item.words }}"
+    break_when: exchange55_cluster_moved is failed
+  register: exchange55_cluster_moved
 
 - name: Bring the resources online
   mailops.exchange.cluster_resource:

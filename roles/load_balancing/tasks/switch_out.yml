@@ -13,3 +13,5 @@
   loop: "{{ load_balancing_steps }}"
   loop_control:
     label: "{{ item.object }}"
+    break_when: load_balancing_result is failed
+  register: load_balancing_result

@@ -10,6 +10,7 @@ order.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -269,18 +270,20 @@ class Membership:
     def _give_databases(self) -> bool:
         """Move databases that are still active here to members that Exchange chooses. Return whether there were any."""
         rows = dags.copies(self.shell, server=self.name)
-        here = self._active_here(rows)
+        here = dags.active_replicated_databases(self.shell, self.name, rows)
         if not here:
             return False
         # If the content index of the active copy is poor, a switchover cannot make search worse.
         poor = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
-        for left in reversed(range(_TRIES)):
+        attempts: Counter[str] = Counter()
+        while here:
             self.session.progress(
                 f"{', '.join(here)} {'is' if len(here) == 1 else 'are'} still active, and will be switched over"
             )
             why = ""
             # One by one, because moving all at once would include the dismounted ones.
             for name in here:
+                attempts[name] += 1
                 try:
                     self.shell.change(
                         "Move-ActiveMailboxDatabase",
@@ -289,29 +292,18 @@ class Membership:
                         **({"SkipClientExperienceChecks": True} if name in poor else {}),
                     )
                 except CmdletFailed as error:
+                    # No other switchover begins until this one has succeeded.
                     why = reason_of(error)
-            here = self._active_here()
-            if not here:
-                return True
-            if left:
+                    break
+            here = dags.active_replicated_databases(self.shell, self.name)
+            if stuck := [name for name in here if attempts[name] >= _TRIES]:
+                raise CommandFailed(
+                    f"{', '.join(stuck)} did not switch over from {self.name}{f': {why}' if why else ''}",
+                    remedy=f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(stuck[0])}",
+                )
+            if here:
                 self.session.clock.sleep(_PAUSE)
-        raise CommandFailed(
-            f"{', '.join(here)} did not switch over from {self.name}{f': {why}' if why else ''}",
-            remedy=f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(here[0])}",
-        )
-
-    def _active_here(self, rows: Sequence[Answer] | None = None) -> list[str]:
-        """Return the databases that are active here and have copies on other members, except for dismounted ones.
-
-        ``rows``: the copies here, read a moment ago.
-        """
-        rows = dags.copies(self.shell, server=self.name) if rows is None else rows
-        active = [str(each["DatabaseName"]) for each in rows if each["ActiveCopy"] and each["Status"] != "Dismounted"]
-        if not active:
-            return []
-        databases = self.shell.read("Get-MailboxDatabase", Server=self.name)
-        replicated = {str(each["Name"]) for each in databases if each["ReplicationType"] == "Remote"}
-        return [name for name in active if name in replicated]
+        return True
 
     # ---- back in service ---------------------------------------------------------------------------------------
 

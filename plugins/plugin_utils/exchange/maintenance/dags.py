@@ -151,6 +151,20 @@ def copies(shell: ExchangeShell, *, server: str = "", database: str = "") -> lis
     return shell.read("Get-MailboxDatabaseCopyStatus", **chosen)
 
 
+def active_replicated_databases(shell: ExchangeShell, member: str, rows: Sequence[Answer] | None = None) -> list[str]:
+    """Return the databases that are active on a member and have copies on others, except for dismounted ones.
+
+    ``rows``: the member's copies, read a moment ago.
+    """
+    rows = copies(shell, server=member) if rows is None else rows
+    active = [str(each["DatabaseName"]) for each in rows if each["ActiveCopy"] and each["Status"] != "Dismounted"]
+    if not active:
+        return []
+    databases = shell.read("Get-MailboxDatabase", Server=member)
+    replicated = {str(each["Name"]) for each in databases if each["ReplicationType"] == "Remote"}
+    return [name for name in active if name in replicated]
+
+
 def active_copies(rows: Iterable[Answer]) -> dict[str, tuple[str, bool | None]]:
     """Return where each database is active, and whether it is mounted.
 

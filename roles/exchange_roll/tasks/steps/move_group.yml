@@ -13,3 +13,5 @@
   loop: "{{ exchange_roll_steps }}"
   loop_control:
     label: "{{ item.object }} to {{ item.node }}"
+    break_when: exchange_roll_moved is failed
+  register: exchange_roll_moved

@@ -11,3 +11,5 @@
   loop: "{{ exchange_roll_steps }}"
   loop_control:
     label: "{{ item.object }}"
+    break_when: exchange_roll_result is failed
+  register: exchange_roll_result

@@ -10,6 +10,8 @@
   loop: "{{ exchange_roll_steps | rejectattr('tasks', 'defined') | list }}"
   loop_control:
     label: "{{ item.object }}"
+    break_when: exchange_roll_result is failed
+  register: exchange_roll_result
   when: not exchange_roll_postponed # The maintenance window may end between two packages.
 
 # Ansible runs equal items for all hosts together. So these are the keys of the updates, and not the steps.
