@@ -46,14 +46,6 @@
         exchange_roll_settings_of: "{{ [] if exchange_maintenance_state | default(maintenance | default('')) == 'left' else ansible_play_hosts_all }}"
         exchange_roll_accounts_of: "{{ ansible_play_hosts_all + exchange_roll_absent }}"
 
-    - name: Check that mailops_exchange_rehearsal is not mistaken for check mode
-      ansible.builtin.assert:
-        that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
-        quiet: true
-        fail_msg: >-
-          mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add --check,
-          or -e mailops_exchange_rehearsal=false to change the server.
-
 # One after the other, until the first failure.
 - name: Perform maintenance on one server at a time
   hosts: "{{ mailops_exchange_hosts | default(none) | mailops.exchange.setting('hosts') | mailops.exchange.with_servers(groups) }}"

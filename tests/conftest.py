@@ -67,8 +67,9 @@ FAILURES = (
     *(f"tests/lab/test_{name}.py" for name in ("after_a_bad_night", "interrupted_nights", "reruns_and_plans")),
     *(f"tests/lab/test_{name}.py" for name in ("coming_back", "unusable_files")),
     *(f"tests/lab/test_{name}.py" for name in ("earlier_release", "silent_server", "started_again", "window_end")),
+    "tests/lab/guards/",
 )
-"""All tests in these files have the marker ``failures``."""
+"""All tests in these files and folders have the marker ``failures``."""
 MODERN = (
     *("changelogs/", "docs/", "lab/powershell/", "playbooks/"),
     *(

@@ -29,7 +29,7 @@ class ActionModule(server_lock.ActionModule):
         if other and not (options["only_read"] and other["over"]):
             result["refusal"] = f"{host}: {result['msg']} {_UNCHANGED}"
         # The plan itself evaluates the members of a DAG.
-        elif state_now.offline and not state_now.policy:
+        elif (state_now.offline or state_now.partly_returned) and not state_now.policy:
             result["refusal"] = (
                 f"{host} is out of service after an interrupted run, so"
                 f" {', '.join(self._task_variables['ansible_play_hosts_all'])} must stay in service. {_UNCHANGED} Rerun"

@@ -76,7 +76,7 @@ options:
       - Also reads what an interrupted or failed update has left on a server with Exchange 2013 or later, whichever
         update that was. The packages are not read then.
       - V(report) only returns it. V(wait) first waits until nothing is being installed, and fails if the server cannot
-        return to service.
+        return to service. For an installer that no run has started, it waits up to two hours.
     type: str
     choices:
       - report
@@ -427,11 +427,16 @@ unfinished_work:
   version_added: 1.3.0
   contains:
     installing:
-      description: What is still being installed, and what ends that. Empty if nothing is.
+      description: What a run has begun and is still being installed, and what ends that. Empty if nothing is.
       type: str
       returned: always
+    broken_off:
+      description: The installation that has broken off, how to finish it, and how to return the server without that.
+      type: str
+      returned: when that keeps the server out of service
+      version_added: 1.4.0
     restart_pending:
-      description: Whether the server is in the maintenance mode of a run, and Windows or an installer wants a restart.
+      description: Whether the maintenance of a run has not ended, and Windows or an installer wants a restart.
       type: bool
       returned: always
   sample:

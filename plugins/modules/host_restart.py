@@ -16,6 +16,13 @@ description:
     restart is verified by the new boot time.
   - Use O(required) to restart a server only if the installer or the update requires it.
   - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
+  - On a server with Exchange 2013 or later, the module first waits up to two hours for a running installer, whoever has
+    started it. It fails if the installer has not ended by then.
+  - A member of a database availability group (DAG) is not restarted if the DAG would lose quorum, or a database its
+    last usable copy. Other members in the same batch count as down. A member that is not drained is restarted with a
+    warning. Drain it with M(mailops.exchange.server_maintenance).
+  - The copies are read with Exchange's cmdlets, as set in C(module_defaults) for C(group/mailops.exchange.shell) or in
+    C(mailops_exchange_shell), and otherwise on the server itself. If that fails, the module warns.
 options:
   reason:
     description:
@@ -33,12 +40,19 @@ options:
     type: str
   cluster_node:
     description:
-      - Name of the host in its failover cluster, for a DAG member. The restart is refused if the other members would
-        lose quorum, or if the Cluster service is running and cannot be asked.
+      - Name of the host in its failover cluster. For a DAG member it defaults to the computer name. The restart is
+        refused if the other nodes would lose quorum, or if the Cluster service is running, and neither it nor Exchange
+        can be asked. The task waits five minutes for that to change.
       - A cluster before Windows Server 2012 cannot tell whether it would keep quorum. There the restart is refused if
         another member is down.
     type: str
     version_added: 1.2.0
+  only_check:
+    description:
+      - Whether to make only the checks, and no restart. Use this before a task that restarts the host by other means.
+    type: bool
+    default: false
+    version_added: 1.4.0
   settle:
     description:
       - Whether to wait until no service is starting or stopping. With V(false), the task ends as soon as Windows is up.
@@ -137,6 +151,12 @@ seconds:
   returned: when the host was restarted
   type: int
   sample: 271
+reason:
+  description: The value of O(reason), for the change record.
+  returned: when the host was restarted
+  type: str
+  sample: Monthly maintenance
+  version_added: 1.4.0
 exit_code:
   description: Exit code of the command that failed.
   returned: when a command fails

@@ -26,7 +26,8 @@ options:
   state:
     description:
       - V(stopped) saves the state of the services and stops them.
-      - V(restored) restores the saved state and then deletes it.
+      - V(restored) restores the saved state and then deletes it. With Exchange 2013 and later, it first waits up to two
+        hours for a running installer, and fails if that does not end.
     type: str
     required: true
     choices:

@@ -33,6 +33,11 @@ description:
   - The Exchange cmdlets run on one of O(servers), and on the server itself only if no other server responds. Services
     and the cluster node are managed over the connection to the host.
   - The task fails if another administrator has put the server into maintenance mode.
+  - The module waits for a running installer, whoever has started it, and fails if that does not end. V(left) waits up
+    to two hours, and V(entered) ten minutes.
+  - V(left) fails if Setup has broken off, or if a security update is half installed. Its remedy says how to finish the
+    installation, and has the cmdlets that return the server as it is. If the server was already in service like that,
+    the module only warns.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:

@@ -19,7 +19,11 @@ description:
   - Setup is not started if another Setup is running, if the Cluster service is running on an Exchange 2000 or 2003
     node, if the package is missing or wrong, or if the update does not apply to this version of Exchange or Windows.
   - On a member of a database availability group (DAG), the Cluster service runs until the installer stops it. Put the
-    member into maintenance mode first, with M(mailops.exchange.server_maintenance).
+    member into maintenance mode first, with M(mailops.exchange.server_maintenance). Otherwise the module warns.
+  - An update of Exchange is not started if the DAG would lose quorum, or a database its last usable copy. Other members
+    in the same batch count as down. The copies are read as by M(mailops.exchange.host_restart).
+  - If a security update has broken off after the server got its build, the module fails until Windows Installer has
+    logged a success, and does not remove its job.
   - If the Setup log reports a file in use, the installation has not succeeded, regardless of the exit code and the
     registry. The file is reported, and the update counts as not installed until Setup runs again with no file in use.
   - If Setup is waiting on a hidden dialog box, the task times out. Setup keeps running, and a rerun waits for it again.

@@ -20,9 +20,16 @@ def is_our_play(play: Any) -> bool:
 
 def is_custom_task(task: Any) -> bool:
     """Return whether a task is written in a user's file, also one that our playbooks include. An ad-hoc one is not."""
-    if not str(getattr(task, "get_path", str)()).startswith("/"):
-        return False
-    return {PLAYBOOKS, PLAYBOOKS.with_name("roles")}.isdisjoint(_place(task)[0].parents)
+    return _has_file(task) and not is_our_task(task)
+
+
+def is_our_task(task: Any) -> bool:
+    """Return whether a task is written in a playbook or a role of this collection."""
+    return _has_file(task) and not {PLAYBOOKS, PLAYBOOKS.with_name("roles")}.isdisjoint(_place(task)[0].parents)
+
+
+def _has_file(task: Any) -> bool:
+    return str(getattr(task, "get_path", str)()).startswith("/")
 
 
 def begins_playbook(play: Any) -> bool:

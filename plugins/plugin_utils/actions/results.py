@@ -148,6 +148,13 @@ def with_expectations(result: Mapping[str, Any], expected: Sequence[Expected], h
     return {**result, "changed": True, "expects": states, "msg": words, "warnings": warnings}
 
 
+def with_warnings(result: Mapping[str, Any], warnings: Sequence[str]) -> dict[str, Any]:
+    """Return a result with further warnings, each only once."""
+    if not warnings:
+        return dict(result)
+    return {**result, "warnings": list(dict.fromkeys([*result.get("warnings", ()), *warnings]))}
+
+
 def predict_step(step: Step) -> dict[str, Any]:
     """Return the result that the plan predicts for one of its steps."""
     before, after = step["before"], step["after"]

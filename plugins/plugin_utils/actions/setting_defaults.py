@@ -47,15 +47,21 @@ def apply_setting_defaults(
 def _meaning(setting: str, variables: Mapping[str, Any], templar: Any) -> tuple[Any, list[Mistake]]:
     """Return the value of a setting, or of one of its keys, for a host, and the mistakes in it."""
     whole, _dot, key = setting.partition(".")
-    rules = settings()[PREFIX + whole]
     name = next((name for name in _names(whole, variables) if name in variables), "")
-    written = resolve_variable(templar, name, variables[name], rules) if name else Given(rules.name)
+    value, mistakes = read_setting(whole, variables, templar, name)
+    return (value or {}).get(key) if key else value, mistakes
+
+
+def read_setting(setting: str, variables: Mapping[str, Any], templar: Any, name: str = "") -> tuple[Any, list[Mistake]]:
+    """Return the value of a setting and the mistakes in it. ``name``: its variable, if that is not the usual one."""
+    rules = settings()[PREFIX + setting]
+    name = name or PREFIX + setting
+    written = resolve_variable(templar, name, variables[name], rules) if name in variables else Given(rules.name)
     if written.unreadable:
         # Code that needs the password reports that it is missing. Without it, a server can still be returned to
         # service.
         return None, [] if rules.secret else [written.no_value]
-    value, mistakes = read(rules, written.value, written.name)
-    return (value or {}).get(key) if key else value, mistakes
+    return read(rules, written.value, written.name)
 
 
 def _names(setting: str, variables: Mapping[str, Any]) -> Iterator[str]:

@@ -219,7 +219,7 @@ def _images(session: Session, processes: Sequence[tuple[str, int]]) -> list[str]
     """Return the names of the running programs, without a PowerShell of ours, which a run ends before any setup."""
     images = {image for image, unused_pid in processes}
     if shells := {each for each in images if each.casefold() == local_shell.PROGRAM}:
-        lines = session.command_lines(local_shell.PROGRAM)
+        lines = session.command_lines(local_shell.PROGRAM).values()
         images -= shells if lines and all(map(local_shell.is_command_line, lines)) else set()
     return sorted(images, key=str.casefold)
 

@@ -116,10 +116,11 @@ def read_host(session: Session, wanted: Wanted, reach: Reach[Any]) -> tuple[Host
     if not modern:
         return {**facts, "in_service": False, "leftovers": None}, lock
     _discount_survived_marks(session, facts)
-    offline = (saved.maintenance or {}).get("offline")
-    if offline:
+    if jobs.broken:
+        facts["broken_updates"] = list(jobs.broken)
+    if saved.was_taken_offline:
         facts["unfinished_work"] = unfinished_work.read(session, exchange, wanted.known, facts["installations"])
-    if offline and not saved.entries[MAINTENANCE].get(TRACKS_HOOKS):
+    if saved.was_taken_offline and not saved.entries[MAINTENANCE].get(TRACKS_HOOKS):
         # Nothing shows whether these have run.
         begun = [key for key, row in facts["installations"].items() if row["phase"] in ("running", "finished")]
         facts["pending_hooks"] = [*facts["pending_hooks"], *(f"after_installation {key}" for key in begun)]

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ..exchange.installer import directory_preparation, ended_jobs, install, update_progress
+from ..exchange.installer.windows_installer import SUCCESS_CODES
 from ..exchange.maintenance import obsolete_state
 from ..exchange.state_files import restart_marks
 from ..formats.host import Exchange, Installation, UnfinishedWork
@@ -21,24 +22,20 @@ from ..hosts.lost_contact import GONE
 from ..hosts.session import Session
 from .facts import read_restart_reasons
 
-_SUCCESS = (0, 1641, 3010)
-"""Exit codes with which Windows Installer reports a success [V, Microsoft's list of its error codes]."""
-
 
 def read(
     session: Session, exchange: Exchange, known: Mapping[str, Update], installations: Mapping[str, Installation]
 ) -> UnfinishedWork:
     """Return the unfinished work. ``known``: the catalogue. ``installations``: those that were just read.
 
-    There is one rule for the restart: while the server is in the maintenance mode of a run, every restart that Windows
-    or an installer wants is that run's. Only the marks that have survived the last restart do not count.
+    Until the maintenance of a run has ended, every restart that Windows or an installer wants is pending, except for
+    the marks that have survived the last restart. Whether it may be made now is left to ``host_restart``.
     """
     jobs = {key: row for key, row in installations.items() if "folder" in row}
     for key in _job_keys(session):
         jobs[key] = jobs.get(key) or _observe(session, key, known.get(key), exchange)
     installing = _at_work(session, [key for key, row in jobs.items() if row["phase"] == "running"])
-    offline = (obsolete_state.judge(session).maintenance or {}).get("offline")
-    if installing or not offline:
+    if installing or not obsolete_state.judge(session).was_taken_offline:
         return {"installing": installing, "restart_pending": False}
     asked = any(row["restart_pending"] for row in jobs.values()) or update_progress.has_asked_for_restart(session)
     marks = set() if asked else {*read_restart_reasons(session)}
@@ -63,7 +60,7 @@ def _observe(session: Session, key: str, update: Update | None, exchange: Exchan
     """Return the state of a job. If the catalogue lacks its update, a restart is due after each success."""
     if update is not None:
         return install.observe(session, update, exchange)
-    codes = dict.fromkeys(_SUCCESS, ExitCode(meaning="success", success=True, restart=True))
+    codes = dict.fromkeys(SUCCESS_CODES, ExitCode(meaning="success", success=True, restart=True))
     return install.observe(session, {**unknown_update(key), "exit_codes": codes})
 
 

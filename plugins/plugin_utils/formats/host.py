@@ -195,11 +195,23 @@ class MaintenanceFacts(TypedDict, total=False):
 
     offline: bool
     leaving: bool
-    """Whether it accepts no more mail, but is not offline yet."""
+    """Whether it accepts no more mail, but is not offline."""
+    partly_returned: bool
+    """True if it was offline, and serves users again, but its maintenance has not ended."""
     policy: str | None
     """The activation policy that a DAG member gets back."""
     since: float | None
     """Epoch seconds by the server's clock."""
+
+
+class BrokenUpdate(TypedDict):
+    """A security update whose installer has ended without a success and without a rollback."""
+
+    update: str
+    folder: str
+    """The folder of its job, which is the evidence."""
+    half_installed: bool
+    """Whether the server shows the update's build. Otherwise a run simply installs it again."""
 
 
 class UnfinishedWork(TypedDict):
@@ -208,7 +220,9 @@ class UnfinishedWork(TypedDict):
     installing: str
     """What is still being installed, and what ends that. Empty if nothing is."""
     restart_pending: bool
-    """Whether the server is in the maintenance mode of a run, and needs a restart now."""
+    """Whether the maintenance of a run has not ended, and the server needs a restart."""
+    broken_off: NotRequired[str]
+    """The installation that has broken off, and what to do. Missing if none keeps the server out of service."""
 
 
 class OtherRun(TypedDict, total=False):
@@ -502,6 +516,8 @@ class HostFacts(TypedDict):
     """None if the server is not in maintenance mode, missing if that is unknown."""
     unfinished_work: NotRequired[UnfinishedWork]
     """Missing if the server is not in maintenance mode."""
+    broken_updates: NotRequired[list[BrokenUpdate]]
+    """Missing if there is none."""
     manual_maintenance: NotRequired[bool]
     """Whether the server is in a maintenance mode that no run has begun. Missing where that is not read."""
     dag_note: SavedDatabases | None

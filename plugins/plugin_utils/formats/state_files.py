@@ -45,6 +45,8 @@ class SavedMaintenance(TypedDict, total=False):
     drained: bool
     offline: bool
     apart: bool
+    served_broken: bool
+    """True if it was in service although an installation had broken off. Then it may return like that."""
     tracks_hooks: bool
     """Release 1.0.0 has neither this nor a file with the pending hooks."""
 

@@ -10,7 +10,7 @@ from shlex import quote
 
 from ..dag.names import short
 from ..formats.host import HostFacts, OtherRun
-from ..hosts.process_names import running
+from ..hosts.process_names import MODERN_INSTALLERS, running
 from ..updates.kinds import kind_of
 from ..updates.server_state import server_state
 from ..updates.task_updates import PENDING_RESTART
@@ -21,10 +21,6 @@ from .unread_facts import unread
 
 INSTALLERS = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that prevent the installation of a service pack [V, KB 328839]."""
-MODERN_INSTALLERS = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
-"""Processes of Exchange's own setup since 2013 [V], and of updates of Windows [V]. Windows Installer is left out,
-because it keeps running for a while after its work.
-"""
 UNSURE_INSTALLER = "setup.exe"
 """Program that usually does no harm and ends after some minutes: Edge and Chrome have one [V, their public sources].
 TiWorker.exe and TrustedInstaller.exe are no sign of an installation, because a query of the hotfixes starts them.

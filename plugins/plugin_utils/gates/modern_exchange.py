@@ -12,6 +12,7 @@ from ..dag.manual_commands import end_maintenance_commands
 from ..dag.names import quote
 from ..formats.organization import CertificateFacts, Certificates, ComponentFacts, OrganizationServer
 from ..updates import security
+from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
 from . import edge, windows_updates
 from .authentication import NOT_THIS_UPDATE, USE
@@ -42,6 +43,7 @@ def remote_shell(view: View) -> Iterator[Finding]:
         and view.asked_for_cmdlets(host)
         and not view.readable_hosts[host]["exchange"].get("unfinished_setup")
         if not (view.state(host).installing and view.state(host).out)
+        if not (half_installed_updates(view.readable_hosts[host]) and view.state(host).offline)
     ]
     if not hosts:
         return

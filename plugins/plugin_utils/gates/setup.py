@@ -16,6 +16,7 @@ from ..formats.host import DirectoryServer, SetupPrerequisites
 from ..formats.incoming import read_as
 from ..formats.update import Update
 from ..hosts.process_names import running
+from ..updates.broken_updates import half_installed_updates
 from ..updates.kinds import kind_of
 from ..updates.security import parts
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names, read_data
@@ -223,7 +224,10 @@ def _due(view: View) -> Iterator[tuple[str, list[Update]]]:
 
 def _has_unfinished_setup(view: View, host: str) -> bool:
     """Return whether a setup has stopped and disabled services, which the run will restore."""
-    return view.state(host).installing or bool(view.readable_hosts[host]["exchange"].get("unfinished_setup"))
+    facts = view.readable_hosts[host]
+    return view.state(host).installing or bool(
+        facts["exchange"].get("unfinished_setup") or half_installed_updates(facts)
+    )
 
 
 def _framework(release: int | None, updates: list[Update]) -> Iterator[tuple[str, str]]:

@@ -40,6 +40,10 @@ class Caller:
     check_mode: bool = False
     expected: list[Expected] = field(default_factory=list)
     """The states that the task has assumed so far."""
+    is_ours: bool = False
+    """True for a task of the collection's playbooks and roles. An ad-hoc command is neither this nor ``is_custom``."""
+    warnings: list[str] = field(default_factory=list)
+    """Warnings for the result, however the task ends."""
 
     @property
     def may_assume(self) -> bool:

@@ -5,12 +5,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from .session import Session
 
+MODERN_INSTALLERS = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
+"""Processes of Exchange's own setup since 2013 [V], and of updates of Windows [V]. Windows Installer is left out,
+because it keeps running for a while after its work. So is ``setup.exe``, because browsers have one, too.
+"""
 _CUT = 15
 """Length to which NT 4.0 and Windows 2000 shorten a name, without ``.exe`` [R]."""
 
@@ -22,12 +26,12 @@ def running(images: Iterable[str], programs: Iterable[str]) -> list[str]:
     return sorted({image for image in images if image.casefold() in names}, key=str.casefold)
 
 
-def running_on(session: Session, programs: Iterable[str]) -> list[str]:
-    """Return which of ``programs`` run on a host now.
+def running_on(session: Session, programs: Iterable[str], processes: Sequence[tuple[str, int]] = ()) -> list[str]:
+    """Return which of ``programs`` run on a host now. ``processes``: its processes, if they were just read.
 
     Any user can start a program that is called setup.exe, and the run would wait for it.
     """
-    processes = session.processes()
+    processes = processes or session.processes()
     names = running((image for image, _process in processes), programs)
     return [
         name

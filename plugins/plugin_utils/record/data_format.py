@@ -305,6 +305,7 @@ class ChangeRecord(Origin, Launch, Activity):
     ansible_version: str
     earlier_runs: list[dict[str, str]]
     restarts: list[dict[str, str]]
+    restarted: list[dict[str, str]]
     started: str
     ended: str | None
     digest: str | None

@@ -24,6 +24,7 @@ def with_earlier_run(record: ChangeRecord, earlier: ChangeRecord | None) -> Chan
                 *({"host": str(each["host"]), "at": _time(each["at"])} for each in earlier["restarts"]),
                 *record["restarts"],
             ],
+            "restarted": [*({**each, "at": _time(each["at"])} for each in earlier["restarted"]), *record["restarted"]],
             "closing": record["closing"] and _closing(record["closing"], earlier["closing"]),
             "servers": _outages(record["servers"], earlier["servers"]),
             "sets": _outages(record["sets"], earlier["sets"]),

@@ -11,6 +11,7 @@ from graphlib import TopologicalSorter
 from typing import Any, TypedDict
 
 from ..formats.host import HostFacts, no_facts
+from ..updates.broken_updates import half_installed_updates
 from ..updates.server_state import server_state
 from .data_format import Step, Turn
 from .steps import step_words, task_of
@@ -196,5 +197,6 @@ def _in_progress(update: str, facts: HostFacts) -> bool:
     return bool(
         phase in ("armed", "running")
         or unobserved
+        or (half_installed_updates(facts) and server_state(facts).offline)
         or ("exchange" in facts and facts["exchange"].get("unfinished_setup"))
     )

@@ -10,10 +10,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Self, TypedDict
 
-from ..formats.host import Exchange, HostFacts, UnfinishedWork
+from ..formats.host import HostFacts, UnfinishedWork
 from ..updates.server_state import server_state
-
-_BROKEN_OFF = "Setup has broken off, and Exchange does not work until it is complete. Fix the cause, and rerun."
 
 
 class WayBack(TypedDict):
@@ -64,7 +62,7 @@ def way_back(now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
     work, exchange = now["unfinished_work"], now["exchange"]
     if attempt.begun and (armed := [key for key, job in now["installations"].items() if job["phase"] == "armed"]):
         work = {**work, "installing": f"the installer of {', '.join(armed)} may start at any moment. Rerun."}
-    why = why_it_stays(exchange, work)
+    why = why_it_stays(work)
     # A computer with only the management tools has no maintenance mode.
     own = attempt.begun and server_state(now).restart_pending and not exchange.get("unfinished_setup")
     return {
@@ -74,7 +72,6 @@ def way_back(now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
     }
 
 
-def why_it_stays(exchange: Exchange, work: UnfinishedWork) -> str:
+def why_it_stays(work: UnfinishedWork) -> str:
     """Return why a server that was read cannot return to service, and what ends that, or "" if it can."""
-    broken_off = exchange.get("unfinished_setup") and exchange["role"] != "tools"
-    return work["installing"] or (_BROKEN_OFF if broken_off else "")
+    return work["installing"] or work.get("broken_off", "")

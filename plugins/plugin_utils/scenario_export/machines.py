@@ -11,8 +11,9 @@ from typing import Any
 
 from ..formats.host import EngineBackups, HostFacts, PreflightFacts
 from ..gates import interfering
-from ..gates.concurrent_work import BACKUPS, INSTALLERS, LEFT_OVER, MODERN_INSTALLERS, UNSURE_INSTALLER
+from ..gates.concurrent_work import BACKUPS, INSTALLERS, LEFT_OVER, UNSURE_INSTALLER
 from ..gates.model import preflight_facts, read_data
+from ..hosts.process_names import MODERN_INSTALLERS
 from .observed_servers import Written, hours
 
 MEGABYTE = 2**20

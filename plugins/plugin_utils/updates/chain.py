@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from ..formats.host import Exchange, HostFacts, Windows
 from ..formats.update import Requirement, Update
 from . import cumulative, levels, security, task_updates
+from .broken_updates import describe_broken_update, half_installed_updates
 from .kinds import kind_of
 from .levels import Level
 from .not_upgraded import has_no_update_for
@@ -68,6 +69,7 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
     if has_no_update_for(updates, product):
         if exchange.get("unfinished_setup"):
             problems.add(name, *cumulative.broken_off(str(exchange["unfinished_setup"])))
+        _check_half_installed(name, facts, [], problems)
         return Needs(updates.level_of(exchange), {}, ())
     if product not in PROCEDURES or not updates.of(product):
         problems.add(
@@ -86,7 +88,17 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
     level = _level(facts, updates, phases)
     chain = Chain(name, updates, exchange, level, phases, problems, _before_hook(facts))
     first, last = _without_package(name, facts, updates.of(product), level, problems)
-    return Needs(level, phases, (*first, *chain.find(), *last), frozenset(chain.required), chain.missing)
+    packages = chain.find()
+    _check_half_installed(name, facts, [updates.by_id[key] for key in packages], problems)
+    return Needs(level, phases, (*first, *packages, *last), frozenset(chain.required), chain.missing)
+
+
+def _check_half_installed(name: str, facts: HostFacts, chain: Sequence[Update], problems: Problems) -> None:
+    """Add a problem for a half-installed security update, unless the server gets a later build, which replaces it."""
+    installed = security.parts(facts["exchange"]["build"])
+    if not any(security.parts(entry["result"].get("build")) > installed for entry in chain):
+        for broken in half_installed_updates(facts):
+            problems.add(name, *describe_broken_update(broken))
 
 
 def _without_package(
@@ -142,10 +154,14 @@ def _level(facts: HostFacts, updates: Updates, phases: Mapping[str, str]) -> Lev
 def _phases(name: str, facts: HostFacts, updates: Updates, problems: Problems) -> dict[str, str]:
     """Return the phase of each update's installation, and add problems that an operator has to check first."""
     phases = {}
+    half_installed = [broken["update"] for broken in half_installed_updates(facts)]
     for key, installation in sorted(facts["installations"].items()):
         if key not in updates.by_id:
             continue
         phase = phases[key] = str((installation or {}).get("phase") or "none")
+        if key in half_installed:
+            # ``_check_half_installed`` judges it.
+            continue
         if phase not in INSTALLATION_PHASES:
             problems.add(name, f"The installation of {key} is in the unknown phase {phase!r}.", "Check the host.")
         elif phase == "interrupted" and not _begins_again(updates.by_id[key], updates.level_of(facts["exchange"])):

@@ -35,6 +35,8 @@ class ServerState:
     """True if that maintenance has begun completely. Until then, the server only accepts no more mail."""
     leaving: bool = False
     """True if a run has begun to end it."""
+    partly_returned: bool = False
+    """True if it serves users again, although that maintenance has not ended. To take it out again is a new outage."""
     out: bool = False
     """True if a run keeps the server out of service, or out of its load-balanced set."""
     since: float | None = None
@@ -87,15 +89,17 @@ def server_state(facts: HostFacts) -> ServerState:
     serves, work = bool(facts.get("in_service")), facts.get("unfinished_work")
     phases = set() if serves else phases
     begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or facts["note"])
+    partly_returned = bool(maintenance.get("partly_returned"))
     return ServerState(
         maintained=is_maintained(facts),
         offline=bool(maintenance.get("offline")),
         leaving=bool(maintenance.get("leaving")),
         out=bool(maintenance.get("offline") or maintenance.get("leaving")) or is_held_out(facts["rotation"] or {}),
+        partly_returned=partly_returned,
         since=maintenance.get("since"),
         policy=maintenance.get("policy"),
         installing=not phases.isdisjoint(UNDER_WAY),
-        installer_started=not phases.isdisjoint(STARTED),
+        installer_started="running" in phases if partly_returned else not phases.isdisjoint(STARTED),
         restart_pending=any(row.get("restart_pending") for row in rows) or bool(work and work["restart_pending"]),
         lacking=tuple(_lacking(facts)),
         stopped_services=stopped_services,

@@ -18,6 +18,7 @@ from ..formats.host import HostFacts
 from ..formats.update import Update
 from ..formats.verdict import Reason, Verdict
 from . import levels, security, windows_notices
+from .broken_updates import describe_broken_update
 from .catalogue_age import missed_patch_tuesday
 from .chain import find_needs
 from .empty_offer import empty_offer, has_searched
@@ -116,6 +117,10 @@ def _why_unread(facts: HostFacts | None) -> str:
 def _of_earlier_run(facts: HostFacts) -> _Reasons:
     """Yield what an interrupted run has left."""
     state = server_state(facts)
+    if facts["exchange"].get("unfinished_setup"):
+        yield "unfinished", "Exchange Setup has broken off on it."
+    for broken in facts.get("broken_updates", ()):
+        yield "unfinished", " ".join(describe_broken_update(broken))
     if state.maintained:
         yield "unfinished", "A run has left it in maintenance mode: rerun mailops.exchange.apply."
     if state.stopped_services:
@@ -129,7 +134,8 @@ def _of_specified(facts: HostFacts, question: Question) -> _Reasons:
     for entry in needed:
         articles = names(articles_of(row_of(facts, entry["id"]))) or list(filter(None, [entry["kb"]]))
         yield "specified", f"It needs {release_name(entry)}{': ' * bool(articles)}{', '.join(articles)}."
-    yield from (("unchecked", problem["what"]) for problem in problems.found)
+    reported = [describe_broken_update(broken)[0] for broken in facts.get("broken_updates", ())]
+    yield from (("unchecked", problem["what"]) for problem in problems.found if problem["what"] not in reported)
     level = question.updates.level_of(facts["exchange"])
     for entry in question.updates.of(str(facts["exchange"]["product"])):
         row = row_of(facts, entry["id"])

@@ -1,4 +1,13 @@
 ---
+# The modules refuse this, too. But the site's hooks run before them.
+- name: Check that mailops_exchange_rehearsal is not mistaken for check mode
+  ansible.builtin.assert:
+    that: ansible_check_mode or not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal')
+    quiet: true
+    fail_msg: >-
+      mailops_exchange_rehearsal is true, but this playbook needs --check for check mode. Nothing was changed. Add --check,
+      or -e mailops_exchange_rehearsal=false to change the server.
+
 - name: Check that a server is specified
   ansible.builtin.assert:
     that: ansible_limit is defined or exchange_maintenance_named | length > 0
@@ -138,7 +147,7 @@
 
     - name: Finish what an interrupted update has left # noqa: ignore-errors
       when: exchange_maintenance_state == 'left' and not ansible_check_mode
-      ignore_errors: true # The server returns to service in any case.
+      ignore_errors: true # Only server_maintenance decides whether the server returns.
       block:
         - name: Check whether a restart is pending
           mailops.exchange.exchange_info:
@@ -157,7 +166,6 @@
         - name: Start antivirus and backup agents, before the server takes mail
           mailops.exchange.interfering_services:
             state: restored
-          when: not exchange_maintenance_unfinished.unfinished_work.installing | default('', true)
 
     - name: Take the server out of maintenance mode, and wait until it is healthy
       mailops.exchange.server_maintenance:

@@ -34,9 +34,19 @@
     - name: Restart the server, if Windows or an installer has asked for it
       mailops.exchange.host_restart:
         reason: interrupted update
-        cluster_node: "{{ exchange_roll_facts.exchange.computer_name if exchange_roll_facts.exchange.member else omit }}"
         required: "{{ exchange_recovery_left.unfinished_work.restart_pending }}"
         step: "{{ exchange_recovery_step | combine({'step': 'restart_host'}) }}"
+      register: exchange_recovery_restart
+      failed_when: exchange_recovery_restart is failed and exchange_recovery_restart.rule | default('') != 'in-service'
+
+    - name: Report that a server which somebody has partly returned still needs its restart
+      ansible.builtin.debug:
+        msg: >-
+          {{ exchange_recovery_restart.msg }} If the restart is still pending after the next update, run in a maintenance window:
+          ansible-playbook mailops.exchange.maintenance --limit {{ inventory_hostname | quote }}
+      vars:
+        follow_up_task: true
+      when: exchange_recovery_restart.rule | default('') == 'in-service'
 
     - name: Start antivirus and backup agents, before the server takes mail # noqa: ignore-errors
       mailops.exchange.interfering_services:

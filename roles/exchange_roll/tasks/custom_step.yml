@@ -6,6 +6,15 @@
 # A step with custom task files (mailops_exchange_step_tasks). They find the step in exchange_roll_step, and can include
 # the collection's own file for it.
 
+- name: Check that the server may be restarted by other means
+  mailops.exchange.host_restart:
+    reason: custom tasks
+    only_check: true
+  when:
+    - exchange_roll_step.step | default('') == 'restart_host'
+    - exchange_roll_facts is defined
+    - exchange_roll_server.modern and not exchange_roll_check_mode
+
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks: run/custom_tasks.yml
   vars:

@@ -7,5 +7,5 @@
   ansible.builtin.include_tasks:
     file: >-
       {{ 'still_out.yml' if load_balancing_steps | length == 0 and load_balancing_restarts else
-      'leave_by_hook.yml' if load_balancing_steps | length > 0 and load_balancing_way == 'hook' and not load_balancing_check_mode else
+      'leave_by_hook.yml' if load_balancing_steps | length > 0 and load_balancing_by_hook else
       'switch_out.yml' }}

@@ -2,6 +2,10 @@
 # nlb, hook or none, as found out when the server was read
 load_balancing_way: "{{ (load_balancing_found | default({}, true)).method | default('none') }}"
 load_balancing_by_nlb: "{{ load_balancing_set | length > 0 and load_balancing_way == 'nlb' }}"
+# Whether the site's tasks switch the load balancer
+load_balancing_by_hook: >-
+  {{ load_balancing_way == 'hook' and not load_balancing_check_mode
+  and not mailops_exchange_rehearsal | default(none) | mailops.exchange.setting('rehearsal') }}
 load_balancing_files:
   state: "{{ load_balancing_state_tasks }}"
   leave: "{{ load_balancing_leave_tasks }}"

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.lab.powershell.shells import Shells
 from ansible_collections.mailops.exchange.lab.protocols import soap
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.lab.windows import installer_service
 from ansible_collections.mailops.exchange.plugins.action import interfering_services
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import (
     incomplete_recovery,
@@ -36,7 +37,6 @@ from ansible_collections.mailops.exchange.tests.lab.actions.test_server_maintena
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
 HOST = "MSExchangeServiceHost"
-IN_PROGRESS = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Installer\InProgress"
 
 
 def broken(service: str) -> list[dict[str, Any]]:
@@ -239,7 +239,7 @@ def test_while_somebody_installs_services_stay_disabled(command: str) -> None:
         if command:
             host.spawn("msiexec.exe", "NT AUTHORITY\\SYSTEM", command=command)
         else:
-            host.registry.set(IN_PROGRESS, "", "REG_SZ", r"C:\Windows\Installer\1a2b.ipi")
+            installer_service.begin_installation(host)
         stop(lab, "MSExchangeTransport", start_type="disabled")
         back = perform(lab, "left")
         assert back["failed"] and "msiexec.exe is running on" in back["msg"], back
@@ -249,7 +249,7 @@ def test_while_somebody_installs_services_stay_disabled(command: str) -> None:
 def test_while_somebody_installs_what_tells_of_services_stays_off() -> None:
     with estate() as lab:
         host = lab.world.hosts["ex1"]
-        host.registry.set(IN_PROGRESS, "", "REG_SZ", r"C:\Windows\Installer\1a2b.ipi")
+        installer_service.begin_installation(host)
         stop(lab, "Winmgmt", start_type="disabled")
         perform(lab, "left")
         assert host.services["Winmgmt"].start_type == "disabled"

@@ -17,6 +17,7 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import PLAYBOOKS
 from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions
 from ansible_collections.mailops.exchange.tests.lab.driven.roles import ROOT
 
@@ -67,7 +68,7 @@ class DirectCalls:
             delegate_to=delegated,
             module_defaults=[],
             get_search_path=lambda: [],
-            get_path=lambda: "",
+            get_path=lambda: f"{PLAYBOOKS}/apply.yml:1",
         )
         if host not in self._connections:
             self._connections[host] = self._connection(host)

@@ -93,6 +93,7 @@ def make(
         action="mailops.exchange.tested",
         delegate_to=None,
         module_defaults=[],
+        when=[],
         get_path=lambda: "/site/night.yml:7",
     )
     link = FakeConnection(session or FakeSession(), **connection)

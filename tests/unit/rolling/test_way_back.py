@@ -19,11 +19,13 @@ REFUSED = {"failed": True, "changed": False}
 RUNNING = {"installations": {"su": {"phase": "running"}}}
 
 
-def read(installing: str = "", *, restart: bool = False, jobs: Any = None, **exchange: str) -> dict[str, Any]:
+def read(
+    installing: str = "", *, restart: bool = False, jobs: Any = None, broken: str = "", **exchange: str
+) -> dict[str, Any]:
     return {
         "exchange": {"computer_name": "EX1", "role": "mailbox", **exchange},
         "installations": jobs or {},
-        "unfinished_work": {"installing": installing, "restart_pending": restart},
+        "unfinished_work": {"installing": installing, "restart_pending": restart, "broken_off": broken},
     }
 
 
@@ -34,7 +36,7 @@ CASES: dict[str, tuple[Any, Any, Any, str, bool, bool]] = {
     "an installer runs": (read("su is still running", jobs=ASKED), {}, FAILED, "still running", True, False),
     "this run has armed one": (read(jobs={"su": {"phase": "armed"}}), {}, FAILED, "any moment", True, False),
     "a killed run has armed one": (read(jobs={"su": {"phase": "armed"}}), {}, {}, "", False, False),
-    "Setup has broken off": (read(restart=True, unfinished_setup="upgrade"), {}, FAILED, "broken off", False, False),
+    "Setup has broken off": (read(restart=True, broken="It has broken off."), {}, FAILED, "broken off", False, False),
     "the tools need a restart": (read(jobs=ASKED, role="tools"), {}, FAILED, "", False, True),
     "their Setup has broken off": (read(jobs=ASKED, role="tools", unfinished_setup="x"), {}, FAILED, "", False, False),
     "an administrator has returned it": (read(jobs=ASKED), {}, {}, "", False, False),

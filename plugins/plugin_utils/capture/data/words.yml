@@ -211,7 +211,8 @@ words:
   - ExecutablePath GetInfoByName GetOwnerSid GetSecurityDescriptor Win32_LogicalFileSecuritySetting
   # Notes and jobs of this collection on a server.
   - >-
-    addon-interorg_replication addon-mailbox_manager balancing busy by-hand connector err exchange-services in-use line
+    about addon-interorg_replication addon-mailbox_manager balancing busy by-hand connector err exchange-services
+    in-use line
     cmdlets hooks optimizer optimizer-by-hand out output prepared proof reported ServerComponentStates started unwell
     restart_marks superseded whole
   # Accounts and groups that Windows creates.

@@ -185,6 +185,12 @@ def read_installed(session: Session) -> Installed | None:
     return Installed(product, build, unfinished, _role(setup, roles)) if product else None
 
 
+def read_unfinished_setup(session: Session) -> str:
+    """Return ``Installed.unfinished`` from the registry alone, which also works while WMI is off."""
+    _setup, *roles = session.registry_keys(INSTALLED_KEYS)
+    return _unfinished_work(roles)
+
+
 def has_tools_alone(session: Session) -> bool:
     """Return whether the host has only the management tools of Exchange 2013 or later."""
     return role_of(session) == TOOLS

@@ -13,12 +13,15 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from ...cmdlets import local_shell
+from ...formats.host import BrokenUpdate
 from ...formats.update import unknown_update
 from ...hosts.console.commands import quote
+from ...hosts.jobs import JobState
 from ...hosts.session import Session
 from ...hosts.winrm.wmi.session import WindowsSession
 from ...hosts.winrm.wmi.tasks import WindowsTask
 from . import directory_preparation, medium
+from .broken_jobs import find_broken_updates
 from .installer import Installer
 from .setup_job import SetupJob
 
@@ -33,22 +36,28 @@ class EndedJobs:
     """Keys of the updates whose job has files, and does not run."""
     tasks: tuple[str, ...] = ()
     """Names of the scheduled tasks of all jobs and shells that do not run."""
+    broken: tuple[BrokenUpdate, ...] = ()
+    """Security updates that have broken off. They are not among ``updates``, because their jobs are the evidence."""
 
 
 def questions(session: Session) -> list[str]:
     """Return the command lines that ``read`` needs first, to prefetch them."""
-    return [_listing(session), local_shell.listing(session)]
+    return [listing(session), local_shell.listing(session)]
 
 
 def read(session: Session) -> EndedJobs:
     """Return what is left. Nothing is changed."""
     if not isinstance(session, WindowsSession):
         return EndedJobs()
-    ended = {key: job for key, job in jobs(session) if job.job.observe().phase != "running"}
+    observed = observe_jobs(session)
+    ended = {key: job for key, job, state in observed if state.phase != "running"}
+    broken = find_broken_updates(session, observed)
+    kept = {directory_preparation.FOLDER, *(each["update"] for each in broken)}
     tasks = [WindowsTask(session, each.job.folder, each.job.task_name) for each in ended.values()]
     return EndedJobs(
-        tuple(key for key in ended if key != directory_preparation.FOLDER),
+        tuple(key for key in ended if key not in kept),
         tuple(task.name for task in (*tasks, *local_shell.dead_shells(session)) if not task.is_gone()),
+        tuple(broken),
     )
 
 
@@ -57,8 +66,7 @@ def clear(session: Session, updates: Iterable[str]) -> None:
     if not isinstance(session, WindowsSession):
         return
     local_shell.remove_dead_shells(session)
-    for key, each in jobs(session):
-        state = each.job.observe()
+    for key, each, state in observe_jobs(session):
         if state.phase == "running":
             continue
         if key in updates:
@@ -68,13 +76,19 @@ def clear(session: Session, updates: Iterable[str]) -> None:
             each.job.forget_account(state)
 
 
-def _listing(session: Session) -> str:
+def listing(session: Session) -> str:
+    """Return the command line that lists the jobs."""
     return f"dir /b /s {quote(session.own('run.cmd'))} 2>nul"
+
+
+def observe_jobs(session: Session) -> list[tuple[str, SetupJob, JobState]]:
+    """Return each job with its key and its state."""
+    return [(key, each, each.job.observe()) for key, each in jobs(session)]
 
 
 def jobs(session: Session) -> Iterator[tuple[str, SetupJob]]:
     """Yield the jobs by the names of their folders. Only administrators can create these."""
-    for path in session.run(_listing(session), changes=False).stdout.splitlines():
+    for path in session.run(listing(session), changes=False).stdout.splitlines():
         folder, _separator, key = path.strip().rpartition("\\")[0].rpartition("\\")
         if folder.casefold() == session.place.casefold() and _KEY.fullmatch(key):
             installer = Installer(unknown_update(key), session.place)

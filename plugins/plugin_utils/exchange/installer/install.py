@@ -22,6 +22,7 @@ from ...hosts.jobs import LOG_FILES, Job, JobState
 from ...hosts.lost_contact import GONE
 from ...hosts.restart import BACK
 from ...hosts.session import Session
+from ...updates.broken_updates import describe_broken_update
 from ...updates.kinds import kind_of
 from ..catalogue.load import fill, is_msu
 from ..catalogue.modern_exchange import EDGE, TOOLS
@@ -31,6 +32,7 @@ from ..servers.service_startup import DATABASE_TIMEOUT, read_started
 from ..state_files import superseded
 from ..state_files.json_files import put_earlier_away
 from . import (
+    broken_jobs,
     edge_setup,
     installer_backup,
     installer_processes,
@@ -82,7 +84,18 @@ def job_of(session: Session, update: Update) -> Job:
 
 
 def _once(session: Session, installer: Installer) -> SetupJob:
-    return SetupJob(session, installer.folder, installer.task, f"the installation of {installer.title}")
+    what = f"the installation of {installer.title}"
+    return SetupJob(session, installer.folder, installer.task, what, broken_jobs.describe_job(installer.update))
+
+
+def _keep_evidence(once: SetupJob, installer: Installer) -> None:
+    """Raise Refused if the job must not be removed, because it shows that a security update is half installed."""
+    if not installer.kind.one_of_many:
+        return
+    broken = broken_jobs.read_broken_update(once.session, installer.key, once, once.job.observe())
+    if broken and broken["half_installed"]:
+        what, remedy = describe_broken_update(broken)
+        raise Refused(what, remedy=remedy)
 
 
 def observe(session: Session, update: Update, exchange: Exchange | None = None) -> Installation:
@@ -143,6 +156,7 @@ def install(
     database_timeout: float = DATABASE_TIMEOUT,
     peers: Sequence[NodeReport] = (),
     watch: Callable[[], None] | None = None,
+    check_outage: Callable[[], object] | None = None,
 ) -> InstallOutcome:
     """Install the update, or continue an installation that was begun, and judge the outcome.
 
@@ -157,6 +171,8 @@ def install(
     * ``database_timeout``: seconds for services that are still starting when the installer has ended
     * ``peers``: current state of the other nodes of an Exchange 5.5 cluster (``cluster55.read_node``)
     * ``watch``: called at each check while the installer runs
+    * ``check_outage``: called before an installer stops Exchange's services; raises an error if others cannot do
+      without the server
 
     Invariants are read again immediately before the start: on a node of an Exchange 2000 or 2003 cluster the Cluster
     service is stopped, and no other installer is running. If another installation prevents the start, it is retried for
@@ -191,6 +207,8 @@ def install(
         word = InstallerProgress(session, installer.minutes, limit.rest)
         return _start(once, installer, lines, account, password)
 
+    if installer.kind.one_of_many and installer.done_on(before) and once.failure_report is not None:
+        _keep_evidence(once, installer)
     state = once.job.observe() if installer_processes.is_still_running(session, installer) else once.resume()
     if state.phase == "interrupted" and installer.begins_again_on(before):
         once.forget()
@@ -205,6 +223,9 @@ def install(
         if method == "command":
             _command_lines(installer, package)
             check_account(account, password, "to run the installer", installer.kind.rights)
+        # After a Setup that has broken off, the outage has begun already.
+        if check_outage and installer.kind.stops_services and not before.get("unfinished_setup"):
+            check_outage()
         installer_backup.prefetch(session, installer, lines=[listing(session)], services=SERVICES)
         end_local_shells(session)
         check_may_install(session, installer, peers)
@@ -284,7 +305,9 @@ def clear(session: Session, update: Update) -> None:
         update_progress.clear(session, update["id"])
         return
     installer = Installer(update, session.place)
-    _once(session, installer).forget()
+    once = _once(session, installer)
+    _keep_evidence(once, installer)
+    once.forget()
     setup_session.forget(session, installer)
     installer_backup.forget(session, installer)
     if installer.kind.whole:
@@ -334,10 +357,11 @@ def _conclude(
     if not outcome.success and state.exit_code and installer.kind.one_of_many:
         causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, since)
         outcome = Outcome(False, outcome.restart_required, causes)
-    if not outcome.success and has_what_it_had(installer, state, lines):
+    half_installed = installer.kind.one_of_many and broken_jobs.has_failed(state) and installer.done_on(after)
+    if not outcome.success and not half_installed and has_what_it_had(installer, state, lines):
         outcome = _serving_again(session, installer, outcome)
     if not outcome.success:
-        once.report(f"exit code {state.exit_code}")
+        once.report(broken_jobs.HALF_INSTALLED if half_installed else f"exit code {state.exit_code}")
     if state.restart_since and outcome.restart_required:
         outcome = Outcome(outcome.success, False, outcome.problems)
     return _result(installer, before, after, outcome, state, lines, changed=True, written=written)

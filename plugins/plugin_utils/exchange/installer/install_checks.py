@@ -15,7 +15,7 @@ from ...hosts.caller import Expected
 from ...hosts.computer import CLUSTER_SERVICE as SERVICE
 from ...hosts.computer import computer_name
 from ...hosts.errors import HostError, Refused
-from ...hosts.process_names import running_on
+from ...hosts.process_names import MODERN_INSTALLERS, running_on
 from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host, require_legacy
 from ...updates import cumulative, levels
@@ -27,9 +27,6 @@ from .installer import Installer
 
 CONFLICTING = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that prevent the installation of a service pack while they run (KB 328839)."""
-_CONFLICTING_MODERN = ("exsetup.exe", "exsetupui.exe", "wusa.exe")
-"""The same since Exchange 2013: its own setup, and that of Windows updates. Browsers also have a ``setup.exe``."""
-
 SERVICES = (SERVICE, REPLICATION)
 """Services that ``check_may_install`` reads outside legacy clusters, for callers that prefetch them with others."""
 
@@ -90,7 +87,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
                 error, Expected(f"the Cluster service of {session.host} is stopped", "cluster_service")
             )
     modern = installer.kind.by_build or is_msu(installer.update)
-    busy = running_on(session, {*(_CONFLICTING_MODERN if modern else CONFLICTING), *installer.programs})
+    busy = running_on(session, {*(MODERN_INSTALLERS if modern else CONFLICTING), *installer.programs})
     if busy:
         raise Refused(
             f"{installer.key} was not installed: {', '.join(busy)} is running on this host",

@@ -51,10 +51,10 @@ class Limit:
 class SetupJob:
     """One setup on one host, by a job. ``what``: its name in sentences ("the setup of Mailbox Manager")."""
 
-    def __init__(self, session: Session, folder: str, task: str, what: str) -> None:
-        """Create the object. ``folder``: for this job alone; ``task``: name of its scheduled task."""
+    def __init__(self, session: Session, folder: str, task: str, what: str, about: str = "") -> None:
+        """Create the object. For ``folder``, ``task`` and ``about`` see ``Job``."""
         self.session = session
-        self.job = Job(session, folder, task)
+        self.job = Job(session, folder, task, about)
         self.what = what
 
     def path(self, name: str) -> str:

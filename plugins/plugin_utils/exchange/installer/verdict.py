@@ -14,6 +14,7 @@ from dataclasses import replace
 
 from ...formats.host import Exchange
 from ...hosts.jobs import JobState
+from ...updates.broken_updates import manual_repair_advice
 from . import setup_troubles
 from .cumulative_outcome import has_changed_nothing, judge_setup
 from .installer import Installer
@@ -50,8 +51,11 @@ def verdict(
     outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
     if not cut:
         return outcome
-    remedy = "Check the System log for the cause. Then rerun to install the same package again."
-    if not installer.begins_again_on(after):
+    if installer.begins_again_on(after):
+        remedy = "Check the System log for the cause. Then rerun to install the same package again."
+    elif installer.kind.one_of_many:
+        remedy = manual_repair_advice(installer.folder)
+    else:
         remedy = (
             "Read the installer log and the System log. Run the update manually until it finishes without errors, "
             f"delete the folder {installer.folder} on the server, and rerun."

@@ -12,7 +12,7 @@ read or found: the package's own program chooses its path.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from ...formats.update import Update
 from ...hosts.errors import HostError
@@ -24,6 +24,8 @@ from .virtual_server_troubles import LOG, SLACK
 _SOURCE, _INSTALLED, _FAILED = "MsiInstaller", 1022, 1023
 _RESULTS = (1019, _INSTALLED, _FAILED, 1024)
 """A patch was removed, installed, or not installed (with and without a log) [V, Windows Installer, Event Logging]."""
+SUCCESS_CODES = (0, 1641, 3010)
+"""Exit codes with which Windows Installer reports a success [V, Microsoft's list of its error codes]."""
 _ERRORS = range(11000, 13000)
 _SUCCESSES = frozenset({11707, 11724, 11728})
 """Installed, removed, configured: successes have numbers in that range, too [V, lists of events to watch for]."""
@@ -63,22 +65,37 @@ def find_causes(events: Sequence[Event]) -> tuple[list[str], str]:
 
 def installed_at(session: Session, update: Update, since: float) -> float | None:
     """Return when Windows Installer logged the success of an update, or None. Both times are by the host's clock."""
+    return find_success(read_results(session, since), update)
+
+
+def read_results(session: Session, since: float | None) -> list[Event]:
+    """Return the results of patches, newest first, or none if the event log cannot be searched."""
     try:
-        return find_success(session.events(LOG, source=_SOURCE, ids=_RESULTS, since=since), update)
+        return session.events(LOG, source=_SOURCE, ids=_RESULTS, since=since)
     except GONE:
         raise
     except HostError as error:
         session.trace(f"the event log cannot be searched for the result: {error.message}")
-        return None
+        return []
 
 
 def find_success(events: Sequence[Event], update: Update) -> float | None:
-    """Return the time of the last result of an update (events: newest first) if it is a success, or None. Pure.
+    """Return the time of the last result of an update (events: newest first) if it is a success, or None. Pure."""
+    last = find_last_result(events, [update["kb"], update["result"]["build"]])
+    return last.time if last and is_success(last) else None
+
+
+def is_success(result: Event) -> bool:
+    """Return whether an event says that a patch was installed."""
+    return result.id == _INSTALLED
+
+
+def find_last_result(events: Sequence[Event], names: Iterable[object]) -> Event | None:
+    """Return the newest of the events (newest first) that has one of an update's names, or None. Pure.
 
     The events name it by KB article and build: "Security Update for Exchange Server 2019 Cumulative Update 12
     (KB5019758) 15.2.1118.20" [V, learn.microsoft.com/answers/questions/1158449].
     """
-    names = "|".join(re.escape(str(name)) for name in (update["kb"], update["result"]["build"]) if name)
-    own = (event for event in events if re.search(rf"\b(?:{names})\b", "\n".join((*event.strings, event.text))))
-    last = next(own, None)
-    return last.time if last and last.id == _INSTALLED else None
+    pattern = "|".join(re.escape(str(name)) for name in names if name)
+    own = (event for event in events if re.search(rf"\b(?:{pattern})\b", "\n".join((*event.strings, event.text))))
+    return next(own, None)

@@ -21,22 +21,21 @@ from ...hosts.legacy_folder import AWAY, ROOT
 from ...hosts.session import Session
 from ..catalogue import security_updates
 from ..catalogue.cumulative_updates import builtin_entries
-from ..maintenance import service_snapshot
+from ..maintenance import running_installers, service_snapshot
 from ..maintenance.interfering_services import ACTIVE
 from .cumulative_progress import SetupProgress
 from .installer import Installer
 
-TIMEOUT, QUICK_TIMEOUT = 4 * 3600.0, 2 * 3600.0
-"""Longer than the longest known setup of a cumulative update, and of a security update."""
+TIMEOUT = 4 * 3600.0
+"""Longer than the longest known setup of a cumulative update."""
 _WMI, _STARTED = "Winmgmt", "started.txt"
 
 
 class SetupAtWork(Refused):
     """WMI does not respond because of an installer that an earlier run has started, and this session only reads."""
 
-    def __init__(self, title: str, computer: str, *, running: bool) -> None:
-        """Create the error. ``title``: the update that is being installed."""
-        state = "is running" if running else "has ended and left WMI stopped"
+    def __init__(self, title: str, computer: str, state: str) -> None:
+        """Create the error. ``title``: the update that is being installed. ``state``: what its installer does."""
         super().__init__(
             f"the installer for {title}, started by an earlier run, {state}",
             remedy="if that run was interrupted, run mailops.exchange.apply: it waits for the installer and resumes",
@@ -63,8 +62,13 @@ def wait_for_wmi_recovery(session: Session) -> bool:
     running = [name for name, phase in phases.items() if phase == "running"]
     # A folder that another user has made contains no job.
     ended = [name for name, phase in phases.items() if phase in ("finished", "interrupted")]
-    if session.read_only and (running or ended):
-        raise SetupAtWork(_title([*running, *ended][0]), computer_name(session), running=bool(running))
+    if session.read_only and running:
+        raise SetupAtWork(_title(running[0]), computer_name(session), "is running")
+    if session.read_only and ended:
+        state = "has ended and left WMI stopped"
+        if running_installers.find_installers(session):
+            state = "has ended, and another installer is running"
+        raise SetupAtWork(_title(ended[0]), computer_name(session), state)
     for name in running:
         session.progress("Setup from an earlier run is still running on the server: waiting for it to finish")
         _wait(session, jobs[name], name)
@@ -77,7 +81,8 @@ def _wait(session: Session, job: Job, name: str) -> None:
     cumulative = name in builtin_entries()
     what = f"the installation of {_title(name)}"
     try:
-        job.wait(TIMEOUT if cumulative else QUICK_TIMEOUT, what, SetupProgress(session).poll if cumulative else None)
+        timeout = TIMEOUT if cumulative else running_installers.TIMEOUT
+        job.wait(timeout, what, SetupProgress(session).poll if cumulative else None)
     except WaitTimeout as error:
         error.remedy = (
             "The installer was not stopped. It may be waiting at a hidden dialog box. Do not restart the server "

@@ -9,27 +9,19 @@ services were disabled on purpose. Therefore this is done only if an operator as
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 
 from ...hosts.errors import HostError, ReadOnlyViolation, Refused, Unreachable, Unreadable
 from ...hosts.models import Service
-from ...hosts.process_names import running
 from ...hosts.session import Session
 from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import stopped_by_installers
 from ..state_files.server_record import SERVICES, write_entries
 from . import service_snapshot
 from .deferred_errors import DeferredErrors
+from .running_installers import wait_for_installers
 
 _STATES = {"auto": "running", "manual": "stopped"}
-_INSTALLERS = ("ExSetup.exe", "ExSetupUI.exe", "wusa.exe")
-_WINDOWS_INSTALLER = "msiexec.exe"
-"""Its service (``/V``) and programs that it has started for a package stay for minutes after an installation [R]."""
-_IN_PROGRESS = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Installer\InProgress"
-"""Key that exists during an installation, and after an interrupted one [V, Microsoft's page on Msizap]."""
-_ASKED = re.compile(r"\s[/-](?:[ipxfaj]|package|update|uninstall)", re.IGNORECASE)
-"""Arguments with which msiexec installs, repairs or removes something [V, Microsoft's page on msiexec]."""
 
 
 def default_start_type(name: str) -> str | None:
@@ -64,13 +56,8 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
     kept = service_snapshot.ServiceSnapshot(session)
     if not kept.is_over or not (disabled := wrongly_disabled_services(_all(session))):
         return kept
-    if busy := _installers(session):
-        if disabled.keys() <= set(table["unnoticed"]):
-            return kept
-        raise Refused(
-            f"{', '.join(busy)} is running on {session.host}, and keeps its services disabled until it ends",
-            remedy="wait until that installation has finished, or find out who started it; then rerun",
-        )
+    if wait_for_installers(session):
+        disabled = wrongly_disabled_services(_all(session))
     # Written to the server, so that the next run can continue if this one is interrupted.
     running_too = {name: "running" for name in table["running"]}
     state_file: service_snapshot.SavedServices = {
@@ -85,21 +72,8 @@ def _all(session: Session) -> dict[str, Service]:
     try:
         return session.all_services()
     except Unreadable:
-        if session.registry_key(_IN_PROGRESS).there:
-            raise
-    service_snapshot.enable_wmi(session, {})
+        service_snapshot.enable_wmi(session, {})
     return session.all_services()
-
-
-def _installers(session: Session) -> list[str]:
-    """Return the programs that are installing something on the host now."""
-    images = [image for image, unused in session.processes()]
-    installers = running(images, _INSTALLERS)
-    if running(images, [_WINDOWS_INSTALLER]) and (
-        session.registry_key(_IN_PROGRESS).there or any(map(_ASKED.search, session.command_lines(_WINDOWS_INSTALLER)))
-    ):
-        installers.append(_WINDOWS_INSTALLER)
-    return installers
 
 
 def start(session: Session, wrong: DeferredErrors) -> tuple[service_snapshot.ServiceSnapshot, bool]:

@@ -74,7 +74,7 @@ class EdgeMaintenance:
         service = self.session.services([SERVICE]).get(SERVICE)
         return STOPPED if service is None else service.state
 
-    def begin(self, *unused: Any) -> MaintenanceResult:
+    def begin(self, *unused: Any, broken_off: bool = False) -> MaintenanceResult:
         """Stop accepting mail, and deliver the queues. Like ``end``, this returns whether the server ``served`` before.
 
         If a run has done so already, the state is checked again, because a restart ends the pause.
@@ -95,6 +95,8 @@ class EdgeMaintenance:
                 state = self._state()
             state_file = {"name": self.name, "role": EDGE, "transport": state == RUNNING, "offline": False}
             state_file |= {"since": self.session.host_time(), TRACKS_HOOKS: True}
+            if broken_off and served:
+                state_file["served_broken"] = True
             write_entries(self.session, {MAINTENANCE: state_file, SERVICES: services_before})
         changed = state == RUNNING and services.pause(self.session, SERVICE, self.timeout)
         left = self._empty() if changed or not state_file.get("offline") else 0

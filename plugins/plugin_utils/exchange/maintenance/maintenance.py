@@ -61,6 +61,7 @@ class Maintenance(MaintenanceBase):
         at_once: Sequence[str] = (),
         *,
         again: bool = False,
+        broken_off: bool = False,
     ) -> MaintenanceResult:
         """Put the server into maintenance. Its messages go to the servers in ``hand_to`` (full names), if any.
 
@@ -68,7 +69,7 @@ class Maintenance(MaintenanceBase):
         offline again. Like ``end``, this returns whether the server ``served`` before. ``copies_left``: how many copies
         of each database have to remain on other members. ``dead``: members of the group that will not return.
         ``at_once``: members that are in maintenance at the same time. ``again``: the first attempt has met another
-        member in maintenance mode.
+        member in maintenance mode. ``broken_off``: an installation has broken off, which the caller does not finish.
         """
         if self.member:
             self.member.at_once = at_once
@@ -120,13 +121,19 @@ class Maintenance(MaintenanceBase):
                 "since": self.session.host_time(),
                 TRACKS_HOOKS: True,
             }
+            if broken_off and INACTIVE not in states[WIDE].values():
+                state_file["served_broken"] = True
             write_entries(self.session, {MAINTENANCE: state_file, SERVICES: services})
+        elif state_file.get("drained") and states[TRANSPORT].get(REQUESTER) != DRAINING:
+            # Somebody has activated transport since, so it has to be restarted again.
+            state_file["drained"] = False
+            write_entries(self.session, {MAINTENANCE: state_file})
         for component in (TRANSPORT, CALLS):
             self.components.ask(states, component, REQUESTER, DRAINING)
         if fresh and self.member and (leaving := self.member.leaving()):
             self._stay(state_file, leaving)
             # The whole check refuses this member if the other one is still in maintenance mode.
-            return self.begin(hand_to, copies_left, dead, at_once, again=True)
+            return self.begin(hand_to, copies_left, dead, at_once, again=True, broken_off=broken_off)
         restarts = not state_file.get("drained") and state_file.get("transport", True)
         if restarts:
             self.transport.begin_restart()

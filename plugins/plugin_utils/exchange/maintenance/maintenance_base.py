@@ -26,6 +26,7 @@ from .dags import REQUESTER
 from .draining import SERVICE as TRANSPORT_SERVICE
 from .draining import Transport
 from .obsolete_state import REQUEST_KEYS
+from .running_installers import IN_PROGRESS_KEY
 from .service_snapshot import WMI
 
 
@@ -38,8 +39,8 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     A name there must be that of the inventory, or it could aim the cmdlets at another server. Edge Transport uses none.
     """
     session.ask_ahead(
-        questions(session, *[MAINTENANCE] * 4, GROUP),
-        values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS],
+        questions(session, *[MAINTENANCE] * 5, GROUP),
+        values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 2, IN_PROGRESS_KEY],
         services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION, WMI],
     )
     state_file: SavedMaintenance = {}

@@ -32,7 +32,7 @@ class ToolsMaintenance:
         """Return True, because no user depends on the computer."""
         return True
 
-    def begin(self, *unused: Any) -> MaintenanceResult:
+    def begin(self, *unused: Any, **unused_options: Any) -> MaintenanceResult:
         """Report that there is nothing to do."""
         said = f"{self.name} has only the management tools, so it needs no maintenance mode"
         self.session.progress(said)

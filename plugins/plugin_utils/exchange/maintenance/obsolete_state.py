@@ -10,7 +10,7 @@ out of maintenance mode by hand, and changed it on purpose since. The registry s
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 
@@ -20,6 +20,7 @@ from ...formats.host import MaintenanceFacts
 from ...formats.state_files import SavedMaintenance, ServerRecord, ServiceEntry
 from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable
+from ...hosts.registry_fields import Key
 from ...hosts.session import Session
 from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import EDGE, ROLES_KEY
@@ -64,6 +65,13 @@ class Judged:
     obsolete: ServerRecord = field(default_factory=ServerRecord)
     ended: bool = False
     """True if the entry ``maintenance`` counts, although the server has left maintenance mode a short while ago."""
+    online: bool = False
+    """True if the registry shows that ``ServerWideOffline`` is active, whatever the state file says."""
+
+    @property
+    def was_taken_offline(self) -> bool:
+        """True if a run has taken the server offline, and its maintenance has not ended. It may be ``online`` again."""
+        return bool(self.entries.get(MAINTENANCE, {}).get("offline")) and not self.ended
 
     @property
     def maintenance(self) -> MaintenanceFacts | None:
@@ -71,19 +79,25 @@ class Judged:
         state_file = self.entries.get(MAINTENANCE)
         if state_file is None:
             return None
-        offline = bool(state_file.get("offline")) and not self.ended
+        offline = self.was_taken_offline and not self.online
         leaving = not (offline or self.ended or state_file.get("apart"))
         policy = member["policy"] if (member := state_file.get("member")) else None
-        return {"offline": offline, "leaving": leaving, "policy": policy, "since": state_file.get("since")}
+        facts = MaintenanceFacts(offline=offline, leaving=leaving, policy=policy, since=state_file.get("since"))
+        if self.was_taken_offline and self.online:
+            facts["partly_returned"] = True
+        return facts
 
 
 def judge(session: Session) -> Judged:
     """Read the state file, and compare it with the server. Raises Unreadable if the file is not valid."""
     entries: ServerRecord = {} if session.is_legacy else read_record(session)
     state_file = entries.get(MAINTENANCE)
-    quiet = None if state_file is None else _seconds_since_end(session, state_file)
-    if state_file is not None and quiet is None:
-        return Judged(entries)
+    quiet = None
+    if state_file is not None:
+        keys = {} if state_file.get("role") == EDGE else _read_request_keys(session)
+        quiet = _seconds_since_end(session, state_file, keys)
+        if quiet is None:
+            return Judged(entries, online=bool(keys) and shows_offline(keys[WIDE]) is False)
     gone = {name for name, since in _ages(entries).items() if since and session.host_time() - since > FORGOTTEN}
     if quiet is not None and quiet > SAME_NIGHT:
         gone.update(WITH_MAINTENANCE)
@@ -113,13 +127,18 @@ def _ages(entries: ServerRecord) -> dict[str, float | None]:
     return {name: since for name, since in ages.items() if name in entries}
 
 
-def _seconds_since_end(session: Session, state_file: SavedMaintenance) -> float | None:
+def _read_request_keys(session: Session) -> dict[str, Key]:
+    """Return the registry key of each component, or none if the registry cannot be read."""
+    with suppress(Refused, Unreadable):
+        return dict(zip(SAVED_COMPONENTS, session.registry_keys(REQUEST_KEYS), strict=True))
+    return {}
+
+
+def _seconds_since_end(session: Session, state_file: SavedMaintenance, keys: Mapping[str, Key]) -> float | None:
     """Return for how long the run's maintenance has been over, or None if it lasts, or if the server does not tell."""
     with suppress(Refused, Unreadable):
         end = (
-            _end_on_edge(session, state_file)
-            if state_file.get("role") == EDGE
-            else _end_of_requests(session, state_file)
+            _end_on_edge(session, state_file) if state_file.get("role") == EDGE else _end_of_requests(keys, state_file)
         )
         if end is None:
             return None
@@ -133,9 +152,11 @@ def _seconds_since_end(session: Session, state_file: SavedMaintenance) -> float 
     return None
 
 
-def _end_of_requests(session: Session, state_file: SavedMaintenance) -> float | None:
+def _end_of_requests(keys: Mapping[str, Key], state_file: SavedMaintenance) -> float | None:
     """Return when the run's requests were withdrawn, or None if one of them is still there, or may be."""
-    keys, since = dict(zip(SAVED_COMPONENTS, session.registry_keys(REQUEST_KEYS), strict=True)), state_file.get("since")
+    if not keys:
+        return None
+    since = state_file.get("since")
     texts = {name: text for name, key in keys.items() if (text := key.value(REQUESTER))}
     requests = [*map(_parse, texts.values())]
     # Only a run that was killed right after writing the file has made no request.
@@ -155,6 +176,16 @@ def is_offline(session: Session) -> bool:
         request = key.value(REQUESTER)
         return bool(request) and not _parse(request)[0]
     return False
+
+
+def shows_offline(key: Key) -> bool | None:
+    """Return whether a maintenance or Setup keeps the server offline, or None if ``OFFLINE_KEY`` does not tell."""
+    with suppress(Unreadable):
+        if any(not _parse(request)[0] for requester in (REQUESTER, SETUP) if (request := key.value(requester))):
+            return True
+        if key.value(REQUESTER):
+            return False
+    return None
 
 
 def _parse(text: str) -> tuple[bool, float]:

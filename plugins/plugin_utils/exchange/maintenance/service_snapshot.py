@@ -8,6 +8,8 @@ which ran, and what their start types were. The state file is on the server itse
 
 All services are started together, and none keeps the server out of service by not starting: the caller reports
 afterwards which do not run. Services that did not run before are not waited for.
+
+Nothing is enabled or started while anybody's installer is at work: it may have disabled the services itself.
 """
 
 from __future__ import annotations
@@ -36,6 +38,7 @@ from ..state_files.server_record import (
     write_entries,
 )
 from .interfering_services import ACTIVE, START_TYPES
+from .running_installers import wait_for_installers
 from .start_types import delayed_services, entry_to_save, saved_start_type
 
 _NAMED = 5
@@ -116,7 +119,7 @@ class ServiceSnapshot:
         """
         kept = {name: was for name, was in (self.state_file or {}).items() if name in names}
         services = self.session.services([*kept]) if kept else {}
-        off = [name for name, was in kept.items() if name in services and _was_disabled_since(services[name], was)]
+        off = _disabled_since(services, kept)
         return {name: was if name in off else {**was, GIVEN_BACK: True} for name, was in kept.items()} or None
 
     def enable(self) -> dict[str, Service]:
@@ -125,11 +128,10 @@ class ServiceSnapshot:
             return {}
         enable_wmi(self.session, self.state_file)
         services = self.session.all_services()
-        off = [
-            name
-            for name, was in self.state_file.items()
-            if name in services and _was_disabled_since(services[name], was)
-        ]
+        if _disabled_since(services, self.state_file) and wait_for_installers(self.session):
+            enable_wmi(self.session, self.state_file)
+            services = self.session.all_services()
+        off = _disabled_since(services, self.state_file)
         retired = [name for name in off if GIVEN_BACK in self.state_file[name]]
         if retired and not _left_by_failed_installer(services):
             self._leave(retired)
@@ -218,6 +220,8 @@ class ServiceSnapshot:
 
 def _start(session: Session, names: Sequence[str]) -> None:
     """Start all services at once. Windows starts each as soon as those on which it depends run."""
+    if names:
+        wait_for_installers(session)
     _each(session, (("start", quote(name)) for name in names))
 
 
@@ -256,8 +260,10 @@ def _is_complete(entries: Mapping[str, ServiceEntry | None]) -> TypeGuard[SavedS
     return all(was and was.get("start_type") in START_TYPES and "state" in was for was in entries.values())
 
 
-def _was_disabled_since(service: Service, was: SavedService) -> bool:
-    return service.start_type == "disabled" and str(was["start_type"]) != "disabled"
+def _disabled_since(services: Mapping[str, Service], saved: SavedServices) -> list[str]:
+    """Return the services that are disabled now, and were not when they were saved."""
+    enabled = [name for name, was in saved.items() if name in services and was["start_type"] != "disabled"]
+    return [name for name in enabled if services[name].start_type == "disabled"]
 
 
 def _left_by_failed_installer(services: Mapping[str, Service]) -> bool:
@@ -271,6 +277,7 @@ def enable_wmi(session: Session, state_file: Mapping[str, SavedService]) -> None
     service = session.services([WMI]).get(WMI)
     if service is None or service.state in ACTIVE:
         return
+    wait_for_installers(session)
     if service.start_type == "disabled":
         session.set_start_type(WMI, saved_start_type(state_file[WMI]) if WMI in state_file else "auto")
     session.start_service(WMI, TIMEOUT)

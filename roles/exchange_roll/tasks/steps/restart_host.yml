@@ -10,9 +10,6 @@
       {{ exchange_roll_state.restart_due or exchange_roll_installed.restart_required | default(false)
       if exchange_roll_step.get('update') else exchange_roll_step.before.restart_pending }}
     boot_time: "{{ exchange_roll_installed.boot_time | default(omit) if exchange_roll_step.get('update') else omit }}"
-    # The plan has checked the quorum for its own restarts.
-    cluster_node: >-
-      {{ exchange_roll_facts.exchange.computer_name if exchange_roll_step.get('phase') == 'put_back' and exchange_roll_turn.cluster else omit }}
     step: "{{ exchange_roll_step }}"
   register: exchange_roll_restarted
   # Windows updates may have had the planned restart between two of their rounds.

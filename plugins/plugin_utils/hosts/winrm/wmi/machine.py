@@ -50,10 +50,10 @@ def processes(wmi: Wmi) -> list[tuple[str, int]]:
     return readable(rows, lambda row: (row["Name"], row["ProcessId"]))
 
 
-def command_lines(wmi: Wmi, image: str) -> list[str]:
-    """Return the known command lines of the processes of this image."""
+def command_lines(wmi: Wmi, image: str) -> dict[int, str]:
+    """Return the known command lines of the processes of this image, by their ids."""
     rows = wmi.read(f"SELECT CommandLine, Name, ProcessId FROM Win32_Process WHERE Name={literal(image)}")
-    return readable(rows, lambda row: row.value("CommandLine", ""))
+    return dict(readable(rows, lambda row: (row["ProcessId"], row.value("CommandLine", ""))))
 
 
 def process_owner(wmi: Wmi, process: int) -> str:

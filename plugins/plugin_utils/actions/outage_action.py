@@ -1,0 +1,98 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Base class of the actions that take a server down: it gives ``guards.outage`` what only Ansible knows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from functools import partial
+from typing import Any
+
+from ..cmdlets.shell import ExchangeShell
+from ..exchange.servers.exchange_info import read_exchange
+from ..guards.outage import OutageGuard
+from ..hosts.errors import Refused
+from ..settings import server_names
+from . import account_options
+from .action import HostAction, Session, display
+from .arguments import drop_empty_strings, validate_arguments
+from .cmdlets import order_shell_servers, shell_for
+from .folders import with_authority
+from .results import plain
+from .setting_defaults import apply_setting_defaults
+from .shell_defaults import shell_defaults
+from .specification import specification
+
+_LIKE = "server_maintenance"
+"""The module whose way to Exchange's cmdlets is used."""
+_SPEC = specification("database_info")
+"""The options for the cmdlets, and no others."""
+
+
+class OutageAction(HostAction):
+    """An action after which its server is unavailable for a while."""
+
+    def outage_guard(self, session: Session, need: str, cluster_node: str | None = None) -> OutageGuard:
+        """Return the guard for the task's host. For the arguments see ``OutageGuard``."""
+        return OutageGuard(session, partial(self._open_shell, session), need, cluster_node)
+
+    def check_dag(self, guard: OutageGuard) -> bool:
+        """Raise Refused if the DAG cannot do without the server. Return whether that needed a wait.
+
+        The collection's own tasks have drained it, and a plan has chosen the members that go down together.
+        """
+        waited = guard.check_quorum()
+        if guard.is_active_member and not self._caller.is_ours:
+            guard.check_unplanned(
+                self._join_batch(guard),
+                is_conditional=bool(self._task.when),
+                accepts_single_copies=self._setting(self._task_variables, "copies_left") == 0,
+            )
+        return waited
+
+    def _join_batch(self, guard: OutageGuard) -> Callable[[str], bool]:
+        """Tell the other hosts of the batch of this member. Return a function that finds the members among them.
+
+        The inventory may know a member only by an alias, and Ansible drops a host from the batch once it is refused.
+        """
+        task, run_facts = self._task, guard.session.run_facts
+        batch = list(self._task_variables.get("ansible_play_batch") or ())
+        if not batch or task.run_once or task.throttle == 1:
+            return lambda member: False
+        own_host = self._task_variables["inventory_hostname"]
+        others = [host for host in batch if host != own_host]
+        for host in others:
+            run_facts.remember(f"task {task._uuid} has {guard.name} in the batch of {host}")
+        addresses = [self._reader_of(host)("ansible_host") for host in others]
+        named = set() if task.delegate_to else {server_names.computer_of(name) for name in (*others, *addresses)}
+        return lambda member: (
+            member in named or run_facts.knows(f"task {task._uuid} has {member} in the batch of {own_host}")
+        )
+
+    def _open_shell(self, session: Session) -> AbstractContextManager[ExchangeShell]:
+        """Return the cmdlets as the play has set them up, or else those of the server itself. Raises HostError."""
+        given = {key: value for key, value in self._read_shell_options().items() if key in _SPEC and value is not None}
+        if not given.get("servers"):
+            exchange = self.confirm_names(read_exchange(session))
+            given["servers"] = [server_names.shell_address(exchange, given.get("transport"), {})]
+        given |= apply_setting_defaults({"cmdlets": "cmdlets"}, given, self._task_variables, self._templar)[0]
+        validated, wrong = validate_arguments(_SPEC, drop_empty_strings(_SPEC, given), {})
+        if wrong:
+            raise Refused("the options for Exchange's cmdlets are not valid")
+        options = with_authority(plain({name: validated.get(name) for name in _SPEC}))
+        account_options.complete_account_options(options, account_options.SHELL, self.own_account())
+        if options["password"]:
+            self._keep_secret([options["password"]])
+        options["servers"] = order_shell_servers(options["servers"], session.host, self._address)
+        return shell_for(session, options, display.vvv)
+
+    def _read_shell_options(self) -> dict[str, Any]:
+        """Return the options from the play's ``module_defaults``, from the collection's role, or from the setting."""
+        for defaults in reversed(self._task.module_defaults or []):
+            for name in (f"mailops.exchange.{_LIKE}", "group/mailops.exchange.shell"):
+                if name in defaults and (options := self._templar.template(defaults[name])).get("servers"):
+                    return dict(options)
+        of_role = shell_defaults(_LIKE, {}, self._task_variables, self._templar)
+        return of_role or dict(self._setting(self._task_variables, "shell") or {})

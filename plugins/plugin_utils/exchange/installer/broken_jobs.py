@@ -1,0 +1,95 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the security updates that have broken off on a server. Their jobs are the evidence.
+
+The build alone proves nothing, because files are replaced before an installation is complete. So such a job stays, and
+counts, until Windows Installer has logged a success for its update, or the server has a later build.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+
+from ...formats.host import BrokenUpdate
+from ...formats.update import Update
+from ...hosts.errors import Unreadable
+from ...hosts.jobs import ABOUT_FILE, JobState, boot_epoch
+from ...hosts.session import Session
+from ...updates.kinds import kind_of
+from ...updates.security import parts
+from ..catalogue import security_updates
+from ..catalogue.modern_exchange import read_installed
+from . import windows_installer
+from .setup_job import SetupJob
+
+HALF_INSTALLED = "half installed"
+"""Report of a job after which the server had the new build. It outlasts the event log."""
+_KEY_FROM_PACKAGE = re.compile(r"exchange(?:201[369]|se)-\w+-(kb\d+)")
+
+
+def describe_job(update: Update) -> str:
+    """Return build and KB article of a security update for its job, so that no later run needs its catalogue entry."""
+    if not kind_of(update).one_of_many:
+        return ""
+    return f"{update['result']['build']} {update['kb'] or ''}".strip()
+
+
+def has_failed(state: JobState) -> bool:
+    """Return whether a job has ended without the exit code of a success."""
+    return state.phase == "interrupted" or state.exit_code not in (None, *windows_installer.SUCCESS_CODES)
+
+
+def find_broken_updates(session: Session, jobs: Iterable[tuple[str, SetupJob, JobState]]) -> list[BrokenUpdate]:
+    """Return the security updates that have broken off. ``jobs``: each with its key and its state."""
+    found = (read_broken_update(session, key, job, state) for key, job, state in jobs)
+    return [broken for broken in found if broken]
+
+
+def read_broken_update(session: Session, key: str, job: SetupJob, state: JobState) -> BrokenUpdate | None:
+    """Return the security update of a job if it has broken off, or else None."""
+    if not has_failed(state) or not (names := _read_names(key, job)):
+        return None
+    installed_build = _read_build(session)
+    new_build = parts(names[0])
+    if new_build and installed_build > new_build:
+        return None
+    since = boot_epoch(state.started_boot) if state.started_boot else None
+    result = windows_installer.find_last_result(windows_installer.read_results(session, since), names)
+    if result and windows_installer.is_success(result):
+        return None
+    was_interrupted = state.phase == "interrupted"
+    if not installed_build:
+        half_installed = job.failure_report == HALF_INSTALLED
+    elif not new_build:
+        half_installed = was_interrupted
+    elif installed_build < new_build:
+        half_installed = False
+    else:
+        # Without any of these, it was rolled back, and installed by other means before the event log begins.
+        half_installed = was_interrupted or result is not None or job.failure_report == HALF_INSTALLED
+    if not (half_installed or was_interrupted):
+        return None
+    return {"update": key, "folder": job.job.folder, "half_installed": half_installed}
+
+
+def _read_names(key: str, job: SetupJob) -> list[str]:
+    """Return build and KB article of a job's security update, as far as known, or nothing for any other update."""
+    (about,) = job.job.texts(ABOUT_FILE)
+    if about:
+        return about.split()
+    # The jobs of releases up to 1.3.0 have only their key.
+    if entry := security_updates.builtin_entries().get(key):
+        return [str(name) for name in (entry["result"]["build"], entry.get("kb")) if name]
+    from_package = _KEY_FROM_PACKAGE.fullmatch(key)
+    return [from_package[1].upper()] if from_package else []
+
+
+def _read_build(session: Session) -> tuple[int, ...]:
+    """Return the build of the server, or nothing if that cannot be read, as while WMI is off."""
+    with suppress(Unreadable):
+        if installed := read_installed(session):
+            return parts(installed.build)
+    return ()

@@ -1,0 +1,48 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Let every installer end before a server with Exchange 2013 or later is restarted, or gets its services back."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from ..exchange.installer import ended_jobs, update_progress
+from ..exchange.installer.setup_job import SetupJob
+from ..exchange.maintenance.running_installers import IN_PROGRESS_KEY, find_installers, wait_for_installers
+from ..exchange.state_files.server_record import TASKS, questions
+from ..hosts.errors import Unreadable
+from ..hosts.jobs import JobState
+from ..hosts.session import Session
+
+Jobs = list[tuple[str, SetupJob, JobState]]
+
+
+def wait_until_idle(session: Session, *, keys: Sequence[str] = (), services: Sequence[str] = ()) -> Jobs:
+    """Wait for the installers of runs and of anybody else, and return the jobs. Raises Refused if one does not end.
+
+    ``keys`` and ``services``: what the caller reads next. It is prefetched, because users may be waiting.
+    """
+    jobs: Jobs = []
+
+    def find_all(session: Session) -> list[str]:
+        lines = [ended_jobs.listing(session), *questions(session, TASKS)]
+        session.ask_ahead(lines, values=[IN_PROGRESS_KEY, *keys], services=services)
+        jobs[:] = read_jobs(session)
+        if running := [f"the installer of {key}" for key, _job, state in jobs if state.phase == "running"]:
+            return running
+        with suppress(Unreadable):
+            if update_progress.is_windows_installing(session):
+                return ["Windows Update"]
+        return find_installers(session)
+
+    wait_for_installers(session, find_all)
+    return jobs
+
+
+def read_jobs(session: Session) -> Jobs:
+    """Return the jobs of runs, or none if they cannot be read: that is no proof against the server."""
+    with suppress(Unreadable):
+        return ended_jobs.observe_jobs(session)
+    return []

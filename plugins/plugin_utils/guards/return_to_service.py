@@ -1,0 +1,102 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Decide whether a server with Exchange 2013 or later may return to service, from what it shows now."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import NamedTuple
+
+from ..dag.manual_commands import end_maintenance_commands, service_commands, set_state_command
+from ..exchange.catalogue.modern_exchange import EDGE, INSTALLED_KEYS, TOOLS, read_unfinished_setup, role_of
+from ..exchange.installer import broken_jobs
+from ..exchange.maintenance import edge
+from ..exchange.maintenance.components import ACTIVE, OF_SETUP, SETUP
+from ..exchange.maintenance.running_installers import wait_for_installers
+from ..exchange.maintenance.service_snapshot import ServiceSnapshot
+from ..exchange.state_files.server_record import MAINTENANCE, OTHER_SERVICES, read_entry, read_record
+from ..hosts.computer import computer_name
+from ..hosts.errors import CommandFailed, ReadOnlyViolation, Refused, Unreadable, WaitTimeout
+from ..hosts.session import Session
+from ..updates import cumulative
+from ..updates.broken_updates import describe_broken_update
+from .installers import Jobs, read_jobs, wait_until_idle
+
+_BEFORE_MAINTENANCE = 600.0
+"""Seconds to wait for an installer on a server that is still in service. The maintenance window is running."""
+
+
+class _BrokenInstallation(NamedTuple):
+    what: str
+    remedy: str
+    keeps_out: bool
+
+
+def check_may_return(session: Session) -> list[str]:
+    """Wait for installers, and return the follow-up tasks of the return. Raises Refused if the server has to stay."""
+    jobs = wait_until_idle(session, keys=INSTALLED_KEYS)
+    if any(broken_jobs.has_failed(state) for _key, _job, state in jobs):
+        # The installer may have left WMI disabled, which shows its result. A manual repair needs the services, too.
+        with suppress(CommandFailed, ReadOnlyViolation, Unreadable, WaitTimeout):
+            ServiceSnapshot(session).enable()
+    installations = _find_broken_installations(session, jobs)
+    if refusal := _find_refusal(session, installations):
+        raise Refused(f"{session.host} was not returned to service. {refusal.what}", remedy=refusal.remedy)
+    return [f"{session.host}: {broken.what} {broken.remedy}" for broken in installations]
+
+
+def describe_refusal(session: Session) -> str:
+    """Return the installation for which ``check_may_return`` would refuse the server, with the remedy, or ""."""
+    refusal = _find_refusal(session, _find_broken_installations(session, read_jobs(session)))
+    return f"{refusal.what} {refusal.remedy}" if refusal else ""
+
+
+def check_could_return(session: Session) -> None:
+    """Raise Refused before maintenance mode begins, if an installer would keep the server from leaving it again."""
+    wait_for_installers(session, seconds=_BEFORE_MAINTENANCE)
+
+
+def has_broken_installation(session: Session) -> bool:
+    """Return whether Setup has broken off, or a security update is half installed."""
+    return any(broken.keeps_out for broken in _find_broken_installations(session, read_jobs(session)))
+
+
+def _find_broken_installations(session: Session, jobs: Jobs) -> list[_BrokenInstallation]:
+    found = []
+    with suppress(Unreadable):
+        if action := read_unfinished_setup(session):
+            what = "Setup has broken off, and Exchange does not work until it is complete."
+            found.append(_BrokenInstallation(what, _how_to_finish_setup(action, jobs), keeps_out=True))
+    with suppress(Unreadable):
+        for update in broken_jobs.find_broken_updates(session, jobs):
+            found.append(_BrokenInstallation(*describe_broken_update(update), keeps_out=update["half_installed"]))
+    return found
+
+
+def _how_to_finish_setup(action: str, jobs: Jobs) -> str:
+    if action == "install":
+        return cumulative.broken_off(action)[1]
+    if not jobs:
+        return cumulative.broken_off("by hand")[1]
+    return "Fix the cause, and run mailops.exchange.apply with that cumulative update: Setup resumes where it stopped."
+
+
+def _find_refusal(session: Session, installations: list[_BrokenInstallation]) -> _BrokenInstallation | None:
+    """Return the installation that keeps the server out, with the commands for a person who decides otherwise."""
+    broken = next((each for each in installations if each.keeps_out), None)
+    if broken is None or role_of(session) == TOOLS or (read_entry(session, MAINTENANCE) or {}).get("served_broken"):
+        return None
+    otherwise = "To return it to service as it is, start its Exchange services or restart it, and then run there"
+    return broken._replace(remedy=f"{broken.remedy} {otherwise}: {'; '.join(_manual_commands(session))}")
+
+
+def _manual_commands(session: Session) -> list[str]:
+    entries = read_record(session)
+    commands = service_commands({name: saved or {} for name, saved in entries.get(OTHER_SERVICES, {}).items()})
+    if role_of(session) == EDGE:
+        return [*commands, f"Restart-Service {edge.SERVICE}"]
+    name = computer_name(session)
+    if read_unfinished_setup(session):
+        commands += [set_state_command(name, component, SETUP, ACTIVE) for component in OF_SETUP]
+    return [*commands, *end_maintenance_commands(name, entries.get(MAINTENANCE))]

@@ -1,0 +1,35 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Describe a security update that has broken off, in the same words for plan, verdict and modules."""
+
+from __future__ import annotations
+
+from ..formats.host import BrokenUpdate, HostFacts
+
+
+def half_installed_updates(facts: HostFacts) -> list[BrokenUpdate]:
+    """Return the security updates whose build a server shows, although they have broken off."""
+    return [broken for broken in facts.get("broken_updates", ()) if broken["half_installed"]]
+
+
+def describe_broken_update(broken: BrokenUpdate) -> tuple[str, str]:
+    """Return what has happened, and how to finish the installation."""
+    what = f"The installation of {broken['update']} has broken off"
+    if not broken["half_installed"]:
+        return (
+            f"{what}, and may have replaced some files.",
+            "Install it again: run mailops.exchange.apply with that security update or a later one.",
+        )
+    return (
+        f"{what}: the server shows its build, but Windows Installer has logged no success.",
+        manual_repair_advice(broken["folder"]),
+    )
+
+
+def manual_repair_advice(folder: str) -> str:
+    """Return how to finish a half-installed security update. ``folder``: that of its job."""
+    return (
+        "Run the update's package on the server, from an elevated command prompt, until it succeeds, and rerun. If it "
+        f"has succeeded, but the Application log no longer shows that, delete the folder {folder}."
+    )

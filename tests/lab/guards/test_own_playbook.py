@@ -1,0 +1,113 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""In a user's playbook, the modules refuse what costs a DAG its quorum or a database its last copy, and no more."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
+    disable,
+    organization,
+    type_commands,
+)
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+    COPY,
+    INSTALL,
+    LEAVE,
+    PAIR,
+    RESTART,
+    broken_rules,
+    dag,
+    estate,
+    watch_restarts,
+)
+from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
+
+ACTS = pytest.mark.parametrize("tasks", [[COPY, INSTALL], [RESTART]], ids=["install", "restart"])
+MODES = pytest.mark.parametrize("check", [False, True], ids=["real", "check mode"])
+FIVE = dag(5, A=["ex1", "ex2"], B=["ex3", "ex4"])
+
+
+def refusals(played: Any) -> list[str]:
+    return [result.get("rule", result["msg"]) for _module, result in played.results if result["failed"]]
+
+
+def warnings(played: Any) -> str:
+    return str([result.get("warnings") for _module, result in played.results])
+
+
+@ACTS
+@MODES
+@pytest.mark.parametrize(
+    ("written", "rule"), [pytest.param(PAIR, "quorum", marks=pytest.mark.integration), (FIVE, "last-copy")]
+)
+def test_the_other_members_of_the_batch_count(
+    tmp_path: Path, tasks: list[Any], check: bool, written: dict[str, Any], rule: str
+) -> None:
+    with estate(written, tmp_path) as here:
+        played = here.run("ex1,ex2", tasks, check=check)
+        assert (broken_rules(here.bench), refusals(played)) == ([], [rule, rule])
+        assert "serial: 1" in played.last["remedy"] and "server_maintenance" in played.last["remedy"]
+
+
+@ACTS
+@MODES
+def test_a_member_that_is_not_drained_gets_a_warning(tmp_path: Path, tasks: list[Any], check: bool) -> None:
+    with estate(PAIR, tmp_path) as here:
+        played = here.run("ex2", tasks, check=check).succeeded()
+        assert played.last["changed"]
+        assert "ex2 is not drained" in warnings(played) and "server_maintenance" in warnings(played)
+
+
+@MODES
+def test_the_last_healthy_copy_is_not_restarted(tmp_path: Path, check: bool) -> None:
+    with estate(PAIR, tmp_path) as here:
+        next(each for each in organization(here.bench).databases if each.name == "B").copy_on(
+            "EX1"
+        ).lasting = "Suspended"
+        assert refusals(here.run("ex2", [RESTART], check=check)) == ["last-copy"]
+
+
+def test_a_database_without_other_copies_needs_the_usual_consent(tmp_path: Path) -> None:
+    with estate(dag(2, A=["ex1", "ex2"], B=["ex2"]), tmp_path) as here:
+        assert refusals(here.run("ex2", [RESTART])) == ["last-copy"]
+        here.run("ex2", [RESTART], vars={"mailops_exchange_copies_left": 0}).succeeded()
+        for check in (True, False):
+            enter = task("server_maintenance", state="entered", copies_left=0)
+            here.run("ex2", [enter, RESTART, LEAVE], check=check).succeeded()
+
+
+def test_members_that_the_dag_can_spare_together_are_restarted(tmp_path: Path) -> None:
+    with estate(FIVE, tmp_path) as here:
+        restarted = watch_restarts(here.bench)
+        here.run("ex2,ex4", [RESTART]).succeeded()
+        assert restarted == ["ex2", "ex4"]
+
+
+@pytest.mark.parametrize("keyword", [{"throttle": 1}, {"run_once": True}], ids=str)
+def test_a_task_that_runs_on_one_host_at_a_time_has_no_batch(tmp_path: Path, keyword: dict[str, Any]) -> None:
+    with estate(PAIR, tmp_path) as here:
+        here.run("ex1,ex2", [RESTART | keyword], check=True).succeeded()
+
+
+def test_a_member_that_the_playbook_has_drained_by_its_own_means_is_updated(tmp_path: Path) -> None:
+    with estate(dag(2, A=["ex1", "ex2"]), tmp_path) as here:
+        tasks = [{"block": [COPY, INSTALL, RESTART], "when": "inventory_hostname == 'ex2'"}]
+        here.run("ex1,ex2", tasks, check=True).succeeded()
+        type_commands(here.bench, "ex2", ["Set-MailboxServer EX2 -DatabaseCopyAutoActivationPolicy Blocked"])
+        restarted = watch_restarts(here.bench)
+        played = here.run("ex1,ex2", tasks).succeeded()
+        assert (restarted, "drained" in warnings(played)) == (["ex2"], False)
+
+
+def test_without_cmdlets_the_quorum_is_still_checked(tmp_path: Path) -> None:
+    with estate(PAIR, tmp_path) as here:
+        for name in ("ex1", "ex2"):
+            disable(here.bench, name, "W3SVC")
+        assert refusals(here.run("ex1,ex2", [RESTART])) == ["quorum", "quorum"]
+        assert "were not checked" in warnings(here.run("ex2", [RESTART]).succeeded())

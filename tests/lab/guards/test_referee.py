@@ -1,0 +1,67 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The referee reports each act that the guards prevent, if a playbook goes around them."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.guards import return_to_service
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+    COPY,
+    ENTER,
+    INSTALL,
+    LEAVE,
+    PACKAGE,
+    PAIR,
+    RESTART,
+    SINGLE,
+    broken_rules,
+    dag,
+    estate,
+    install_by_hand,
+)
+from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, task
+
+
+def test_a_restart_of_a_member_that_serves_users(tmp_path: Path) -> None:
+    with estate(PAIR, tmp_path) as here:
+        here.run("ex2", [RESTART])
+        assert [rule for rule in broken_rules(here.bench) if rule.startswith("18")] == [
+            "18: a restart is requested while the server is in service",
+            "18: a restart is requested while B is active there",
+        ]
+
+
+def test_work_under_an_installer(tmp_path: Path) -> None:
+    lines = ["sc config Winmgmt start= auto", "sc start Winmgmt", "shutdown -r -t 0"]
+    acts = ["the service Winmgmt is enabled", "the service Winmgmt is started", "a restart is requested"]
+    with estate(SINGLE, tmp_path) as here:
+        install_by_hand(here.bench)
+        here.run("ex2", [{"ansible.builtin.raw": line} for line in lines])
+        assert {f"19: {act} while {PACKAGE} is being installed" for act in acts} <= {*broken_rules(here.bench)}
+
+
+def test_the_return_of_a_half_installed_server(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(return_to_service, "check_may_return", lambda session: [])
+    with estate(SINGLE, tmp_path, {"host": "ex2", "on": "install", "do": "crash", "at": "files"}) as here:
+        here.run("ex2", [COPY, ENTER, INSTALL, LEAVE], ignore_errors=True)
+        assert broken_rules(here.bench) == [
+            "20: the server is returned to service, although its installation has broken off"
+        ]
+
+
+def test_a_group_that_is_moved_after_a_failed_move(tmp_path: Path) -> None:
+    with estate(CLUSTER, tmp_path, {"cluster": "mail", "on": "move EVS1", "do": "fail", "times": 99}) as here:
+        here.run("n1", [task("cluster_group", name="{{ item }}", node="N2") | {"loop": ["EVS1", "Cluster Group"]}])
+        assert broken_rules(here.bench) == ["9: Cluster Group is moved after the move of EVS1 has failed"]
+
+
+def test_a_switchover_after_a_failed_one(tmp_path: Path) -> None:
+    fault = {"dag": "DAG1", "on": "move A", "do": "fail", "times": 99}
+    with estate(dag(2, A=["ex2", "ex1"], B=["ex2", "ex1"]), tmp_path, fault) as here:
+        here.run("ex2", [task("database_move", moves=[{"database": "{{ item }}", "to": "EX1"}]) | {"loop": ["A", "B"]}])
+        assert broken_rules(here.bench) == ["9: B is moved after the move of A has failed"]
