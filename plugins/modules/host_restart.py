@@ -16,7 +16,7 @@ description:
     restart is verified by the new boot time.
   - Use O(required) to restart a server only if the installer or the update requires it.
   - Specify O(boot_time) so that a rerun after a lost connection does not restart the host twice.
-  - On a server with Exchange 2013 or later, the module first waits up to two hours for a running installer, whoever has
+  - On Windows Server 2012 and later, the module first waits up to two hours for a running installer, whoever has
     started it. It fails if the installer has not ended by then.
   - A member of a database availability group (DAG) is not restarted if the DAG would lose quorum, or a database its
     last usable copy. Other members in the same batch count as down. A member that is not drained is restarted with a

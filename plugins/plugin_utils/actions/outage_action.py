@@ -10,6 +10,8 @@ from contextlib import AbstractContextManager
 from functools import partial
 from typing import Any
 
+from ansible.errors import AnsibleError
+
 from ..cmdlets.shell import ExchangeShell
 from ..exchange.servers.exchange_info import read_exchange
 from ..guards.outage import OutageGuard
@@ -73,7 +75,11 @@ class OutageAction(HostAction):
 
     def _open_shell(self, session: Session) -> AbstractContextManager[ExchangeShell]:
         """Return the cmdlets as the play has set them up, or else those of the server itself. Raises HostError."""
-        given = {key: value for key, value in self._read_shell_options().items() if key in _SPEC and value is not None}
+        try:
+            written = self._read_shell_options()
+        except AnsibleError:
+            raise Refused("a variable in the options for Exchange's cmdlets has no value") from None
+        given = {key: value for key, value in written.items() if key in _SPEC and value is not None}
         if not given.get("servers"):
             exchange = self.confirm_names(read_exchange(session))
             given["servers"] = [server_names.shell_address(exchange, given.get("transport"), {})]

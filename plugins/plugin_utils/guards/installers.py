@@ -12,7 +12,7 @@ from ..exchange.installer import ended_jobs, update_progress
 from ..exchange.installer.setup_job import SetupJob
 from ..exchange.maintenance.running_installers import IN_PROGRESS_KEY, find_installers, wait_for_installers
 from ..exchange.state_files.server_record import TASKS, questions
-from ..hosts.errors import Unreadable
+from ..hosts.errors import Refused, Unreadable
 from ..hosts.jobs import JobState
 from ..hosts.session import Session
 
@@ -27,12 +27,13 @@ def wait_until_idle(session: Session, *, keys: Sequence[str] = (), services: Seq
     jobs: Jobs = []
 
     def find_all(session: Session) -> list[str]:
-        lines = [ended_jobs.listing(session), *questions(session, TASKS)]
-        session.ask_ahead(lines, values=[IN_PROGRESS_KEY, *keys], services=services)
-        jobs[:] = read_jobs(session)
-        if running := [f"the installer of {key}" for key, _job, state in jobs if state.phase == "running"]:
-            return running
-        with suppress(Unreadable):
+        # If others can write to the folder of the runs, nothing in it is believed.
+        with suppress(Refused, Unreadable):
+            lines = [ended_jobs.listing(session), *questions(session, TASKS)]
+            session.ask_ahead(lines, values=[IN_PROGRESS_KEY, *keys], services=services)
+            jobs[:] = read_jobs(session)
+            if running := [f"the installer of {key}" for key, _job, state in jobs if state.phase == "running"]:
+                return running
             if update_progress.is_windows_installing(session):
                 return ["Windows Update"]
         return find_installers(session)

@@ -19,7 +19,7 @@ from ..cmdlets.shell import ExchangeShell
 from ..dag.maintenance_checks import Objection, after_maintenance, keeps_majority
 from ..dag.outage import has_quorum_without, is_drained, lost_databases
 from ..dag.state import Dag
-from ..exchange.catalogue.modern_exchange import REPLICATION
+from ..exchange.catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX, REPLICATION
 from ..exchange.maintenance import dags, obsolete_state
 from ..exchange.maintenance.components import INACTIVE, WIDE, Components
 from ..hosts.caller import Expected
@@ -27,6 +27,7 @@ from ..hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ..hosts.errors import HostError, Refused, Unreadable, WaitTimeout
 from ..hosts.session import Session
 
+ROLES_WITH_USERS = (MAILBOX, CLIENT_ACCESS)
 KEYS = (COMPUTER_NAME_KEY, obsolete_state.OFFLINE_KEY)
 SERVICES = (CLUSTER_SERVICE, REPLICATION)
 """With ``KEYS``: what the guard reads, for callers that prefetch it."""
@@ -61,23 +62,21 @@ class OutageGuard:
         runs = CLUSTER_SERVICE in services and services[CLUSTER_SERVICE].state != "stopped"
         return runs and (REPLICATION in services or bool(self.cluster_node))
 
+    def check_offline(self) -> None:
+        """Raise Refused if the server accepts the connections of users."""
+        if self._is_offline() is False:
+            raise self._serves_users(f"{WIDE} is Active")
+
     def check_no_users(self) -> None:
         """Raise Refused if the server is not offline, or has an active database that another member could have."""
-        why = ""
-        if self._is_offline() is False:
-            why = f"{WIDE} is Active"
-        elif self.is_active_member:
-            active = self._ask_exchange(lambda shell: dags.active_replicated_databases(shell, self.name))
-            if active:
-                why = f"it has the active copy of {', '.join(active)}"
-            elif active is None:
-                self.session.progress(f"its active databases were not checked again: {self._cmdlet_problem}")
-        if why:
-            raise Refused(
-                f"{self.session.host} was not restarted, because it serves users: {why}",
-                remedy="Rerun in a maintenance window. The run then drains the server before its restart",
-                rule="in-service",
-            )
+        self.check_offline()
+        if not self.is_active_member:
+            return
+        active = self._ask_exchange(lambda shell: dags.active_replicated_databases(shell, self.name))
+        if active:
+            raise self._serves_users(f"it has the active copy of {', '.join(active)}")
+        if active is None:
+            self.session.progress(f"its active databases were not checked again: {self._cmdlet_problem}")
 
     def check_quorum(self) -> bool:
         """Raise Refused unless the other members keep quorum without this one. Return whether that needed a wait."""
@@ -104,7 +103,8 @@ class OutageGuard:
         ``in_batch``: whether the task runs on another member at the same time. ``is_conditional``: it may be skipped
         there.
         """
-        caller, host = self.session.caller, self.session.host
+        caller = self.session.caller
+        host = self.session.host
         dag = self._read_dag()
         voters = self._read_voters(dag)
         members = list(dag.members if dag else voters)
@@ -115,12 +115,8 @@ class OutageGuard:
             others = [name for name in others if name in drained]
         accepted = accepts_single_copies or self.name in drained or len(members) == 1
         if objections := _find_objections(dag, voters, [self.name, *others], accepts_single_copies=accepted):
-            # In check mode, the tasks that drain this member and return the others have changed nothing.
-            later = dag and after_maintenance(dag, [name for name, member in dag.members.items() if member.held])
-            going = [self.name] if is_conditional else [self.name, *others]
-            remains = _find_objections(later, voters, going, accepts_single_copies=True)
-            expected = None if remains else Expected(f"only {host} is in maintenance mode", "server_maintenance")
-            caller.refuse(self._refusal(objections, others), expected)
+            surely_down = [self.name] if is_conditional else [self.name, *others]
+            caller.refuse(self._refusal(objections, others), self._find_expectation(dag, voters, surely_down))
         if dag is None:
             caller.warnings.append(
                 f"{host}: The copies of its databases were not checked: {self._cmdlet_problem.rstrip('.')}. See the "
@@ -131,6 +127,21 @@ class OutageGuard:
                 f"{host} is not drained, so {self.need} disconnects its users, and its databases fail over. Use "
                 "mailops.exchange.server_maintenance in an earlier task."
             )
+
+    def _find_expectation(self, dag: Dag | None, voters: dict[str, str], members: list[str]) -> Expected | None:
+        """Return what check mode may assume of the earlier tasks, or None if even that would not be enough."""
+        if dag:
+            dag = after_maintenance(dag, [name for name, member in dag.members.items() if member.held])
+        if _find_objections(dag, voters, members, accepts_single_copies=True):
+            return None
+        return Expected(f"only {self.session.host} is in maintenance mode", "server_maintenance")
+
+    def _serves_users(self, proof: str) -> Refused:
+        return Refused(
+            f"{self.session.host} needs {self.need}, but serves users: {proof}",
+            remedy="Rerun in a maintenance window. The run then drains the server first",
+            rule="in-service",
+        )
 
     def _refusal(self, objections: list[Objection], others: list[str]) -> Refused:
         what = " ".join(objection.what for objection in objections)

@@ -67,17 +67,17 @@ def _find_broken_installations(session: Session, jobs: Jobs) -> list[_BrokenInst
     with suppress(Unreadable):
         if action := read_unfinished_setup(session):
             what = "Setup has broken off, and Exchange does not work until it is complete."
-            found.append(_BrokenInstallation(what, _how_to_finish_setup(action, jobs), keeps_out=True))
+            found.append(_BrokenInstallation(what, _how_to_finish_setup(session, action), keeps_out=True))
     with suppress(Unreadable):
         for update in broken_jobs.find_broken_updates(session, jobs):
             found.append(_BrokenInstallation(*describe_broken_update(update), keeps_out=update["half_installed"]))
     return found
 
 
-def _how_to_finish_setup(action: str, jobs: Jobs) -> str:
+def _how_to_finish_setup(session: Session, action: str) -> str:
     if action == "install":
         return cumulative.broken_off(action)[1]
-    if not jobs:
+    if read_entry(session, MAINTENANCE) is None:
         return cumulative.broken_off("by hand")[1]
     return "Fix the cause, and run mailops.exchange.apply with that cumulative update: Setup resumes where it stopped."
 

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import re
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +29,7 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     watch_restarts,
 )
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
+from ansible_collections.mailops.exchange.tests.lab.support import TOOLS, serving
 
 ACTS = pytest.mark.parametrize("tasks", [[COPY, INSTALL], [RESTART]], ids=["install", "restart"])
 MODES = pytest.mark.parametrize("check", [False, True], ids=["real", "check mode"])
@@ -111,3 +114,19 @@ def test_without_cmdlets_the_quorum_is_still_checked(tmp_path: Path) -> None:
             disable(here.bench, name, "W3SVC")
         assert refusals(here.run("ex1,ex2", [RESTART])) == ["quorum", "quorum"]
         assert "were not checked" in warnings(here.run("ex2", [RESTART]).succeeded())
+
+
+def test_an_ad_hoc_command_does_not_restart_two_members_that_the_inventory_knows_by_aliases(tmp_path: Path) -> None:
+    with serving(tmp_path, {**PAIR, "speed": 0}) as lab:
+        lab.inventory.write_text(re.sub(r"\bex(\d):", r"alias\1:", lab.inventory.read_text()))
+        command = [TOOLS / "ansible", "-i", lab.inventory, "alias1,alias2", "-m", "mailops.exchange.host_restart"]
+        done = subprocess.run([*command, "-a", "reason=test"], capture_output=True, text=True, timeout=300, check=False)
+        assert (done.returncode, "would lose quorum" in done.stdout) == (2, True), done.stdout + done.stderr
+        assert len([call for call in lab.calls if call["call"].startswith("shutdown")]) < 2
+
+
+def test_options_of_other_modules_that_have_no_value_yet_do_not_fail_the_task(tmp_path: Path) -> None:
+    defaults = {"group/mailops.exchange.shell": {"servers": "{{ set_later }}"}}
+    with estate(PAIR, tmp_path) as here:
+        played = here.run("ex2", [RESTART], check=True, module_defaults=defaults).succeeded()
+        assert "were not checked" in warnings(played)

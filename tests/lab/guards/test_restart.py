@@ -51,7 +51,7 @@ def test_a_member_that_was_partly_returned_by_hand_is_restarted_only_in_the_wind
         restarted = watch_restarts(lab)
         run = lab.run(extra=extra)
         assert (broken_rules(lab), restarted, unavailable(lab)) == ([], [], []), report(run)
-        assert "ex2 was not restarted, because it serves users" in report(run)
+        assert "ex2 needs a restart, but serves users" in report(run)
         run = lab.run()
         assert (run.status, sorted(restarted), here.violations()) == (0, ["ex1", "ex2"], []), report(run)
 

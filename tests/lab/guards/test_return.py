@@ -40,29 +40,34 @@ from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
 CU = "exchange2019-cu15"
 CRASH = {"host": "ex2", "on": "install", "do": "crash"}
 HALF_INSTALLED = {**CRASH, "at": "files"}
+SETUP_FAILS = {**CRASH, "do": "exit", "at": "mailbox"}
+BEFORE_CU = {
+    "update": CU,
+    "directory": {"prepared_for": CU},
+    "hosts": {
+        "ex1": {"product": "2019", "build": "15.2.1748.10"},
+        "ex2": {**SERVER, "product": "2019", "build": "15.2.1544.25"},
+    },
+}
 CMDLET = "Set-ServerComponentState EX2 -Component ServerWideOffline -Requester Maintenance -State Active"
 OTHER_UPDATE = {"mailops_exchange_update": "pending-restart"}
 
 
-def return_by_hand(here: Any) -> None:
+def return_by_hand(here: Any, forgotten: str = "") -> None:
     """Type the commands of the refusal."""
     refusal = here.run("ex2", [LEAVE]).last
     with here.lab.world.clock.lock:
         here.lab.world.hosts["ex2"].shutdown(cause="boot")
     here.bench.settle()
-    type_commands(here.bench, "ex2", refusal["remedy"].partition("run there: ")[2].rstrip(".").split("; "))
+    commands = refusal["remedy"].partition("run there: ")[2].rstrip(".").split("; ")
+    type_commands(here.bench, "ex2", [line for line in commands if forgotten not in line.split()])
     here.bench.settle()
     assert not is_out(here.bench)
 
 
 @pytest.mark.parametrize("state", [pytest.param("left", marks=pytest.mark.integration), "restarted"])
 def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, state: str) -> None:
-    hosts = {
-        "ex1": {"product": "2019", "build": "15.2.1748.10"},
-        "ex2": {"product": "2019", "build": "15.2.1544.25", "setup": {"minutes": 5}},
-    }
-    written = {"update": CU, "hosts": hosts, "directory": {"prepared_for": CU}}
-    with estate(written, tmp_path, {**CRASH, "do": "exit", "at": "mailbox"}) as here:
+    with estate(BEFORE_CU, tmp_path, SETUP_FAILS) as here:
         lab = here.bench
         assert lab.run().status == 2
         run = lab.run("maintenance", limit=["ex2"], extra={"maintenance": state})
@@ -104,6 +109,17 @@ def test_half_a_security_update_stays_out_until_it_is_repaired(
         run = lab.run()
         lab.settle()
         assert (run.status, unavailable(lab), left_behind(lab)) == (0, [], []), report(run)
+
+
+def test_setup_is_not_resumed_on_a_server_that_somebody_has_returned(tmp_path: Path) -> None:
+    with estate(BEFORE_CU, tmp_path, SETUP_FAILS) as here:
+        lab = here.bench
+        lab.run()
+        return_by_hand(here, forgotten="HubTransport")
+        lab.run(extra=NOT_APPROVED)
+        assert (broken_rules(lab), lab.world.referee.report()["installations"]) == ([], {"ex2": 1})
+        run = lab.run()
+        assert (run.status, broken_rules(lab)) == (0, []), report(run)
 
 
 def test_the_evidence_outlasts_a_manual_return_and_every_module(tmp_path: Path) -> None:

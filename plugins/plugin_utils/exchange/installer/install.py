@@ -156,7 +156,7 @@ def install(
     database_timeout: float = DATABASE_TIMEOUT,
     peers: Sequence[NodeReport] = (),
     watch: Callable[[], None] | None = None,
-    check_outage: Callable[[], object] | None = None,
+    check_outage: Callable[[Exchange], None] | None = None,
 ) -> InstallOutcome:
     """Install the update, or continue an installation that was begun, and judge the outcome.
 
@@ -223,9 +223,8 @@ def install(
         if method == "command":
             _command_lines(installer, package)
             check_account(account, password, "to run the installer", installer.kind.rights)
-        # After a Setup that has broken off, the outage has begun already.
-        if check_outage and installer.kind.stops_services and not before.get("unfinished_setup"):
-            check_outage()
+        if check_outage and installer.kind.stops_services:
+            check_outage(before)
         installer_backup.prefetch(session, installer, lines=[listing(session)], services=SERVICES)
         end_local_shells(session)
         check_may_install(session, installer, peers)
