@@ -79,6 +79,8 @@ def next_month(lab: Bench, seed: int) -> tuple[dict[str, Any], int]:
     found["after the window"] = summary(lab.run(extra=settings | OLD_BACKUPS | late))
     run = lab.run(extra=settings | OLD_BACKUPS)
     found["in the window"] = summary(run)
+    # Some services of Windows run for a few seconds, minutes after a restart.
+    administrator.wait(lab, 1800)
     found["services"] = {
         (name, service.name): (service.start_type, service.state)
         for name, host in lab.world.hosts.items()

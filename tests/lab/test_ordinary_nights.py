@@ -88,11 +88,11 @@ def test_a_suspended_copy_is_a_warning(tmp_path: Path) -> None:
 def test_rebalancing_is_in_force_again_after_the_run(tmp_path: Path, read_at_start: bool) -> None:
     """It is unsure whether Exchange reads PreferenceMoveFrequency at once, or when the Replication service starts."""
     databases = {"Staff": {"copies": ["mx1", "mx3", "mx2"]}, "Sales": {"copies": ["mx2", "mx1", "mx3"]}}
-    found = estate(members(3), databases=databases, moves_home_every=2, moves_home_read_at_start=read_at_start)
+    found = estate(members(3), databases=databases, moves_home_every=1, moves_home_read_at_start=read_at_start)
     with bench(found, tmp_path) as lab:
         run = lab.run()
         assert_done(lab, run)
-        assert [dag_of(lab).interval_of(member) for member in dag_of(lab).members] == [120.0] * 3
+        assert [dag_of(lab).interval_of(member) for member in dag_of(lab).members] == [60.0] * 3
         assert lab.world.referee.report()["final"]["MAIL"]["databases"] == {"Staff": "mx1", "Sales": "mx2"}
     assert any("becomes active (home)" in call["call"] for call in run.calls) == read_at_start
 
