@@ -12,7 +12,7 @@
     only_check: true
   when:
     - exchange_roll_step.step | default('') == 'restart_host'
-    - exchange_roll_facts is defined
+    - exchange_roll_facts.exchange is defined
     - exchange_roll_server.modern and not exchange_roll_check_mode
 
 - name: Run the custom tasks for this step
