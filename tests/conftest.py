@@ -10,7 +10,7 @@ import os
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from itertools import count
 from pathlib import Path
 from runpy import run_path
@@ -45,11 +45,26 @@ sys.dont_write_bytecode, sys.pycache_prefix = False, os.environ["PYTHONPYCACHEPR
 
 ROOT = Path(__file__).parents[1]
 
+
+def search_first(variable: str, folder: Path) -> None:
+    """Put a folder at the beginning of a search path in the environment."""
+    others = [entry for entry in os.environ.get(variable, "").split(os.pathsep) if entry not in ("", str(folder))]
+    os.environ[variable] = os.pathsep.join([str(folder), *others])
+
+
+# An editor starts pytest without the Makefile's variables. pytest-ansible reads the path of the collections after this.
+search_first("PATH", Path(sys.executable).parent)
+search_first("PYTHONPATH", ROOT / "tests/utils/quick")
+if (ROOT / ".cache/tree").is_dir():
+    search_first("ANSIBLE_COLLECTIONS_PATH", ROOT / ".cache/tree")
+
+# The collection cannot be imported yet.
+_rotation = run_path(str(ROOT / "tests/utils/rotation.py"))
+
 # Next month's security update changes no test, neither here nor in the processes that tests start.
 _last_release = run_path(str(ROOT / "tests/utils/quick/last_release.py"))
 _last_release["hide_later_releases"](yaml)
 os.environ[_last_release["VARIABLE"]] = _last_release["LAST"]
-os.environ.setdefault("PYTHONPATH", str(ROOT / "tests/utils/quick"))
 
 LEGACY = "/up_to_2003"
 """Marks the folders of tests for Exchange 2003 and earlier."""
@@ -70,6 +85,14 @@ FAILURES = (
     "tests/lab/guards/",
 )
 """All tests in these files and folders have the marker ``failures``."""
+FOREIGN_PROGRAMS = (
+    *(f"tests/lab/test_{name}.py" for name in ("kerberos", "copying_by_kerberos", "existing_inventory")),
+    *(f"tests/lab/test_{name}.py" for name in ("powershell", "powershell_asks", "powershell_script")),
+    *(f"tests/lab/test_{name}.py" for name in ("samba", "samba_directory", "samba_today", "wire_smb_foreign")),
+    *(f"tests/lab/test_{name}.py" for name in ("awx", "slapd", "timer", "windows_update_forms", "wine")),
+    "tests/lab/test_conformance.py::test_the_service_is_csharp_5",
+)
+"""These tests have the marker ``foreign_programs``."""
 MODERN = (
     *("changelogs/", "docs/", "lab/powershell/", "playbooks/"),
     *(
@@ -84,6 +107,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     """Offer the whole of what is sampled otherwise."""
     parser.addoption("--all-rehearsals", action="store_true", help="every test of the modules that are sampled")
     parser.addoption("--night", type=int, default=0, help="the sweeps also try the faults of this night")
+    parser.addoption("--rotate", type=int, metavar="NIGHT", help="of the large tables, only this night's seventh")
     parser.addoption("--random-estates", type=int, default=40, help="so many random estates are rolled (40)")
     parser.addoption("--weather", type=int, default=0, help="all runs have this one (calm, or the test's own)")
     parser.addoption(
@@ -121,47 +145,48 @@ def pytest_configure(config: pytest.Config) -> None:
     """Name the markers."""
     config.addinivalue_line("markers", "integration: a test of the lab that runs for each change, not only nightly")
     config.addinivalue_line("markers", "failures: a test of failures, hooks or reruns, for make failures")
-    config.addinivalue_line(
-        "markers", "rehearsals(every): run by default is one of so many in the module, without a number none"
-    )
+    config.addinivalue_line("markers", "foreign_programs: a test with a program of others, for make foreign-programs")
+    config.addinivalue_line("markers", "rehearsals(every): about one of so many runs by default, without a number none")
     if config.getoption("--weather"):
         os.environ["LAB_WEATHER"] = str(config.getoption("--weather"))
 
 
-def outside_the_sample(items: list[pytest.Item]) -> set[pytest.Item]:
-    """Return the tests that the marker ``rehearsals`` leaves out by default."""
-    seen: dict[str, int] = {}
-    left = set()
-    for item in items:
-        marker = item.get_closest_marker("rehearsals")
-        module = item.nodeid.partition("::")[0]
-        seen[module] = seen.get(module, -1) + 1
-        if marker and (not marker.args or seen[module] % marker.args[0]):
-            left.add(item)
-    return left
+def is_in_sample(item: pytest.Item) -> bool:
+    """Return whether the marker ``rehearsals`` lets a test run by default."""
+    marker = item.get_closest_marker("rehearsals")
+    if marker is None:
+        return True
+    return bool(marker.args) and _rotation["group_of"](item.nodeid, marker.args[0]) == 0
+
+
+def keep_only(config: pytest.Config, items: list[pytest.Item], is_wanted: Callable[[pytest.Item], bool]) -> None:
+    """Deselect the other tests."""
+    config.hook.pytest_deselected(items=[item for item in items if not is_wanted(item)])
+    items[:] = filter(is_wanted, items)
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Leave out tests of modules that are sampled, always the same ones: each is a whole roll, or several.
+    """Add the markers, and leave out the tests that are outside the sample or belong to another night.
 
     What rolls by Ansible itself takes ten times as long as the rest: it comes first, so that no core waits at the end.
     """
     items.sort(key=lambda item: not {"rehearse", "serving"} & set(vars(getattr(item, "module", item))))
-    left = outside_the_sample(items)
     for item in items:
-        if item.nodeid.startswith(SINGLE_ACTIONS) and item not in left:
+        if item.nodeid.startswith(SINGLE_ACTIONS) and is_in_sample(item):
             item.add_marker("integration")
         if item.nodeid.startswith(FAILURES):
             item.add_marker("failures")
-    legacy = [item for item in items if LEGACY in item.nodeid]
-    if legacy and not needs_legacy_tests(config):
-        config.hook.pytest_deselected(items=legacy)
-        items[:] = [item for item in items if LEGACY not in item.nodeid]
+        if item.nodeid.startswith(FOREIGN_PROGRAMS):
+            item.add_marker("foreign_programs")
+    if any(LEGACY in item.nodeid for item in items) and not needs_legacy_tests(config):
+        keep_only(config, items, lambda item: LEGACY not in item.nodeid)
+    night = config.getoption("--rotate")
+    if night is not None:
+        keep_only(config, items, lambda item: _rotation["runs_in_night"](item.nodeid, night))
     if config.getoption("--all-rehearsals") or config.getoption("--night") or any("::" in word for word in config.args):
         return
-    config.hook.pytest_deselected(items=[item for item in items if item in left])
-    items[:] = [item for item in items if item not in left]
+    keep_only(config, items, is_in_sample)
 
 
 def pytest_collection_finish() -> None:
