@@ -14,7 +14,7 @@ ROOT := $(CURDIR)
 COPY := .cache/copy/ansible_collections/mailops/exchange
 PY := .venv/bin/python
 # What the linters of shell scripts look at.
-SCRIPTS := .ci/run .ci/packages .ci/targets requirements/install.sh requirements/control_node.sh requirements/lock.sh
+SCRIPTS := .ci/run .ci/release .ci/packages .ci/targets requirements/install.sh requirements/control_node.sh requirements/lock.sh
 
 # Values from the command line reach the recipes through the environment: a path may hold blanks.
 export ESTATE FAULTS FOLDER INVENTORY OUT PYTHON ROOT
@@ -112,6 +112,8 @@ REHEARSE := $(PYTEST) -n 3 --durations=10
 # With all their cases these take days, so each night takes other ones.
 SWEEPS := tests/lab/test_faults.py tests/lab/test_odd_answers.py
 UNSAMPLED := --all-rehearsals $(SWEEPS:%=--ignore=%)
+# ROTATE=yes: of the large tables (tests/utils/rotation.py), only the seventh whose turn it is in this NIGHT.
+ROTATION = $(if $(filter yes,$(ROTATE)),--rotate $(NIGHT))
 
 test: .venv/dev.ready ## The tests of every part (ARGS=... for pytest)
 	@$(PYTEST) --durations=10 $(if $(findstring tests/,$(ARGS)),,tests/unit) $(ARGS)
@@ -132,20 +134,21 @@ failures: .venv/dev.ready ## Failures, hooks and reruns by Ansible itself: run i
 rehearsals: .venv/dev.ready ## The long ones: whole rolls, also on random estates (ARGS=--all-rehearsals for those that are sampled)
 	@$(REHEARSE) $(if $(findstring tests/,$(ARGS)),,tests/lab) $(ARGS)
 
-# What differs between them is mostly how templates are evaluated. Each has an environment of its own, with the one Python
-# that all of them support.
+# $(call install_cores,VERSIONS) makes an environment for each of these versions of ansible-core, with $PYTHON.
+install_cores = for core in $(1); do \
+		requirements/install.sh run .cache/ansible/$$core "ansible-core==$$core.*"; \
+		requirements/install.sh legacy .cache/ansible/$$core; \
+	done
+
+# What differs between them is mostly how templates are evaluated. 3.13 is the one Python that all of them support.
 ansible-versions: .venv/dev.ready ## The README's inventory and commands with each supported ansible-core
-	@PYTHON=$${PYTHON:-$$(requirements/install.sh python 3.13)}; \
-		for core in $$($(PY) tests/versions/cores.py); do \
-			requirements/install.sh run .cache/ansible/$$core "ansible-core==$$core.*"; \
-			requirements/install.sh legacy .cache/ansible/$$core; \
-		done
-	@$(PYTEST) --durations=2 tests/versions $(ARGS)
+	@PYTHON=$${PYTHON:-$$(requirements/install.sh python 3.13)}; $(call install_cores,$$($(PY) tests/versions/cores.py))
+	@$(PYTEST) --durations=2 $(ROTATION) tests/versions $(ARGS)
 
 # The dress rehearsal has whole runs of the collection and of the lab.
 python-%: ## The unit tests and a dress rehearsal with another Python: python-3.11
 	@PYTHON=$$(requirements/install.sh python $*); requirements/install.sh dev .cache/python/$*/venv
-	@PATH="$$ROOT/.cache/python/$*/venv/bin:$$PATH" $(KEPT) python -m pytest $(WORKERS) --all-rehearsals tests/unit \
+	@PATH="$$ROOT/.cache/python/$*/venv/bin:$$PATH" $(KEPT) python -m pytest $(WORKERS) --all-rehearsals $(ROTATION) tests/unit \
 		tests/lab/test_dress_rehearsal.py::test_a_user_rehearses_the_run_and_an_injected_fault $(ARGS)
 
 # Some hours for ten thousand; each estate follows from its number, so what fails can be tried again.
@@ -169,7 +172,7 @@ next-month: copy ## The unit tests in a copy whose catalogue has a further secur
 
 # Apart from `test`, because measuring branches takes half as long again.
 coverage: .venv/dev.ready ## All tests (or ARGS=...) with coverage of branches
-	@$(PYTEST) --cov --cov-report=term:skip-covered $(ARGS)
+	@$(PYTEST) --cov --cov-report=term:skip-covered $(if $(findstring tests/,$(ARGS)),,tests/unit tests/lab) $(ARGS)
 
 lint: .venv/dev.ready ## ruff, mypy, and shellcheck and actionlint where they are installed
 	@ruff check .
@@ -235,9 +238,13 @@ docs: .venv/dev.ready ## The documentation of the plugins and the changelog (ant
 NIGHT := $(or $(NIGHT),$(shell echo $$(($$(date +%s) / 86400))))
 
 # slow-sanity, import and next-month share a copy of the tree, so they are in the same lane.
-nightly: night .venv/dev.ready ## Everything that .ci/run leaves out; it takes hours (NIGHT=number repeats a night)
-	@NIGHT=$(NIGHT) .ci/targets "molecule slow-sanity import next-month benchmark year" \
+nightly: night .venv/dev.ready ## What .ci/run leaves out, with a seventh of each large table (NIGHT=number repeats a night)
+	@NIGHT=$(NIGHT) ROTATE=$(or $(ROTATE),yes) .ci/targets "molecule slow-sanity import next-month benchmark year" \
 		"all-rehearsals legacy-rehearsals new-estates new-faults new-weather ansible-versions python-3.11 python-3.12 python-3.13 python-3.14"
+
+everything: ## .ci/run, last-release, oldest-ansible, and a night with the whole of each table; it takes hours
+	@.ci/packages install
+	@$(MAKE) --keep-going -j1 ci last-release oldest-ansible nightly ROTATE=no
 
 # Without one of them its tests would be skipped, and the night would pass.
 peers: .venv/dev.ready
@@ -248,10 +255,10 @@ peers: .venv/dev.ready
 	@$(MAKE) kerberos $(if $(shell command -v pwsh),,powershell)
 
 all-rehearsals: peers ## Every other test of the lab, also with AWX's modules, PowerShell, Samba, OpenLDAP and MIT Kerberos
-	@$(REHEARSE) $(UNSAMPLED) -m "not integration" --random-estates 2 tests/lab --ignore=tests/lab/up_to_2003 $(ARGS)
+	@$(REHEARSE) $(UNSAMPLED) $(ROTATION) -m "not integration" --random-estates 2 tests/lab --ignore=tests/lab/up_to_2003 $(ARGS)
 
 legacy-rehearsals: .venv/dev.ready ## The same for Exchange 5.5, 2000 and 2003
-	@$(REHEARSE) $(UNSAMPLED) -m "not integration" tests/lab/up_to_2003 $(ARGS)
+	@$(REHEARSE) $(UNSAMPLED) $(ROTATION) -m "not integration" tests/lab/up_to_2003 $(ARGS)
 
 night:
 	@echo "NIGHT=$(NIGHT)"
@@ -269,6 +276,38 @@ year: night .venv/dev.ready ## Twelve months on the manual's timer, with the mis
 	@PYTHONPATH="$$ANSIBLE_COLLECTIONS_PATH" $(PY) tests/year/play.py --night $(NIGHT) \
 		$(if $(MONTHS),--months $(MONTHS)) $(if $(FORKS),--forks $(FORKS))
 
+# --- Before a release ----------------------------------------------------------------------------------------------
+
+OLDEST_PYTHON := 3.11
+
+release-check: night ## Check this commit for a release, in about an hour (PARTS="year import" repeats some parts)
+	@NIGHT=$(NIGHT) .ci/release $(PARTS)
+
+ci: ## What each change has to pass: .ci/run
+	@.ci/run
+
+last-release: .venv/dev.ready ## Finish updates that the last release has begun (needs git's history)
+	@$(PYTEST) -v tests/release $(ARGS)
+
+# The sweep of faults is left to ansible-versions.
+oldest-ansible: .venv/dev.ready ## The playbooks with the oldest ansible-core on the oldest Python
+	@PYTHON=$$(requirements/install.sh python $(OLDEST_PYTHON)); cores=$$($(PY) tests/versions/cores.py oldest); \
+		$(call install_cores,$$cores); \
+		$(PYTEST) --durations=5 tests/versions $(ARGS) \
+			-k "($${cores%% *} or test_every_kind_of_server or test_refused_release) and not test_the_next_run_completes_it"
+
+oldest-python: ## This night's seventh of the unit tests, and a dress rehearsal, with the oldest Python
+	@$(MAKE) python-$(OLDEST_PYTHON) ROTATE=yes
+
+topologies: .venv/dev.ready ## A whole update of each topology that `make integration` leaves out
+	@$(PYTEST) --durations=10 -m "not integration" tests/lab/test_topologies.py $(ARGS)
+
+foreign-programs: peers ## The tests with AWX's modules, PowerShell, Samba, OpenLDAP, MIT Kerberos, systemd and Mono
+	@$(PYTEST) --durations=10 $(SWEEPS:%=--ignore=%) -m "foreign_programs and not integration" tests/lab $(ARGS)
+
+one-scenario: ## The molecule scenario of a DAG
+	@$(MAKE) molecule ARGS="-s exchange_dag"
+
 clean: ## Remove everything that make has made
 	@rm -rf .venv .cache build .mypy_cache .ruff_cache .pytest_cache .ansible .coverage .coverage.* .hypothesis
 	@find . -name __pycache__ -type d -prune -exec rm -rf {} +
@@ -276,3 +315,4 @@ clean: ## Remove everything that make has made
 .PHONY: FORCE help setup kerberos install powershell lock generate rehearse lab practice picture test integration rehearsals ansible-versions
 .PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity slow-sanity molecule build import docs nightly night peers
 .PHONY: conformance failures benchmark benchmark-sizes next-month least-outages all-rehearsals legacy-rehearsals new-estates new-faults new-weather year clean
+.PHONY: everything release-check ci last-release oldest-ansible oldest-python topologies foreign-programs one-scenario

@@ -34,6 +34,9 @@ jobs:
     name: ${{ inputs.target }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
+    env:
+      # As in `make nightly`. The targets of .ci/run do not rotate.
+      ROTATE: "yes"
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -62,7 +65,7 @@ jobs:
       # Without root, the tests with Samba's domain controller would be skipped.
       - name: Run the target as root
         if: inputs.peers
-        run: sudo --set-home --preserve-env=CI,NIGHT,LD_LIBRARY_PATH env "PATH=$PATH" make "$TARGET"
+        run: sudo --set-home --preserve-env=CI,NIGHT,ROTATE,LD_LIBRARY_PATH env "PATH=$PATH" make "$TARGET"
         env:
           TARGET: ${{ inputs.target }}
           NIGHT: ${{ inputs.night }}

@@ -1,11 +1,12 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The supported versions of ansible-core. As a program it prints them, for `make ansible-versions`."""
+"""The supported versions of ansible-core. As a program it prints all of them for make, or the ``oldest``."""
 
 from __future__ import annotations
 
 import re
+import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -20,4 +21,5 @@ OLDEST, NEWEST = CORES[0], CORES[-1]
 LEAST, REFUSED = f"{OLDEST}.{_PATCH}", f"{OLDEST}.{int(_PATCH) - 1}"
 
 if __name__ == "__main__":
-    print(*CORES, LEAST, REFUSED)
+    cores = [OLDEST] if sys.argv[1:] == ["oldest"] else CORES
+    print(*cores, LEAST, REFUSED)

@@ -64,10 +64,12 @@ def test_each_supported_python_is_tested_nightly() -> None:
     supported = [f"3.{minor}" for minor in range(int(first), int(last) + 1)]
     assert re.findall(r"python-(\S+)", " ".join(targets_in("Makefile"))) == supported
     assert workflow("make.yml")["jobs"]["make"]["steps"][1]["with"]["python-version"].split() == supported
+    assert f"OLDEST_PYTHON := {supported[0]}\n" in text("Makefile")
 
 
 def test_the_hosted_job_with_peers_can_start_slapd_and_a_domain_controller() -> None:
-    (target,) = re.findall(r"^([\w-]+): peers\b", text("Makefile"), re.MULTILINE)
+    with_peers = re.findall(r"^([\w-]+): peers\b", text("Makefile"), re.MULTILINE)
+    (target,) = set(with_peers) & set(targets_in("Makefile"))
     assert workflow("nightly.yml")["jobs"]["check"]["with"]["peers"] == f"${{{{ matrix.target == '{target}' }}}}"
     steps = workflow("make.yml")["jobs"]["make"]["steps"]
     unload, run = (step["run"] for step in steps if step.get("if") == "inputs.peers")
@@ -89,8 +91,6 @@ def test_targets_that_pass_end_with_zero(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("lanes", [("bad good", "better"), ("good", "better bad"), ("good better", "missing")])
 def test_one_failed_target_fails_the_check_and_the_others_still_run(tmp_path: Path, lanes: tuple[str, str]) -> None:
-    (tmp_path / "build/ci").mkdir(parents=True)
-    (tmp_path / "build/ci/bad.passed").touch()  # of an earlier check
     done = run_targets(tmp_path, *lanes)
     assert (done.returncode, done.stdout.splitlines()[-1]) == (1, "2 passed, 1 failed")
     assert ("No rule to make target" if "missing" in lanes else "the reason") in done.stdout

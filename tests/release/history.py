@@ -1,0 +1,38 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find the last release in git's history."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+from pathlib import Path
+
+import yaml
+
+
+def git(clone: Path, *arguments: str) -> str:
+    """Return the output of a git command, which has to succeed."""
+    return subprocess.check_output(["git", *arguments], cwd=clone, text=True, timeout=120).strip()
+
+
+def last_version(clone: Path) -> str:
+    """Return the release that users upgrade from. A tree without changelog fragments is itself the newest release."""
+    releases = yaml.safe_load((clone / "changelogs/changelog.yaml").read_text(encoding="utf-8"))["releases"]
+    versions = sorted(releases, key=lambda version: [int(part) for part in version.split(".")])
+    has_fragments = any(clone.glob("changelogs/fragments/*.y*ml"))
+    return versions[-1] if has_fragments else versions[-2]
+
+
+def commit_of(clone: Path, version: str) -> str:
+    """Return the commit with the tag of a version, or else the one that wrote the version into galaxy.yml."""
+    if git(clone, "tag", "--list", f"v{version}"):
+        return git(clone, "rev-parse", f"v{version}^{{commit}}")
+    # The first commit of a shallow clone seems to have written every line.
+    if git(clone, "rev-parse", "--is-shallow-repository") == "true":
+        raise LookupError(f"Release {version} cannot be found in a shallow clone. Run git fetch --unshallow.")
+    commits = git(clone, "log", "--format=%H", f"-G^version: {re.escape(version)}$", "--", "galaxy.yml").split()
+    if not commits:
+        raise LookupError(f"No commit has version {version} in galaxy.yml. Tag that release as v{version}.")
+    return commits[-1]

@@ -1,0 +1,121 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The code of the last release plans an update, begins it, and is killed. This checkout finishes it."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+from pathlib import Path
+from threading import Timer
+from typing import Any
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.lab.rehearsal.inventory import INVENTORY, write_files
+from ansible_collections.mailops.exchange.lab.rehearsal.playbook import COLLECTION, Playbook
+from ansible_collections.mailops.exchange.lab.rehearsal.run import write_judgement
+from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import RunningTasks
+from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
+from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
+from ansible_collections.mailops.exchange.tests.release.history import commit_of, git, last_version
+
+VERSION = last_version(ROOT)
+COMMIT = commit_of(ROOT, VERSION)
+THIS_TREE = ROOT / ".cache/tree"
+#: Topologies, with the number of installers that each server needs.
+INSTALLATIONS = {
+    "availability group": {"ex1": 1, "ex2": 1, "ex3": 1},
+    "cumulative update": {"s1": 2},
+    "2003 cluster": {"n1": 1, "n2": 1},
+    "5.5 server": {"s1": 1},
+}
+
+
+@pytest.fixture(scope="module", params=[COMMIT], ids=[f"{VERSION} at {COMMIT[:8]}"])
+def released_tree(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a path for collections that has the last release."""
+    tree = tmp_path_factory.mktemp("released")
+    git(ROOT, "archive", f"--prefix={COLLECTION}/", f"--output={tree}/release.tar", request.param)
+    subprocess.run(["tar", "-xf", "release.tar"], cwd=tree, timeout=LIMIT, check=True)
+    return tree
+
+
+class ControlNode:
+    """One account with one folder for its records, which runs either release against a lab."""
+
+    def __init__(self, lab: Lab, folder: Path) -> None:
+        self.lab = lab
+        self.folder = folder
+        self.output = ""
+        write_files(lab, folder)
+        lab.world.clock.step()
+        self.tasks = RunningTasks(folder)
+        self.tasks.watch(lab.world)
+
+    def apply(self, tree: Path, *arguments: str) -> bool:
+        """Run the playbook of the collection in this tree. Return whether the lab has killed it."""
+        log = self.folder / "output.log"
+        log.unlink(missing_ok=True)
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setenv("ANSIBLE_COLLECTIONS_PATH", str(tree), prepend=os.pathsep)
+            playbook = Playbook(self.folder, self.lab.controller_address.rpartition(".")[0], log)
+        playbook.on_end = self.tasks.clear
+        self.lab.world.kill_controller = lambda unused_host: playbook.kill()
+        self.lab.world.referee.run_started()
+        deadline = Timer(LIMIT, playbook.kill)
+        deadline.start()
+        try:
+            # With -vv, Ansible names the file of each task.
+            killed = playbook.run(self.folder / INVENTORY, ["-vv", *arguments])
+            assert deadline.is_alive(), f"The playbook hangs: {log}"
+        finally:
+            deadline.cancel()
+        self.output = log.read_text(encoding="utf-8")
+        assert f"task path: {tree / COLLECTION}/roles/" in self.output
+        return killed
+
+    def read(self, name: str) -> dict[str, Any]:
+        """Return a JSON file of the record."""
+        return json.loads((self.folder / name).read_text(encoding="utf-8"))
+
+
+def kill_during_first_installer(lab: Lab) -> None:
+    """Let the lab kill the run at its next call after the first installer has started."""
+    world = lab.world
+    faults = []
+
+    def on_event(kind: str, unused_facts: Any) -> None:
+        if kind == "installer_started" and not faults:
+            faults.append({"controller": "run", "on": f"call {len(world.journal.entries) + 1}", "do": "kill"})
+            world.faults.load(faults)
+
+    world.observers.append(on_event)
+
+
+@pytest.mark.parametrize("topology", INSTALLATIONS)
+def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_tree: Path, topology: str) -> None:
+    with Lab(complete({"speed": 0, **ESTATES[topology]})) as lab:
+        node = ControlNode(lab, tmp_path)
+        found = lab.world.referee.report()["final"]
+        settings = ["-e", json.dumps(extra(topology))]
+        node.apply(released_tree, "--check", *settings)
+        digest = node.read("plan.json")["digest"]
+        settings += ["-e", json.dumps({"approved_plan": digest})]
+
+        kill_during_first_installer(lab)
+        assert node.apply(released_tree, *settings), node.output[-4000:]
+        assert sum(lab.world.referee.report()["installations"].values()) == 1
+
+        assert not node.apply(THIS_TREE, *settings)
+        record = node.read("record.json")
+        assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]
+        settle(lab.world)
+        judgement = write_judgement(lab, tmp_path, found)
+        assert judgement["violations"] == judgement["not_back"] == lab.trouble == []
+        assert judgement["installations"] == INSTALLATIONS[topology]
