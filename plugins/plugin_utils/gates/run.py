@@ -18,8 +18,10 @@ def release_notes(view: View) -> Iterator[Finding]:
     """Ask the operator to state for each update that its release notes were read. Nothing else opens the gate."""
     given = [update for update in view.updates if not update.get("prerequisite")]
     due = {str(update["id"]) for host in view.open for update in view.chain(host)}
-    # The release notes of packages for other servers need not be read. If no update is due, all of them are named.
-    given = [update for update in given if update["id"] in due] or given
+    # The release notes of packages for other servers need not be read.
+    products = {facts["exchange"]["product"] for facts in view.readable_hosts.values()}
+    for_these_servers = [update for update in given if update["product"] in products]
+    given = [update for update in given if update["id"] in due] or for_these_servers
     given = [update for update in given if kind_of(update).has_package]
     if not given:
         return

@@ -31,5 +31,6 @@ def advice(row: Row, launch: Launch, *, has_steps: bool) -> str:
         )
     update = "run mailops.exchange.apply" if launch == "terminal" else "launch the workflow"
     if codes & {"offered", "newer"} and row["to_get"] and (row["supported"] or "offered" in codes):
-        return f"Put the update into your package folder, and {update}.{f' {_REJECT}' * ('offered' in codes)}"
+        share = "" if launch == "terminal" else " (or on your share, with an entry in a catalogue file)"
+        return f"Put the update into your package folder{share}, and {update}.{f' {_REJECT}' * ('offered' in codes)}"
     return f"{update[:1].upper()}{update[1:]}." if has_steps else ""

@@ -16,7 +16,7 @@ DATED = frozenset({"backup_databases", "backup_system_state", "backup_controller
 """Gates whose statements expire like a backup."""
 QUESTION = "Completed prerequisites"
 """The question in surveys of AWX."""
-WHAT = "Confirmed on the command line."
+WHAT = "Confirmed at launch."
 
 
 def read(text: str, now: datetime) -> list[dict[str, str]]:

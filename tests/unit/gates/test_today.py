@@ -330,3 +330,10 @@ def test_what_expires_is_judged_for_the_maintenance_window() -> None:
     authentication(60)(given)
     assert results(0) == results(10) == ["warning", "warning", "passed", "passed"]
     assert results(82) == ["failed", "failed", "warning", "passed"]
+
+
+def test_a_quiet_month_names_no_release_notes_of_other_products() -> None:
+    given = estate()
+    leaves(build=KNOWN[OCTOBER[0]]["result"]["build"])(given)
+    remedy = row(judged(given, []), "release_notes")["remedy"]
+    assert "5128895" in remedy and "5128896" not in remedy

@@ -202,7 +202,7 @@ def test_whatever_fails_verify_shows_in_a_verdict(other, checks, verdicts):
         (CU, "awx", "Launch the workflow."),
         (CU, "awx_without_plan", "The plan job of this workflow has failed"),
         (SU, "terminal", "package folder, and run mailops.exchange.apply."),
-        (SU, "awx_without_plan", "package folder, and launch the workflow."),
+        (SU, "awx_without_plan", "with an entry in a catalogue file), and launch the workflow."),
     ],
 )
 def test_in_awx_nothing_advises_the_template_without_approval(offer, launch, words):
