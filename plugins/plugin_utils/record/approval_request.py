@@ -19,7 +19,8 @@ from ..updates.rollback import rollback_plans
 from ..updates.task_updates import WINDOWS_UPDATES
 from . import rehearsal_report, window_fit
 from .data_format import Schedule
-from .expected_outages import events, format_estimate, format_offset, outages, summarise_names
+from .expected_outages import events, format_estimate, format_offset, outages, persons, summarise_names
+from .manual_tasks import warn_of_uncalled_operator
 from .rehearsal_report import Report
 from .rollback import receivers
 from .service_gaps import without_server
@@ -51,6 +52,7 @@ def request_approval(
     lines += [
         *_list_articles(plan),
         *_describe_window(plan, schedule, *window),
+        *_list_manual_steps(plan, schedule),
         *_describe_impact(plan, schedule),
         f"  Rehearsal: {rehearsal_report.in_words(rehearsal)}",
         *_list_unverified(gates),
@@ -98,6 +100,16 @@ def _describe_window(plan: Plan, schedule: Schedule, start: str, end: str, lengt
         )
     if start:
         yield "  While the approved job waits for the start, other updates stay pending in AWX."
+
+
+def _list_manual_steps(plan: Plan, schedule: Schedule) -> Iterator[str]:
+    """Yield for what and when a person is needed, and who calls that person."""
+    if not schedule["persons"]:
+        return
+    yield "  A PERSON IS NEEDED for manual steps (hours:minutes after the start):"
+    yield from (f"  - {format_offset(step['at'])}  {step['words']}." for step in persons(plan, schedule))
+    yield "  The estimates assume that this person acts at once. Whatever is offline stays so while the job waits."
+    yield f"  {warn_of_uncalled_operator(plan, schedule) or 'The hook attention runs when such a step is waiting.'}"
 
 
 def _describe_impact(plan: Plan, schedule: Schedule) -> Iterator[str]:

@@ -55,6 +55,16 @@ def list_manual_tasks(plan: Plan, schedule: Schedule) -> list[ManualTask]:
     return [ManualTask(what, text, tuple(each for each in hooks if each in ours)) for what, text, hooks in rows]
 
 
+def warn_of_uncalled_operator(plan: Plan, schedule: Schedule) -> str:
+    """Return a warning for a job of AWX if it has manual steps, and no hook calls anybody. Else an empty text."""
+    if not schedule["persons"] or "attention" in (plan.get("hooks") or ()):
+        return ""
+    return (
+        "NOBODY IS CALLED for the manual steps: AWX sends no notification while a job waits. Have somebody watch the"
+        " job's output, or page them with the hook attention (mailops_exchange_hooks)."
+    )
+
+
 def completion_times(schedule: Schedule) -> list[tuple[float, str]]:
     """Return when each availability group, cluster and site is done, in words and in the order of time."""
     done = [(each["at"], f"{each['what']} {each['name']}") for each in schedule["done"]]

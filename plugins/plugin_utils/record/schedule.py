@@ -21,7 +21,7 @@ from .durations import estimate
 from .group_completion import ends
 from .service_gaps import Gap, Span, interruptions
 
-BY_HAND = {"install_update": "setup", "upgrade_connector": "setup", "upgrade_virtual_server": "upgrade"}
+BY_HAND = {"upgrade_connector": "setup", "upgrade_virtual_server": "upgrade"}
 """Step word -> key in the plan's ``by_hand`` that says whether an operator does it."""
 
 SAYS_ITSELF = ("update_addon", "prepare_directory")
@@ -160,9 +160,17 @@ def _completion_times(plan: Plan, steps: list[Step], times: Mapping[int, Period]
 
 def _persons(plan: Plan, steps: list[Step], times: Mapping[int, Period]) -> list[OperatorTime]:
     """Return when and where an operator is needed, and for which step."""
-    by_hand = plan["by_hand"]
     return [
         {"at": times[step["index"]]["from"], "host": step.get("place", step["host"]), "index": step["index"]}
         for step in steps
-        if by_hand.get(BY_HAND.get(step["step"], "")) or (step["step"] in SAYS_ITSELF and step.get("by_hand"))
+        if _is_manual(step, plan)
     ]
+
+
+def _is_manual(step: Step, plan: Plan) -> bool:
+    """Return whether an operator does a step."""
+    if step["step"] == "install_update":
+        return step["object"] in plan["by_hand"]["updates"]
+    if step["step"] in SAYS_ITSELF:
+        return bool(step.get("by_hand"))
+    return bool(plan["by_hand"].get(BY_HAND.get(step["step"], "")))

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import sys
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -107,6 +108,24 @@ def test_the_approver_reads_the_downtime_and_what_cannot_be_undone() -> None:
     assert downtime and all(each["words"] in text.partition("User downtime")[2] for each in downtime)
     assert SP2["title"] in text.partition("Cannot be undone: ")[2].partition("\n")[0]
     assert "Start: as soon as you approve" in text and "WILL NOT START" not in text
+
+
+def test_the_approver_reads_when_a_person_is_needed_and_whether_somebody_is_called() -> None:
+    def request(method: str, hooks: list[str]) -> str:
+        plan = make_plan(two_nodes().estate(), [SP2], {"upgrade_method": method, "setup_method": "command"})
+        return "\n".join(request_approval({**plan, "hooks": hooks}, make_schedule(plan, {}), [], {}, ("", "", 0.0)))
+
+    text = request("operator", ["before_run"])
+    assert re.search(r"A PERSON IS NEEDED.*\n  - \d:\d\d  .*Upgrade Exchange Virtual Server", text)
+    assert "NOBODY IS CALLED" in text and "NOBODY IS CALLED" not in request("operator", ["attention"])
+    assert "manual step" not in request("command", [])
+
+
+def test_only_an_update_that_an_operator_installs_is_a_manual_step() -> None:
+    plan = make_plan(two_nodes().estate(), [SP2], {"upgrade_method": "command", "setup_method": "operator"})
+    assert len(make_schedule(plan, {})["persons"]) == 2
+    plan["by_hand"]["updates"] = ["another-update"]
+    assert make_schedule(plan, {})["persons"] == []
 
 
 def test_the_approver_reads_that_a_late_approval_starts_an_update_without_an_end() -> None:
