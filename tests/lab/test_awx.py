@@ -131,6 +131,7 @@ def test_awx_gets_what_the_guide_says_and_a_second_run_changes_nothing(tmp_path:
         assert awx.names("instance_groups", each, "instance_groups") == settings["awx_setup_instance_groups"]
     assert (update["playbook"], update["job_slice_count"], update["allow_simultaneous"]) == ("apply.yml", 1, False)
     assert "Exchange accounts" in awx.names("credentials", update, "credentials")
+    assert "Exchange change record" in awx.names("credentials", update, "credentials")
     asked = {each["variable"] for each in awx.surveys[update["related"]["survey_spec"]]["spec"]}
     assert asked >= {"mailops_exchange_stop_after", "approved_plan", WINDOW}
 
@@ -331,6 +332,8 @@ def test_the_export_has_the_options_that_the_role_gives_to_the_modules(exported:
 @pytest.mark.parametrize("release", sorted(RELEASES.glob("*.json")), ids=lambda path: path.stem)
 def test_the_objects_of_an_earlier_release_are_upgraded_in_place(tmp_path: Path, release: Path) -> None:
     awx, settings = Awx.load(release), of_the_guide()
+    # These sites have no record folder, which would add a credential.
+    del settings["awx_setup_record_folder"]
     awx.add("instance_groups", name=settings["awx_setup_instance_groups"][0])
     add_notifications(awx)
     awx.default_job_timeout = 3600

@@ -11,6 +11,7 @@ from typing import Any, NotRequired, Required, TypedDict
 from ..formats.articles import Article, Offer
 from ..formats.checks import CheckResult
 from ..formats.incoming import read_as
+from ..formats.update import PlannedUpdate
 from ..formats.verdict import Verdict
 from ..rolling.data_format import GroupLeft, Plan
 
@@ -173,6 +174,10 @@ class RecordedHost(TypedDict):
     predicted: NotRequired[ServerLevel | None]
     articles: NotRequired[list[Article]]
     left_out: NotRequired[list[Offer]]
+    unconfirmed: NotRequired[list[str]]
+    """KB articles that were planned and are no longer offered, although no run has seen their installation."""
+    not_known: NotRequired[list[str]]
+    """``before`` or ``after``, if that level is only the first or last one that a run has read."""
 
 
 _Times = TypedDict("_Times", {"from": str, "to": str | None})
@@ -189,6 +194,8 @@ class RecordedOutage(_Times, Downtime, total=False):  # pylint: disable=inherit-
     """A measured outage. ``to`` is None if its end was not seen."""
 
     phase: str
+    end_unknown: bool
+    """True if the outage is over, and ``to`` is only the last time at which a run saw it."""
 
 
 class Availability(TypedDict):
@@ -200,6 +207,8 @@ class Availability(TypedDict):
     version_shown: NotRequired[str]
     unmeasured: NotRequired[list[str]]
     """Servers whose unplanned restarts may have caused further outages."""
+    not_known: NotRequired[str]
+    """Why there may have been more outages, or longer ones."""
 
 
 class MailTest(TypedDict, total=False):
@@ -254,6 +263,8 @@ class FinalServer(TypedDict):
     protocols: dict[str, str] | None
     lacks: list[str]
     newer: NotRequired[list[str]]
+    not_known: NotRequired[str]
+    """Why ``away`` is not the whole time."""
 
 
 class FinalDatabase(TypedDict):
@@ -270,6 +281,53 @@ class Closing(TypedDict):
 
     servers: dict[str, FinalServer]
     databases: dict[str, FinalDatabase]
+
+
+class FoundOutage(TypedDict):
+    """An outage of a server that began before the run."""
+
+    since: str | None
+    partly_returned: bool
+    ends_with: list[str]
+    """The steps that return the server to service."""
+
+
+class ObservedServer(TypedDict):
+    """A server in one run."""
+
+    group: str | None
+    """Its DAG or cluster."""
+    was_read: bool
+    """Whether the run has read if it is in service. The playbook ``maintenance`` does not."""
+    found_out: FoundOutage | None
+    returned: str | None
+    """When the run first took it out of maintenance mode."""
+    outages: list[RecordedOutage]
+    starts: list[float]
+    """The starts of Windows, in epoch seconds."""
+    next_steps: list[str]
+    """The steps that may be in progress. Empty once the run has ended."""
+    lacks: list[str]
+    planned_articles: list[str]
+
+
+class Location(TypedDict):
+    """The server of a database or a virtual server when a run began, and after its last move."""
+
+    first: str
+    last: str
+
+
+class Observed(TypedDict):
+    """The observations with which a later run continues this record."""
+
+    until: str
+    updates: list[PlannedUpdate]
+    tools: list[str]
+    servers: dict[str, ObservedServer]
+    locations: dict[str, Location]
+    lasting_tasks: list[str]
+    """The follow-up tasks that its installations have caused."""
 
 
 class Activity(TypedDict):
@@ -303,7 +361,12 @@ class ChangeRecord(Origin, Launch, Activity):
     changed: bool
     run_id: str
     ansible_version: str
-    earlier_runs: list[dict[str, str]]
+    earlier_runs: list[Any]
+    """The own record of each earlier run. Up to 1.3.0 it had only run_id, job and started, so use ``read_record``."""
+    this_run: dict[str, Any]
+    """The last run's own values of the keys that are about the whole change, where they differ."""
+    observed: Observed | None
+    missing_before: str | None
     restarts: list[dict[str, str]]
     restarted: list[dict[str, str]]
     started: str

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from ..rolling.data_format import Plan, Turn
 from ..rolling.steps import DATABASE_MOVES
-from .data_format import Availability, RecordedStep, RecordedTurn
+from .data_format import Availability, RecordedOutage, RecordedStep, RecordedTurn
 from .service_gaps import Gap, Span, of_host
 
 MANY = 12
@@ -70,7 +70,7 @@ def merge_databases(databases: Mapping[str, Availability]) -> dict[str, Availabi
     """
     shown: dict[str, Availability] = {}
     databases = {
-        name: {**each, "outages": [{"from": one["from"], "to": one["to"]} for one in each["outages"]]}
+        name: {**each, "outages": [_without_phase(outage) for outage in each["outages"]]}
         for name, each in databases.items()
     }
     for group in sorted(groups_of(databases)):
@@ -84,7 +84,15 @@ def merge_databases(databases: Mapping[str, Availability]) -> dict[str, Availabi
         moves = sum(each.get("moves", 0) for each in of_group.values())
         restarted = sorted({host for each in of_group.values() for host in each.get("unmeasured", ())})
         merged: Availability = {"outages": outages, "moves": moves}
+        if reasons := [each["not_known"] for each in of_group.values() if "not_known" in each]:
+            merged["not_known"] = reasons[0]
         shown[f"{group} ({len(of_group)} databases)"] = {**merged, "unmeasured": restarted} if restarted else merged
+    return shown
+
+
+def _without_phase(outage: RecordedOutage) -> RecordedOutage:
+    shown = outage.copy()
+    shown.pop("phase", None)
     return shown
 
 

@@ -1,81 +1,138 @@
-"""Adds the stopped run of the same approved plan to a record, so that it shows the whole change."""
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Finds the earlier runs of a change among the saved records."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any, cast
 
-from .data_format import Availability, ChangeRecord, Closing, FinalServer, RecordedHost, RecordedOutage
+from jinja2 import TemplateError
+
+from ..updates.catalogue_age import last_patch_tuesday
+from ..updates.kinds import kind_of
+from .data_format import ChangeRecord, Closing, read_record
+from .final_state import has_servers_left
 from .folder import WRONG_FORM
-from .times import moment, stamp
+from .report import render
+from .rollback import BACKUPS
+from .times import moment, seconds_between
+from .whole_change import join_runs, update_keys
+
+_DAY = 24 * 3600
+_DAMAGED = (*WRONG_FORM, TemplateError)
 
 
-def with_earlier_run(record: ChangeRecord, earlier: ChangeRecord | None) -> ChangeRecord:
-    """Return a record with the first levels, the KB articles and the outages of the run that it continues, if any."""
-    if not earlier or not _continues(record, earlier):
-        return record
-    try:
-        run = {"run_id": earlier["run_id"], "job": earlier["job"], "started": _time(earlier["started"])}
-        return {
-            **record,
-            "earlier_runs": [*earlier["earlier_runs"], run],
-            "installs": sorted({*earlier["installs"], *record["installs"]}),
-            "hosts": {name: _host(each, earlier["hosts"].get(name)) for name, each in record["hosts"].items()},
-            "restarts": [
-                *({"host": str(each["host"]), "at": _time(each["at"])} for each in earlier["restarts"]),
-                *record["restarts"],
-            ],
-            "restarted": [*({**each, "at": _time(each["at"])} for each in earlier["restarted"]), *record["restarted"]],
-            "closing": record["closing"] and _closing(record["closing"], earlier["closing"]),
-            "servers": _outages(record["servers"], earlier["servers"]),
-            "sets": _outages(record["sets"], earlier["sets"]),
-            "virtual_servers": _outages(record["virtual_servers"], earlier["virtual_servers"]),
-            "databases": _outages(record["databases"], earlier["databases"]),
-        }
-    except WRONG_FORM:
-        # Somebody has edited the file. It stays in the folder.
-        return record
+@dataclass(frozen=True)
+class _Past:
+    """The time before a run, according to the saved records."""
+
+    runs: Sequence[ChangeRecord] = ()
+    missing_before: str | None = None
+    follows_unfinished_change: bool = False
+    """True if unfinished work on the servers belongs to another change, which has its own record."""
 
 
-def _continues(record: ChangeRecord, earlier: ChangeRecord) -> bool:
-    """Return whether a run continues another. A digest alone does not tell: next month's plan may have the same."""
-    if record["check_mode"] or earlier["outcome"] != "stopped" or not record["approved_digest"]:
+class History:
+    """Makes the record of a change from that of its latest run."""
+
+    def __init__(self, read_saved: Callable[[], Iterable[ChangeRecord]]) -> None:
+        """Prepare the search. ``read_saved`` returns the saved records, the newest first."""
+        self._read_saved = read_saved
+        self._past: _Past | None = None
+        self.approved_title = ""
+        """Title of the approved plan, if a part of that plan was installed before this run."""
+
+    def complete(self, own: ChangeRecord, status: Closing) -> ChangeRecord:
+        """Return the record of the whole change. status: the servers and databases as this run knows them."""
+        if not own["digest"] or own["other_runs"]:
+            return join_runs([], own, status)
+        # If somebody has edited a saved record, this run must still get its own.
+        with suppress(*_DAMAGED):
+            if self._past is None:
+                self._past = _find_past(own, self._read_saved())
+                if self._past.runs:
+                    render(self._join(self._past, own, status))
+            return self._join(self._past, own, status)
+        self._past = _Past()
+        return self._join(self._past, own, status)
+
+    def _join(self, past: _Past, own: ChangeRecord, status: Closing) -> ChangeRecord:
+        missing_before = past.missing_before
+        resumes = own["plan"].get("resumes") and not past.follows_unfinished_change
+        if not past.runs and (resumes or self.approved_title):
+            missing_before = own["started"]
+        return join_runs(past.runs, own, status, missing_before=missing_before, title=self.approved_title)
+
+
+def _find_past(own: ChangeRecord, saved: Iterable[ChangeRecord]) -> _Past:
+    """Return the runs of the last change on these servers, if this run continues it."""
+    runs_between: list[ChangeRecord] = []
+    for record in saved:
+        if record["run_id"] == own["run_id"] or record["check_mode"] or _servers(record).isdisjoint(_servers(own)):
+            continue
+        if not record["digest"] or record["outcome"] not in ("stopped", "done"):
+            # A refused rerun, or the playbook maintenance. One that another run has locked out saw only its work.
+            if not record["other_runs"]:
+                runs_between.insert(0, _own_part(record))
+        elif record["outcome"] == "done" and not has_servers_left(record):
+            break
+        elif _continues(own, record):
+            before = [read_record(run, "earlier_runs") for run in record["earlier_runs"]]
+            return _Past([*before, _own_part(record), *runs_between], _missing_before(record))
+        else:
+            return _Past(follows_unfinished_change=True)
+    return _Past()
+
+
+def _servers(record: ChangeRecord) -> set[str]:
+    """Return the servers of a record's runs, without those that a limit has excluded."""
+    servers = set(record["observed"]["servers"] if record["observed"] else record["hosts"])
+    return servers | {turn["host"] for run in record["earlier_runs"] for turn in run.get("turns", ())}
+
+
+def _continues(own: ChangeRecord, last: ChangeRecord) -> bool:
+    """Return whether a run continues an unfinished change. A digest does not tell: next month's may be the same."""
+    if own["workflow"] and own["workflow"] == last["workflow"]:
+        return True
+    updates = set(update_keys(own))
+    earlier_updates = set(update_keys(last))
+    # An operator may add an update to the rerun, or leave one out.
+    if not (updates <= earlier_updates or earlier_updates <= updates):
         return False
-    relaunched = bool(record["workflow"]) and record["workflow"] == earlier["workflow"]
-    return record["approved_digest"] == earlier["approved_digest"] and bool(relaunched or record["plan"].get("resumes"))
+    if _is_same_patch_month(last["ended"] or last["started"], own["started"]):
+        return True
+    if not own["installs"]:
+        return bool(own["plan"].get("resumes"))
+    # windows-updates means other updates by now, but a package is still the same.
+    entries = own["observed"]["updates"] if own["observed"] else []
+    packages = {entry["id"] for entry in entries if entry["id"] in own["installs"] and kind_of(entry).has_package}
+    return bool(packages) and packages <= earlier_updates
 
 
-def _host(own: RecordedHost, earlier: RecordedHost | None) -> RecordedHost:
-    if not earlier:
-        return own
-    articles = [*earlier.get("articles", ()), *own.get("articles", ())]
-    host: RecordedHost = {**own, "before": {**earlier["before"]}}
-    return {**host, "articles": articles} if articles else host
+def _is_same_patch_month(earlier: str, later: str) -> bool:
+    """Return whether no Patch Tuesday separates two times. A night that leads into one is not split."""
+    if seconds_between(earlier, later) < _DAY:
+        return True
+    return last_patch_tuesday(moment(earlier).date()) == last_patch_tuesday(moment(later).date())
 
 
-def _closing(own: Closing, earlier: Closing | None) -> Closing:
-    if not earlier:
-        return own
-    before = {name: each["away"] for name, each in earlier["servers"].items() if each["in_service"]}
-    servers: dict[str, FinalServer] = {
-        name: {**each, "away": before.get(name, 0) + each["away"]} for name, each in own["servers"].items()
-    }
-    return {**own, "servers": servers}
+def _missing_before(record: ChangeRecord) -> str | None:
+    """Return the time before which a saved record lacks runs. Releases up to 1.3.0 did not save it."""
+    if not record["observed"] and record["plan"].get("resumes") and not record["earlier_runs"]:
+        return record["started"]
+    return record["missing_before"]
 
 
-def _time(text: str) -> str:
-    """Return a time of the file. Raises ValueError for anything else, so that no page is built from it."""
-    return stamp(moment(text))
-
-
-def _outages(own: Mapping[str, Availability], earlier: Mapping[str, Availability]) -> dict[str, Availability]:
-    """Return the outages of both runs. The later one has found by itself what was still unavailable."""
-    merged = dict(own)
-    for name, then in earlier.items():
-        ended: list[RecordedOutage] = [
-            {**each, "from": _time(each["from"]), "to": _time(each["to"])} for each in then["outages"] if each["to"]
-        ]
-        now = own.get(name, {"outages": []})
-        merged[name] = {**then, **now, "outages": [*ended, *now["outages"]]}
-        if "moves" in then:
-            merged[name]["moves"] = then["moves"] + now.get("moves", 0)
-    return merged
+def _own_part(record: ChangeRecord) -> ChangeRecord:
+    """Return the record of the last run of a change alone, without the long parts that every run repeats."""
+    gates = [
+        gate
+        for gate in record["gates"]
+        if gate["statement"] or gate["result"] == "failed" or gate["overridden"] or gate["id"] in BACKUPS
+    ]
+    parts: dict[str, Any] = {**record, **record["this_run"]}
+    return cast(ChangeRecord, parts | {"earlier_runs": [], "this_run": {}, "plan_text": "", "gates": gates})

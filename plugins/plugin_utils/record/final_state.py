@@ -16,6 +16,7 @@ from .service_gaps import Gap
 from .times import duration, seconds_between
 
 WEB = "web"
+_ANSWERS = {True: "yes", False: "NO", None: "unknown"}
 
 
 def protocols(facts: Mapping[str, Any]) -> dict[str, str] | None:
@@ -86,6 +87,14 @@ def new_articles(host: RecordedHost) -> list[str]:
     return list(dict.fromkeys([*(fix for fix in after if fix not in before), *names(host.get("articles") or ())]))
 
 
+def has_servers_left(record: ChangeRecord) -> bool:
+    """Return whether servers that the last run of a change has left out, as by a limit, still lack updates."""
+    if not (record["earlier_runs"] and record["closing"] and record["observed"]):
+        return False
+    of_last_run = record["observed"]["servers"]
+    return any(final["lacks"] for host, final in record["closing"]["servers"].items() if host not in of_last_run)
+
+
 def one_copy(final: Mapping[str, FinalDatabase]) -> list[str]:
     """Return the databases with several copies of which no other one could take over."""
     return [name for name, each in final.items() if len(each["copies"] or []) > 1 and len(each["healthy"] or []) < 2]
@@ -95,21 +104,34 @@ def server_rows(record: ChangeRecord, versions: Mapping[str, str]) -> list[dict[
     """Return the servers as rows of a page. versions: host -> text of its level."""
     rows = []
     for name, each in record["closing"]["servers"].items() if record["closing"] else ():
-        web, away = each["protocols"], duration(each["away"]) if each["away"] else "never"
-        if any(restart["host"] == name for restart in record["restarts"]):
-            away = "unknown: it restarted unexpectedly"
-        bad = [page for page, why in (web or {}).items() if why]
+        restarted = any(restart["host"] == name for restart in record["restarts"])
         rows.append(
             {
                 "name": name,
                 "version": versions.get(name, ""),
-                "serves": "yes" if each["in_service"] else "NO",
-                "protocols": "not tested" if web is None else f"not {', '.join(bad)}" if bad else "all",
-                "away": away,
+                "serves": _ANSWERS[each["in_service"]],
+                "protocols": _describe_client_access(each["protocols"]),
+                "away": "unknown: it restarted unexpectedly" if restarted else _describe_time_away(each),
+                "not_known": each.get("not_known", ""),
                 "lacks": ", ".join([*each["lacks"], *(f"{newer} (newer)" for newer in each.get("newer", [])[-1:])]),
             }
         )
     return rows
+
+
+def _describe_client_access(pages: Mapping[str, str] | None) -> str:
+    if not pages:
+        return "not tested"
+    failing = [page for page, problem in pages.items() if problem]
+    return f"not {', '.join(failing)}" if failing else "all"
+
+
+def _describe_time_away(server: FinalServer) -> str:
+    if server.get("not_known"):
+        return "unknown"
+    if server["away"]:
+        return duration(server["away"])
+    return "never" if server["in_service"] else "unknown"
 
 
 def database_rows(record: ChangeRecord) -> list[dict[str, str]]:
@@ -118,7 +140,7 @@ def database_rows(record: ChangeRecord) -> list[dict[str, str]]:
         {
             "name": name,
             "active": each["active"] or "unknown",
-            "mounted": {True: "yes", False: "NO", None: "unknown"}.get(each["mounted"], "unknown"),
+            "mounted": _ANSWERS.get(each["mounted"], "unknown"),
             "copies": f"{len(each['healthy'] or [])} of {len(each['copies'] or [])}",
         }
         for name, each in (record["closing"]["databases"].items() if record["closing"] else ())

@@ -32,7 +32,7 @@ from .times import iso, moment
 RECORD, PAGE, PLAN, PLAN_PAGE = "record.json", "record.html", "plan.json", "plan.html"
 _RECORD, _CHECKED = "record", "checked"
 RECORDS_SEARCHED = 20
-"""How many records are searched for the last results of the gates."""
+"""How many records are searched for the last results of the gates, and for the earlier runs of a change."""
 PATIENCE = 5.0
 """Seconds to wait while another run uses the folder. It only writes a few files."""
 _PAUSE = 0.02
@@ -171,12 +171,26 @@ class RecordFolder:
             plan.pop("scope_digest", None)
         return {**plan, "earlier_digests": []}
 
-    def last_record(self) -> ChangeRecord | None:
-        """Return the record of the last run here. None if it is damaged, or if another user can have written it."""
-        content, ours = read_believed(self.path / RECORD)
-        with contextlib.suppress(WrongForm):
-            return read_record(content, RECORD) if ours and content else None
-        return None
+    def saved_records(self) -> Iterator[ChangeRecord]:
+        """Yield the latest records of runs that were not in check mode, the newest first.
+
+        It ends at the record of an update that is damaged, or that another user can have written, because older ones
+        may belong to another change.
+        """
+        files = []
+        for name in (_RECORD, _CHECKED):
+            files += sorted(self.path.glob(f"{name}*.json"), key=_modification_time)[-RECORDS_SEARCHED:]
+        for file in sorted(files, key=_modification_time, reverse=True):
+            content, ours = read_believed(file)
+            if content.get("check_mode"):
+                continue
+            record = None
+            with contextlib.suppress(WrongForm):
+                record = read_record(content, file.name) if ours and content else None
+            if record:
+                yield record
+            elif file.name.startswith(_RECORD):
+                return
 
     def left_out(self) -> dict[str, str]:
         """Return the servers that the last run in this folder has left out of service, and since when.

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from functools import cache
-from typing import TypedDict
+from typing import TypedDict, cast
 
 from jinja2 import Environment
 
@@ -15,21 +15,22 @@ from ..formats.checks import CheckResult
 from ..rolling.steps import title
 from ..updates.verdict import MISSING, NOT_KNOWN, PATCHED, WORDS
 from ..updates.windows_notices import left_out
+from .change_outages import last_seen
 from .data_format import ChangeRecord, RecordedHost, RecordedOutage, RecordedStep, ServerLevel
 from .databases import groups_of, merge_databases, place
 from .environment import create_environment
 from .failure_status import PUT_BACK, standing_lines
 from .final_locations import list_final_locations
-from .final_state import database_rows, new_articles, server_rows
+from .final_state import database_rows, has_servers_left, new_articles, server_rows
 from .follow_up import together
 from .gate_summary import has_only_passed_checks
 from .mail import mail_lines
 from .out_of_service import lines as out_of_service
 from .rollback import headline_updates
 from .step_changes import describe_change
-from .timeline import picture
+from .timeline import Picture, picture
 from .times import date_words, duration, local, seconds_between, zone_words
-from .unplanned_restarts import describe_unmeasured
+from .unknowns import describe_missing_part, describe_unknown_downtime
 from .verdicts import count_verdicts, verdict_rows
 from .window_fit import describe_window
 
@@ -39,7 +40,10 @@ SENTENCES = {
     "checked": "The preflight checks passed. Nothing was changed.",
     "stopped": "The update was started, but is not complete.",
     "refused": "The update was not started.",
+    "refused_rerun": "The update was started earlier, and is not complete. This run was refused.",
+    "partly_done": "This run is complete, but other servers of this change still lack updates.",
 }
+_DAY = 24 * 3600
 
 
 class CheckRow(CheckResult):
@@ -85,6 +89,18 @@ class _HostRow(TypedDict):
     predicted: bool
     differs: bool
     fixes: list[str]
+    unconfirmed: list[str]
+    not_known: list[str]
+
+
+class _RunRow(TypedDict):
+    record: ChangeRecord
+    end: str
+    result: str
+    problems: list[dict[str, str]]
+    remarks: list[str]
+    """Of an earlier run: its confirmations, overrides and follow-up tasks that the page has nowhere else."""
+    parts: list[_Part]
 
 
 @cache
@@ -97,7 +113,13 @@ def environment() -> Environment:
 
 def render(record: ChangeRecord) -> str:
     """Return the page for a record from ``record.Record.to_dict``."""
-    versions = {name: _level(entry["after"]) for name, entry in record["hosts"].items()}
+    versions = {
+        name: "unknown" if "after" in entry.get("not_known", ()) else _level(entry["after"])
+        for name, entry in record["hosts"].items()
+    }
+    runs: list[ChangeRecord] = [*record["earlier_runs"], record]
+    started = runs[0]["started"]
+    takes_days = len(runs) > 1 and seconds_between(started, last_seen(record)) > _DAY
     return (
         environment()
         .get_template("record.html.j2")
@@ -107,11 +129,14 @@ def render(record: ChangeRecord) -> str:
             **_result(record),
             verdicts=verdict_rows(record["verdicts"]),
             window=describe_window(record["window"]),
-            zone=zone_words(*filter(None, (record["started"], record["ended"]))),
-            picture=picture(record),
-            parts=_parts(record),
+            zone=zone_words(*filter(None, (started, record["ended"]))),
+            started=started,
+            missing_part=describe_missing_part(record),
+            time_words=_day_and_clock if takes_days else _clock,
+            pictures=_pictures(runs, separate=takes_days),
+            runs=[_run_row(run, record) for run in runs],
             away=_away(record),
-            took=duration(seconds_between(record["started"], record["ended"])) if record["ended"] else None,
+            took=duration(seconds_between(started, record["ended"])) if record["ended"] else None,
             unserved=out_of_service(record),
             rows=[_host_row(name, entry) for name, entry in record["hosts"].items()],
             virtual={
@@ -131,6 +156,42 @@ def render(record: ChangeRecord) -> str:
     )
 
 
+def _pictures(runs: list[ChangeRecord], *, separate: bool) -> list[Picture]:
+    """Return the timeline of a change, or one for each run, because no step is visible on an axis of days."""
+    record = runs[-1]
+    if separate:
+        shown = [*runs[:-1], cast(ChangeRecord, {**record, **record["this_run"]})]
+    else:
+        steps = [step for run in runs for step in run["steps"]]
+        turns = [turn for run in runs for turn in run["turns"]]
+        shown = [{**record, "steps": steps, "turns": turns}]
+    return [drawn for drawn in map(picture, shown) if drawn]
+
+
+def _run_row(run: ChangeRecord, record: ChangeRecord) -> _RunRow:
+    """Return one run of the change of ``record``."""
+    row = _RunRow(
+        record=run, end=_when(run["ended"]), result=run["outcome"], problems=[], remarks=[], parts=_parts(run)
+    )
+    if run is record:
+        return row
+    if not run["outcome"]:
+        # 1.3.0 has saved only the start of an earlier run.
+        return {**row, "end": "unknown", "result": "stopped"}
+    if not run["ended"]:
+        row["end"] = f"unknown, last seen {_when(last_seen(run))}"
+        row["result"] = "interrupted"
+    row["problems"] = run["problems"]
+    for gate in gate_rows([gate for gate in run["gates"] if gate not in record["gates"]]):
+        if gate["shown"] == "overridden":
+            row["remarks"].append(f"{gate['title']} ({gate['host'] or 'all'}), overridden: {gate['overridden']}")
+        elif gate["shown"] == "confirmed":
+            row["remarks"].append(f"{gate['title']} ({gate['host'] or 'all'}): {gate['observed']}")
+    tasks = together([task for task in run["due"] if task not in record["due"]])
+    row["remarks"] += [f"Follow-up task at that time: {task}" for task in tasks]
+    return row
+
+
 def _updates(record: ChangeRecord) -> list[str]:
     """Return the updates that the plan installs. Without a plan, return the specified ones."""
     update = record["update"] or []
@@ -141,6 +202,10 @@ def _result(record: ChangeRecord) -> dict[str, str]:
     """Return the ``badge`` of the page, its ``colour`` and the ``sentence``. Verdicts replace the outcome."""
     if has_only_passed_checks(record):
         return {"badge": "checks passed", "colour": "planned", "sentence": SENTENCES["checked"]}
+    if record["outcome"] == "refused" and record["earlier_runs"]:
+        return {"badge": "refused", "colour": "refused", "sentence": SENTENCES["refused_rerun"]}
+    if record["outcome"] == "done" and has_servers_left(record):
+        return {"badge": "partly done", "colour": "refused", "sentence": SENTENCES["partly_done"]}
     verdicts = record["verdicts"].values()
     if not (verdicts and record["check_mode"]):
         return {"badge": record["outcome"], "colour": record["outcome"], "sentence": SENTENCES[record["outcome"]]}
@@ -190,6 +255,11 @@ def _when(text: str | None) -> str:
 def _clock(text: str | None) -> str:
     """Return a time of day with seconds."""
     return f"{local(text):%H:%M:%S}" if text else ""
+
+
+def _day_and_clock(text: str | None) -> str:
+    """Return a time of day with seconds, after its day."""
+    return f"{local(text):%d %b %H:%M:%S}" if text else ""
 
 
 def _step_row(step: RecordedStep) -> _StepRow:
@@ -244,13 +314,13 @@ def _away(record: ChangeRecord) -> list[_Outages]:
     for name, server in {**named, **record["servers"], **record["virtual_servers"], **databases}.items():
         outages: list[_Outage] = []
         for outage in server["outages"]:
-            end = outage["to"] or record["ended"] or outage["from"]
+            end = outage["to"] or last_seen(record)
             took = seconds_between(outage["from"], end)
             outages.append({"phase": "", **outage, "seconds": took, "took": duration(took)})
         lasts = "still offline" if name in record["virtual_servers"] else "not confirmed back in service"
         total = duration(sum(outage["seconds"] for outage in outages))
         moves: int | str = server.get("moves", "")
-        unknown = describe_unmeasured(server["unmeasured"]) if server.get("unmeasured") else ""
+        unknown = describe_unknown_downtime(server)
         rows.append(
             {"name": name, "moves": moves, "outages": outages, "lasts": lasts, "total": total, "unknown": unknown}
         )
@@ -277,6 +347,8 @@ def _host_row(name: str, entry: RecordedHost) -> _HostRow:
         "predicted": "predicted" in entry,
         "differs": any(before.get(key) != after.get(key) for key in ("service_pack", "build")),
         "fixes": new_articles(entry),
+        "unconfirmed": entry.get("unconfirmed", []),
+        "not_known": entry.get("not_known", []),
     }
 
 

@@ -25,6 +25,7 @@ BACKUPS = {
     "backup_controllers": "system state of the domain controllers",
 }
 """Gates whose evidence shows where the backups are -> content of these."""
+NOT_UPGRADED = "Not upgraded, with unchanged databases"
 
 
 def rollback_of_plan(plan: Plan, gates: Sequence[CheckResult]) -> list[str]:
@@ -48,7 +49,7 @@ def rollback_words(
     lines = []
     if kept and any(kind_of(update).backup_due for update in updates):
         lines.append(
-            f"Not upgraded, with unchanged databases: {join_names(sorted(kept), 'virtual servers')}. Their backups"
+            f"{NOT_UPGRADED}: {join_names(sorted(kept), 'virtual servers')}. Their backups"
             " from before this run are still valid. Keep them for a rollback."
         )
     ways = rollback_plans(updates, hosts, tools)

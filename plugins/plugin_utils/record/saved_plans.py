@@ -100,3 +100,12 @@ def shown_before(folder: Path, plan: Plan, schedule: Schedule, user: str, now: s
         f"Plan {plan['digest']}\n  Unchanged since you saw it at {run_clock.at(shown.timestamp()):%H:%M}:"
         f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. See plan.html."
     ) + "".join(f"\n{line}" for line in window_lines(schedule))
+
+
+def is_partly_installed(approved: Plan, plan: Plan) -> bool:
+    """Return whether an installation of the approved plan is no longer in the plan of this run."""
+    return bool(_installations(approved) - _installations(plan)) and not plan.get("set_aside")
+
+
+def _installations(plan: Plan) -> set[tuple[str, str]]:
+    return {(step["host"], step["object"]) for step in plan["steps"] if step["step"] == "install_update"}

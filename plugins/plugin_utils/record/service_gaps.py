@@ -62,7 +62,7 @@ def interruptions(
     return {
         "servers": {host: gaps.get(host, []) for host in sorted(updated - members)},
         "sets": {
-            name: _common_gaps([gaps.get(host, []) for host in hosts])
+            name: common_gaps([gaps.get(host, []) for host in hosts])
             for name, hosts in balanced.items()
             if updated & set(hosts)
         },
@@ -120,7 +120,7 @@ def _out_of_rotation(steps: Iterable[Step], spans: Mapping[int, Span], begin: An
     return [] if since is None else [Gap(since, None)]
 
 
-def _common_gaps(members: Sequence[Sequence[Gap]]) -> list[Gap]:
+def common_gaps(members: Sequence[Sequence[Gap]]) -> list[Gap]:
     """Return when none of the members serves."""
     shared = list(members[0]) if members else []
     for gaps in members[1:]:

@@ -151,7 +151,7 @@ def picture(record: Activity, *, relative: bool = False) -> Picture | None:
 
 def _hosts(record: Activity, steps: list[RecordedStep]) -> list[str]:
     """Return the hosts with steps: first those without a turn, then the others in the order of their turns."""
-    order = [turn["host"] for turn in record["turns"]]
+    order = list(dict.fromkeys(turn["host"] for turn in record["turns"]))
     seen = {_place(step) for step in steps}
     return sorted(seen - set(order)) + [host for host in order if host in seen]
 
@@ -179,6 +179,8 @@ def _bar(step: RecordedStep, scale: _Scale, y: float) -> Bar:
 def _outage(name: str, outage: RecordedOutage, scale: _Scale, y: float) -> Bar:
     end = outage["to"] or scale.end
     took = duration(seconds_between(outage["from"], end))
+    if outage.get("end_unknown"):
+        took = f"at least {took}"
     words = f"{name} was unavailable for {took}" + ("" if outage["to"] else ", and still is at the end of the record")
     drawn = scale.stretch(outage["from"], end, y, kind="outage", title=words, failed=not outage["to"])
     return {**drawn, "text": took if drawn["width"] > 8 * len(took) else ""}

@@ -10,7 +10,7 @@ from .data_format import ChangeRecord
 from .service_gaps import KINDS, Gap
 from .times import clock, stamp
 
-_TOLERANCE = 30.0
+TOLERANCE = 30.0
 """Windows calculates its start from its clock, so two readings can differ by a few seconds."""
 
 
@@ -25,10 +25,14 @@ class Starts:
         """Add a reading, in epoch seconds. own: a step of the run has caused this start."""
         known = self._known.setdefault(host, [started])
         # An installer that an earlier run has started reports a start from before this run.
-        if started > known[-1] + _TOLERANCE:
+        if started > known[-1] + TOLERANCE:
             known.append(started)
         if own:
             self._own.add((host, known[-1]))
+
+    def of(self, host: str) -> list[float]:
+        """Return the starts of a server, in epoch seconds."""
+        return list(self._known.get(host, ()))
 
     @property
     def restarted_hosts(self) -> set[str]:

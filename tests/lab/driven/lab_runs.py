@@ -8,6 +8,7 @@ Ansible runs them, in this process (``in_process.py``). Only a sweep asks for th
 
 from __future__ import annotations
 
+import json
 import os
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -25,6 +26,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule, forget_solved, now
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import run_identity
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import WATCH
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions, Killed
@@ -41,15 +43,16 @@ RECORD_DIR = "MAILOPS_EXCHANGE_RECORD_DIR"
 class _Recorder(CallbackModule):
     """The callback of the change record. The bench begins and ends the record, and it writes no file."""
 
-    def __init__(self, check: bool) -> None:
+    def __init__(self, check: bool, saved: Sequence[dict[str, Any]] = ()) -> None:
         super().__init__()
+        self._saved = [read_record(json.loads(json.dumps(record)), "record") for record in reversed(saved)]
         self._check = check
         self._begin()
         self.last_plan: dict[str, Any] = {}
         self.errors: list[Exception] = []
 
     def _begin(self) -> None:
-        self._record = Record(now(), check_mode=self._check)
+        self._record = Record(now(), run_id=str(uuid.uuid4()), check_mode=self._check, earlier=lambda: self._saved)
         self._files = RecordFolder(os.environ[RECORD_DIR])
 
     def v2_playbook_on_start(self, playbook: Any) -> None:
@@ -204,13 +207,14 @@ class Bench:
         limit: Sequence[str] | None = None,
         extra: Mapping[str, Any] | None = None,
         between: Callable[[Callable[[], None]], None] | None = None,
+        saved: Sequence[dict[str, Any]] = (),
     ) -> Ended:
         """Run a playbook to its end, or until a fault kills it, and check the order of its steps.
 
         ``limit``: hosts, as for --limit. ``extra``: further extra variables. ``between`` is called before each task,
-        with a function that kills the run.
+        with a function that kills the run. ``saved``: the records in the record folder, the oldest first.
         """
-        recorder = _Recorder(check)
+        recorder = _Recorder(check, saved)
         self._runs += 1
         number, system = self.processes.begin(), self.processes.system
         actions = Actions(self.lab, wire=self._wire, name=f"ansible-local-{number}{number:08}")

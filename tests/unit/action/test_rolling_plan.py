@@ -139,3 +139,11 @@ def test_earlier_records_are_found_and_read_like_other_files(tmp_path: Path, mon
     result = planned(records=["april"])
     assert result["failed"] is True
     assert f"mailops_exchange_records names april, which is not in the working folder ({tmp_path})" in result["msg"]
+
+
+def test_a_job_of_awx_warns_if_nobody_is_called_for_a_manual_step(monkeypatch: pytest.MonkeyPatch) -> None:
+    on_terminal = planned()
+    monkeypatch.setattr(ACTION, "load_extra_vars", lambda loader: {"awx_job_id": 7})
+    in_awx = planned()
+    assert "NOBODY IS CALLED" in in_awx["runbook"] and in_awx["digest"] == on_terminal["digest"]
+    assert "NOBODY IS CALLED" not in on_terminal["runbook"] + planned(hooks=["attention"])["runbook"]

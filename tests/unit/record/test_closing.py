@@ -44,6 +44,8 @@ def test_a_run_that_stopped_says_who_is_out_what_lacks_and_which_database_has_on
             "Archive": {"active": "EX3", "mounted": False, "copies": ["EX3"], "healthy": []},
         }
     )
+    for name in (first, third):
+        record.stands(name, {"exchange": "running", "today": {"service": "in"}}, BEGIN.isoformat())
     record.stands(second, {"exchange": "running", "today": {"service": "out"}}, BEGIN.isoformat())
     record.task_failed(second, "The installer ended with 1603.")
     record.run_finished(BEGIN.isoformat())
@@ -57,8 +59,19 @@ def test_a_run_that_stopped_says_who_is_out_what_lacks_and_which_database_has_on
     page = " ".join(re.sub(r"<[^>]+>", " ", render(found)).split())
     assert 0 < page.find(f"OUT OF SERVICE: {second} since") < page.index("Started"), "before all else"
     assert f"{first} build 15.2.1748.55 yes not owa 5 min nothing" in page
-    assert f"{second} Version 15.2 (Build 1748.10) NO not tested 2 min exchange2019" in page
+    assert f"{second} unknown NO not tested 2 min exchange2019" in page
     assert "DB01 EX1 yes 1 of 2" in page and "Archive EX3 NO 0 of 1" in page
+
+
+def test_nothing_is_claimed_of_a_server_that_no_longer_responds() -> None:
+    plan = planned({"DB01": "12", "DB02": "23"})
+    record = stopped(plan)
+    for name in plan["turns"]:
+        record.server_checked(name, {"found": {"web": {"owa": ""}}})
+        record.stands(name, {"problem": "It does not respond."}, BEGIN.isoformat())
+    record.run_finished(BEGIN.isoformat())
+    page = render(record.to_dict())
+    assert not any(claim in page for claim in (">all<", ">never<", ">yes<", "always available"))
 
 
 def test_check_mode_closes_with_nothing() -> None:

@@ -186,6 +186,7 @@ def test_offline_when_the_run_began_and_moved_before_it_came_online_is_one_outag
     record.step_done("n2", result_of(steps["move_group"], 5), BEGIN)
     record.step_done("n2", result_of(steps["bring_online"], 9.5), BEGIN)
     server = record.to_dict()["virtual_servers"]["mail/EVS1"]
+    assert "no record" in server.pop("not_known")
     assert server == {"outages": [{"from": BEGIN, "to": at(10), "phase": "bring_over"}], "moves": 1}
 
 

@@ -51,10 +51,10 @@ def test_a_damaged_record_still_names_the_servers_that_are_out_of_service(tmp_pa
     folder, file = RecordFolder(str(tmp_path)), tmp_path / "record.json"
     file.write_text(json.dumps(first("record.json")), encoding="utf-8")
     file.chmod(0o600)
-    record = folder.last_record()
+    (record,) = folder.saved_records()
     assert record and record["restarts"] == [] and record["outcome"] == first("record.json")["outcome"]
     file.write_text(json.dumps({**record, "hosts": ["n1"], "out_of_service": {"n1": ""}}), encoding="utf-8")
-    assert folder.last_record() is None
+    assert not list(folder.saved_records())
     assert list(folder.left_out()) == ["n1"]
 
 
