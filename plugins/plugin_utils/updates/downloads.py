@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from ..formats.update import Update
 from .kinds import kind_of
 from .procedures import procedure_for
+from .security import month
 
 # V: Microsoft's table of builds, with a link to the article of each.
 _BUILDS = "https://learn.microsoft.com/exchange/new-features/build-numbers-and-release-dates"
@@ -22,7 +23,12 @@ _CATALOG = "https://www.catalog.update.microsoft.com/Search.aspx?q={}"
 
 def article(update: Update) -> str:
     """Return the address of an update's article, or "" if none is known."""
-    number = str(update["kb"] or "").upper().removeprefix("KB")
+    return article_address(update["kb"])
+
+
+def article_address(kb: str | None) -> str:
+    """Return the address of a KB article, or "" without its number."""
+    number = str(kb or "").upper().removeprefix("KB")
     return _ARTICLE.format(number) if number.isdecimal() else ""
 
 
@@ -38,7 +44,22 @@ def catalog_search(kb: str | None, product: str) -> str:
 
 def link(update: Update) -> str:
     """Return the one address at which an update is found best, or "" if none is known."""
-    return catalog_search(update["kb"], str(update["product"])) if kind_of(update).one_of_many else article(update)
+    if _is_in_update_catalog(update):
+        return catalog_search(update["kb"], str(update["product"]))
+    return release_notes_of(update)
+
+
+def _is_in_update_catalog(update: Update) -> bool:
+    """Return whether the Microsoft Update Catalog can be expected to have an update of Exchange 2013 or later.
+
+    It lacks the paid updates, and the hotfix updates of April 2025 and May 2026 [V, the Exchange team's posts on them].
+    So no hotfix update is looked for there.
+    """
+    if not kind_of(update).one_of_many or "-hu" in (update["release"] or ""):
+        return False
+    end_of_support = procedure_for(update).supported_until
+    # An update without a month is newer than the catalogue.
+    return not end_of_support or "" < month(update) <= end_of_support[:7]
 
 
 def file_name(update: Update) -> str:
@@ -55,12 +76,12 @@ def lead(update: Update) -> str:
     A security update has two forms. The .msp comes first, because it never restarts Windows by itself.
     """
     sources = ", ".join(filter(None, (file_name(update), article(update))))
-    if article(update) and kind_of(update).one_of_many and not update["package"]["file"]:
+    if article(update) and _is_in_update_catalog(update) and not update["package"]["file"]:
         return f"the .msp from {link(update)}, or {sources}"
     if sources or not kind_of(update).by_build:
         return sources
     listed = f"{update['result']['build']} in {_BUILDS}"
-    if kind_of(update).one_of_many:
+    if _is_in_update_catalog(update):
         return f"the .msp from {link(update)}; its KB article: see build {listed}"
     return listed
 

@@ -68,8 +68,9 @@ def load(
             files.append(read_folder(path, described_ones, listed, (folders or Folders()).memory, unusable))
             for key, each in files[-1].entries.items():
                 # These may come from the name of a file, so they only fill gaps.
-                for name in {"title", "kb", "applies"} & each.keys() & before.get(key, {}).keys():
-                    del each[name]
+                for name in {"title", "kb", "applies"} & each.keys():
+                    if before.get(key, {}).get(name):
+                        del each[name]
         else:
             files.append(read(path, dict.fromkeys(key for file in files for key in file.entries)))
             written.append(files[-1])

@@ -190,9 +190,28 @@ def _identify(file: Path, known: Mapping[str, Mapping[str, Any]], listed: Listed
         raise PackageError(file, problem, "Rename it, or remove it from the folder.")
     signed, update = _is_signed(file, info, legacy=_is_legacy(key, known)), {**known.get(key, {}), **fields}
     proof = signed_proof(info.labels, update, new=bool(fields)) if signed else Proof.NONE
+    if signed and not fields and (article := _missing_article(info.labels, update, known)):
+        with_article = signed_proof(info.labels, {**update, "kb": article}, new=True)
+        if with_article >= Proof.ARTICLE:
+            fields = {"kb": article}
+            proof = with_article
     if proof < Proof.FULL and info.sha256 and listed(key, file.name) == info.sha256:
         proof = Proof.LISTED
     return _Candidate(file, key, fields, _build_of(update), info.sha256, proof, signed)
+
+
+def _missing_article(
+    labels: Iterable[str], update: Mapping[str, Any], known: Mapping[str, Mapping[str, Any]]
+) -> str | None:
+    """Return the signed KB article of a security update for which the catalogue has none.
+
+    A package may also name the article of the update on which it is based.
+    """
+    if update.get("kb") or not _is_security_update(update):
+        return None
+    taken = [entry.get("kb") for entry in known.values()]
+    articles = {article for article in articles_in(" \n".join(labels)) if article not in taken}
+    return articles.pop() if len(articles) == 1 else None
 
 
 def _package_entry(best: _Candidate, known: Mapping[str, Any] | None) -> dict[str, dict[str, Any]]:
