@@ -46,6 +46,11 @@ class Additions:
     #: Windows Update, on a host with Exchange 2013 or later.
     update_client: UpdateClient | None = None
 
+    def waiting_hotfixes(self) -> list[str]:
+        """Return the installed updates of Windows that wait for its next start."""
+        of_client = self.update_client.waiting_hotfixes() if self.update_client else []
+        return [*self.hotfixes_after_restart, *of_client]
+
     def restarted(self, host: Host) -> None:
         """Apply the changes that waited for the start of Windows."""
         replaced = self.update_client.replaced_by(self.hotfixes_after_restart) if self.update_client else set()

@@ -37,6 +37,8 @@ UPDATE_SOURCES: dict[str, tuple[str, str, str, str | int]] = {
     "wsus": (AUTOMATIC_UPDATES[0], "UseWUServer", "REG_DWORD", 1),
 }
 """The registry value that shows each source [V, public scripts; the second: R]. Windows Update alone has none."""
+REVISION = (r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion", "UBR", "REG_DWORD")
+"""The registry value with the last number of Windows' build."""
 KEY = "windows-updates"
 """Its name among the things that a host is installing."""
 _MARK = "windows_update"
@@ -86,6 +88,10 @@ class UpdateClient:
     def replaced_by(self, articles: Collection[str]) -> set[str]:
         """Return the hotfixes that Windows no longer lists once these updates have taken effect."""
         return {each["replaces"] for each in self._offers if each["kb"] in articles and each["replaces"]}
+
+    def waiting_hotfixes(self) -> list[str]:
+        """Return the updates that Windows lists although they wait for its next start."""
+        return [each["kb"] for each in self._waiting if each["listed"]]
 
     def restarted(self) -> None:
         """Let the updates take effect that have waited for the start of Windows."""
@@ -211,6 +217,8 @@ class UpdateClient:
         if offer["rolls_back"] or self._passes[offer["kb"]] < offer.get("passes", 1):
             return
         self.installed.add(offer["kb"])
+        if "revision" in offer:
+            self._host.registry.set(*REVISION, offer["revision"])
         kept = [each for each in self._host.hotfixes if each != offer["replaces"]]
         self._host.hotfixes = [*kept, *([offer["kb"]] if offer["listed"] else [])]
         self._host.hotfix_times[offer["kb"]] = self._host.world.clock.now()

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Updates of a modern Windows (.msu), which wusa.exe installs and the next start completes.
 
-Exit codes, and that wusa.exe refuses to work in a remote session: [V, KB 949545, KB 2773898]. That an update appears
-only after the required restart: [R]. A superseded update is "not applicable" [V, dsccommunity/xWindowsUpdate#29].
+Exit codes, and that wusa.exe refuses to work in a remote session: [V, KB 949545, KB 2773898]. A superseded update is
+"not applicable" [V, dsccommunity/xWindowsUpdate#29].
 """
 
 from __future__ import annotations

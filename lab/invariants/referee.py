@@ -302,7 +302,7 @@ class Referee:
         # A server must not leave maintenance mode with a restart pending, whoever has asked for that.
         named = named or bool(host.exchange_build and self.today.final(host).get("components"))
         waits = named and host.pending_restart and host.more.restart_mark != "left_over"
-        if not (self._hosts[host.name].restart_asked or waits):
+        if not (self._hosts[host.name].restart_asked or waits or host.more.waiting_hotfixes()):
             self._judge(host, 8, f"a {what} is requested that no installer required")
         self._take_out(host, f"a {what} is requested")
 

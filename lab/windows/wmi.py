@@ -204,12 +204,13 @@ def updates(host: Host) -> list[Instance]:
     for image in ("TrustedInstaller.exe", "TiWorker.exe") if host.os in TODAY else ():
         if all(each.image != image for each in host.processes):
             host.spawn(image, "NT AUTHORITY\\SYSTEM", duration=table("windows_updates")["worker_minutes"] * 60)
-    days = {name: datetime.fromtimestamp(at, UTC) for name, at in host.hotfix_times.items()}
+    # An update is listed before its restart [V, one recording on Windows 11: arkenoi/qubes-win-idd-driver].
+    waiting = dict.fromkeys(host.more.waiting_hotfixes(), host.world.clock.now())
+    days = {name: datetime.fromtimestamp(at, UTC) for name, at in (host.hotfix_times | waiting).items()}
     # 2/27/2020, or empty if the date is unknown [V, a recorded answer; the documentation of the class].
     dates = {name: f"{day.month}/{day.day}/{day.year}" for name, day in days.items()}
-    return [
-        {"CSName": host.computer_name, "HotFixID": each, "InstalledOn": dates.get(each, "")} for each in host.hotfixes
-    ]
+    listed = dict.fromkeys([*host.hotfixes, *waiting])
+    return [{"CSName": host.computer_name, "HotFixID": each, "InstalledOn": dates.get(each, "")} for each in listed]
 
 
 def file(path: str, entry: Entry) -> Instance:

@@ -39,6 +39,7 @@ from ..hosts.models import Service
 from ..hosts.registry_fields import Key
 from ..hosts.session import RegistryReading, Session
 from ..legacy_loader import legacy_for_host
+from ..updates.waiting_restart import SERVICING
 from ..updates.windows_calls import ASKS_FOR_RESTART
 from . import backup_evidence, drives
 
@@ -359,7 +360,7 @@ def _pending(registry: RegistryReading, waiting: Sequence[tuple[str, str]], fold
     if registry.key(UPDATE_REBOOT_KEY).there:
         reasons.append(ASKS_FOR_RESTART)
     if registry.key(REBOOT_KEY).there:
-        reasons.append("parts of Windows are to be replaced at the next start")
+        reasons.append(SERVICING)
     return reasons
 
 

@@ -36,6 +36,7 @@ from ..updates import security, task_updates
 from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_of
 from ..updates.server_state import is_maintained, server_state
+from ..updates.waiting_restart import MARKS_OF_UPDATES, may_wait_for_restart
 from ..updates.windows_notices import SURVIVED
 from . import drives, unfinished_work
 from .facts import (
@@ -116,6 +117,9 @@ def read_host(session: Session, wanted: Wanted, reach: Reach[Any]) -> tuple[Host
     if not modern:
         return {**facts, "in_service": False, "leftovers": None}, lock
     _discount_survived_marks(session, facts)
+    # For a server that a run has taken offline, ``unfinished_work`` has every pending restart.
+    if not saved.was_taken_offline and may_wait_for_restart(wanted.updates.values(), exchange):
+        facts["windows_restart"] = reach(partial(_windows_waits_for_restart, session, facts))
     if jobs.broken:
         facts["broken_updates"] = list(jobs.broken)
     if saved.was_taken_offline:
@@ -164,6 +168,15 @@ def _discount_survived_marks(session: Session, facts: HostFacts) -> None:
         facts[SURVIVED] = sorted(reasons.intersection(restart_marks.read(session)))
         for row in rows:
             row["answer"]["needed"] = bool(reasons.difference(facts[SURVIVED]))
+
+
+def _windows_waits_for_restart(session: Session, facts: HostFacts) -> bool:
+    """Return whether Windows updates wait for a restart. A mark that has survived the last one does not count."""
+    reasons = facts["gate_facts"]["pending_restart"] if facts["gate_facts"] else None
+    if reasons is None:
+        reasons = read_restart_reasons(session)
+    marks = MARKS_OF_UPDATES.intersection(reasons)
+    return bool(marks and marks.difference(restart_marks.read(session)))
 
 
 def _add_membership(session: Session, facts: HostFacts, name: str) -> None:

@@ -502,6 +502,8 @@ class HostFacts(TypedDict):
     """Like the two before it, by the key of the update."""
     survived_restart: NotRequired[list[str]]
     """Reasons for a pending restart that the last restart has not removed. They need no further one."""
+    windows_restart: NotRequired[bool]
+    """Whether Windows updates wait for a restart. Read only if the run asks for such updates."""
     against_harm: NotRequired[dict[str, object]]
     """Registry values with a workaround for a harmful update."""
     microsoft_update: NotRequired[bool]

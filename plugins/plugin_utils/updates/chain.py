@@ -21,6 +21,7 @@ from .problems import Problems
 from .procedures import PROCEDURES
 from .server_state import BEGUN, server_state
 from .updates import Updates
+from .waiting_restart import needs_restart_first
 
 INSTALLATION_PHASES = frozenset({"none", "prepared", "interrupted"}) | BEGUN
 
@@ -88,6 +89,8 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
     level = _level(facts, updates, phases)
     chain = Chain(name, updates, exchange, level, phases, problems, _before_hook(facts))
     first, last = _without_package(name, facts, updates.of(product), level, problems)
+    if not first and task_updates.PENDING_RESTART in updates.by_id and needs_restart_first(facts):
+        first = [task_updates.PENDING_RESTART]
     packages = chain.find()
     _check_half_installed(name, facts, [updates.by_id[key] for key in packages], problems)
     return Needs(level, phases, (*first, *packages, *last), frozenset(chain.required), chain.missing)

@@ -17,6 +17,8 @@ from . import cumulative, levels, security
 from .kinds import heaviest, kind_of
 from .levels import WINDOWS, Level
 from .problems import Problems
+from .task_updates import PENDING_RESTART
+from .waiting_restart import restart_entry
 
 
 def with_required(known: Mapping[str, Update], keys: Iterable[str], *, packaged: bool = False) -> list[Update]:
@@ -81,6 +83,8 @@ class Updates:
         self.entries = tuple(entries)
         self.given = tuple(entry for entry in entries if not entry.get("prerequisite"))
         self.by_id: dict[str, Update] = {str(entry["id"]): entry for entry in entries}
+        if any(entry["product"] == WINDOWS for entry in entries):
+            self.by_id.setdefault(PENDING_RESTART, restart_entry())
         for entry in entries:
             levels.check_update(entry, problems)
         if not self.given:

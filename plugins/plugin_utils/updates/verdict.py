@@ -38,6 +38,7 @@ WORDS: Final = {MISSING: "missing something", NOT_KNOWN: "not known", PATCHED: "
 REASONS: Final = {
     "unfinished": (MISSING, True),
     "specified": (MISSING, True),
+    "restart": (MISSING, True),
     "offered": (MISSING, True),
     "newer": (MISSING, True),
     "category": (MISSING, True),
@@ -131,6 +132,9 @@ def _of_specified(facts: HostFacts, question: Question) -> _Reasons:
     """Yield the specified updates that a server needs, and those for which that is unknown."""
     problems = Problems()
     needed = needed_updates(facts, question, problems)
+    if facts.get("windows_restart"):
+        yield "restart", "A restart is pending, without which its Windows updates are not in effect."
+        needed = [entry for entry in needed if not kind_of(entry).only_restarts]
     for entry in needed:
         articles = names(articles_of(row_of(facts, entry["id"]))) or list(filter(None, [entry["kb"]]))
         yield "specified", f"It needs {release_name(entry)}{': ' * bool(articles)}{', '.join(articles)}."

@@ -57,8 +57,8 @@ def _shows(update: Update, exchange: Exchange, *, suite: bool) -> bool:
 def shows_installation(update: Update, exchange: Exchange) -> bool:
     """Return whether a host shows everything that can be visible before a restart.
 
-    If a restart always follows, other parts of a suite's pack appear only after it. So do updates of a modern Windows
-    that wait for a restart.
+    If a restart always follows, other parts of a suite's pack appear only after it. An update of a modern Windows
+    that waits for a restart counts whether Windows lists it or not.
     """
     if exchange.get("pending_restart") and is_msu(update):
         return True
