@@ -4,7 +4,7 @@
 ---
 # What users may rely on: docs/development/releases.md says for how long. Whatever is not listed here is internal.
 
-playbooks: [apply, awx, begin, doctor, dress_rehearsal, maintenance, plan, preflight, rehearse, verify]
+playbooks: [apply, awx, begin, catalogue, doctor, dress_rehearsal, maintenance, plan, preflight, rehearse, verify]
 
 # Each begins with mailops_exchange_
 settings: [addon_commands, addon_source, addons, approved_plan, backup_age, backup_timeout, ca_trust_path, canary,
@@ -73,6 +73,7 @@ variables: [approved_plan, awx_setup_accounts, awx_setup_admin_role, awx_setup_a
   awx_setup_inventory_source, awx_setup_new_passwords, awx_setup_notifications, awx_setup_notifying_templates,
   awx_setup_organization, awx_setup_prefix, awx_setup_project, awx_setup_project_folder, awx_setup_record_folder,
   awx_setup_schedule, awx_setup_teams, awx_setup_update, capture, cluster_node_online_timeout, connection_doctor_share,
+  catalogue_file, catalogue_source,
   connection_doctor_updates, controller, dress_rehearsal_faults, dress_rehearsal_folder, dress_rehearsal_mishaps,
   dress_rehearsal_seed, exchange_maintenance_state, exchange_roll_attention, exchange_roll_current, exchange_roll_hook,
   exchange_roll_installing, exchange_roll_outcome, exchange_roll_plan, exchange_roll_problems, exchange_roll_rehearsal,

@@ -12,6 +12,7 @@ action_groups:
     - backup_due
     - capture
     - carry_out
+    - catalogue_refresh
     - cluster_group
     - cluster_info
     - cluster_owners

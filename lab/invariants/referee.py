@@ -298,7 +298,7 @@ class Referee:
         if cause != "command":
             return
         what = "restart" if restart else "shutdown"
-        named = "pending-restart" in self._world.estate.get("without_package", ())
+        named = not {"pending-restart", "windows-updates"}.isdisjoint(self._world.estate.get("without_package", ()))
         # A server must not leave maintenance mode with a restart pending, whoever has asked for that.
         named = named or bool(host.exchange_build and self.today.final(host).get("components"))
         waits = named and host.pending_restart and host.more.restart_mark != "left_over"

@@ -140,10 +140,17 @@ servers:
       returned: always
       version_added: 1.3.0
     asked_microsoft:
-      description: Whether Microsoft Update has answered, so that the age of the catalogue does not matter.
+      description: Whether Microsoft Update has answered.
       type: bool
       returned: always
       version_added: 1.3.0
+    silence_is_proof:
+      description:
+        - Whether Microsoft Update has answered for a cumulative update that surely still gets security updates, so that
+          the age of the catalogue does not matter.
+      type: bool
+      returned: always
+      version_added: 1.4.0
     harmful:
       description: A sentence with a remedy for each installed update that is known to harm Exchange.
       type: list
@@ -232,7 +239,7 @@ servers:
       returned: always
       version_added: 1.2.0
     catalogue_date:
-      description: The day up to which the collection knows Microsoft's releases.
+      description: The day up to which the catalogue knows Microsoft's releases.
       type: str
       returned: always
       version_added: 1.2.0

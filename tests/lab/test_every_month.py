@@ -176,7 +176,7 @@ def test_only_the_servers_for_which_windows_waits_are_restarted(tmp_path: Path) 
 
 
 def test_a_pending_restart_in_the_same_list_comes_before_windows_updates(tmp_path: Path) -> None:
-    with bench(estate("windows-updates", ex1={"pending_restart": "windows_update"}), tmp_path) as lab:
+    with bench(estate("windows-updates", ex1={"pending_restart": "renames"}), tmp_path) as lab:
         lab.world.estate["without_package"].append("pending-restart")
         seen = Seen(lab)
         refused = lab.run()

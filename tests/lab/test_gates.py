@@ -16,9 +16,10 @@ from ansible_collections.mailops.exchange.tests.lab.support import ESTATES, Run,
 
 # test_gates_driven.py covers further ways to close a gate (gate_package-missing.yml).
 CLOSED = sorted(path.stem.removeprefix("gate_") for path in ESTATES.glob("gate_*.yml") if "-" not in path.stem)
-# Gates that no estate closes: rollback only informs, terminal_services and the two on updates only warn, computer_names
-# depends on the inventory, and other_runs on another run.
+# Gates that no estate closes: rollback only informs, terminal_services and the three on updates only warn,
+# computer_names depends on the inventory, and other_runs on another run.
 IN_NONE = {"rollback", "terminal_services", "computer_names", "harmful_updates", "automatic_updates", "other_runs"}
+IN_NONE |= {"newest_update"}
 # Gates that concern only Exchange 2013 and later.
 TODAY = {
     "harmful_updates",
@@ -36,6 +37,8 @@ TODAY = {
     "services_enabled",
     "remote_shell",
     "supported",
+    "security_fixes",
+    "newest_update",
     "dag_members",
     "dag_majority",
     "dag_copies",

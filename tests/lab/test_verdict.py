@@ -190,7 +190,8 @@ class Month:
             self.windows == MSU and "KB5066782" not in host.hotfixes,
         ]
         unproven = [
-            newest and self.old_catalogue and settings["update_source"] != "microsoft_update",
+            # RTM is not the newest CU, so Microsoft Update is no proof either.
+            newest and self.old_catalogue,
             self.windows == WINDOWS and (settings["hotfixes_age"] or not host.hotfixes or HARMFUL in host.hotfixes),
         ]
         return "missing" if any(lacks) else "not_known" if any(unproven) else "patched"

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from datetime import UTC, date, datetime
 from typing import Any
 
 from ansible.errors import AnsibleError
 
 from ..exchange.catalogue import load as catalogue
 from ..exchange.catalogue.catalogue_file import names_no_file
+from ..exchange.catalogue.guide_file import newest_guide
 from ..exchange.catalogue.harmful import harmful
 from ..exchange.catalogue.load import CatalogueError
 from ..exchange.catalogue.modern_exchange import level, read_installed
@@ -24,8 +26,10 @@ from ..rolling.progress import RUN
 from ..rolling.run_state import RunState
 from ..settings.update_keys import UnknownUpdate, is_newest, update_keys
 from ..updates import security
+from ..updates.guide import Guide, with_published
 from ..updates.kinds import kind_of
 from ..updates.paid_updates import OUT_OF_REACH, needs_contract
+from ..updates.question import Question
 from ..updates.updates import with_required
 from . import planned_catalogue
 from .action import ControlAction
@@ -127,6 +131,31 @@ class UpdateAction(ControlAction):
         except (CatalogueError, Refused) as error:
             self._defer(error)
             return harmful()
+
+    def question(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> Question:
+        """Return what the servers are compared with.
+
+        ``known``: the result of ``known_updates``. ``built_in``: the date of the collection's own catalogue.
+        """
+        today = datetime.now(UTC).date()
+        guide = self._guide(options, built_in, today)
+        return Question(
+            catalogue=with_published(known, guide),
+            today=today,
+            keys=options["updates"],
+            checked=max(built_in, guide.checked) if guide else built_in,
+            harms=self.harmful_updates(options),
+            guide=guide,
+        )
+
+    def _guide(self, options: dict[str, Any], built_in: date, today: date) -> Guide | None:
+        try:
+            return newest_guide([self._site_catalogue(path) for path in options["catalogue"]], built_in, today)
+        except (CatalogueError, Refused) as error:
+            # A file that changes after the plan must not stop the run.
+            if not self.follows_plan:
+                self._defer(error)
+            return None
 
     def keep_catalogues(self, sources: Mapping[str, dict[str, str]]) -> None:
         """Let the later tasks of the run use the catalogues that this task has read.

@@ -38,6 +38,8 @@ TEXT = Limit("a text file", 4 * MB)
 """For what people write: catalogue, inventory, custom tasks, hashes, certificates, configuration."""
 RECORD = Limit("a plan or change record", 64 * MB)
 PROGRAM = Limit("a setup program", 64 * MB)
+GUIDE = Limit("a document of the Security Update Guide", 256 * MB)
+"""That of November 2026 has 29 MB. They are read as a stream."""
 SIGNED = Limit("a signed package", 4 * GB)
 """Programs and cabinets give the position of their signature in 32 bits."""
 PACKAGE = Limit("a package or installation media", 16 * GB)

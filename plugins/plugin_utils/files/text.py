@@ -41,12 +41,20 @@ def read_text(path: str | Path) -> str:
     return text
 
 
+def encoding_of(data: bytes) -> tuple[str, int]:
+    """Return the encoding of a file by its first four bytes, and the length of its byte-order mark."""
+    for mark, name in _MARKS:
+        if data.startswith(mark):
+            return name, len(mark)
+    # UTF-16 without a mark is recognised by its zeros, because our files begin with an ASCII character.
+    if data[:1] == b"\0":
+        return "utf-16-be", 0
+    return "utf-16-le" if data[1:2] == b"\0" else "utf-8", 0
+
+
 def decode(data: bytes) -> str:
     """Decode the content of a file, with ``\\n`` as line end. The caller has to check for ``UNKNOWN`` bytes."""
-    encoding, start = next(((name, len(mark)) for mark, name in _MARKS if data.startswith(mark)), ("", 0))
-    if not encoding:
-        # UTF-16 without a mark is recognised by its zeros, because our files begin with an ASCII character.
-        encoding = "utf-16-be" if data[:1] == b"\0" else "utf-16-le" if data[1:2] == b"\0" else "utf-8"
+    encoding, start = encoding_of(data)
     text = data[start:].decode(encoding, "surrogateescape" if encoding == "utf-8" else "replace")
     return text.replace("\r\n", "\n").replace("\r", "\n").rstrip(_END_OF_DOS)
 
@@ -61,4 +69,4 @@ def unknown(character: str) -> str:
     )
 
 
-__all__ = ["SAVE_AS_UTF8", "UNKNOWN", "decode", "read_text", "unknown"]
+__all__ = ["SAVE_AS_UTF8", "UNKNOWN", "decode", "encoding_of", "read_text", "unknown"]

@@ -65,7 +65,7 @@ def cells(row: Row) -> tuple[str, str, str, str, str, str]:
     nothing = "nothing" if row["supported"] else "nothing (no more updates)"
     if row["verdict"] == MISSING:
         nothing = "see the reasons"
-    elif row["verdict"] != PATCHED or (row["patch_tuesday"] and not row["asked_microsoft"]):
+    elif row["verdict"] != PATCHED or (row["patch_tuesday"] and not row["silence_is_proof"]):
         nothing = "nothing known"
     until = row["supported_until"]
     support = "yes" if until is None else f"{'until' if row['supported'] else 'ended'} {until}"

@@ -6,13 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any
 
 from .downloads import catalog_search
 from .procedures import procedure_of
 from .security import MODERN
+
+REFRESH = "Add Microsoft's current builds, which mailops.exchange.catalogue writes, to mailops_exchange_catalogue."
 
 
 def last_patch_tuesday(today: date) -> date:
@@ -34,16 +36,25 @@ def missed_patch_tuesday(product: str, checked: date | None, today: date) -> str
     return str(tuesday) if missed else None
 
 
+def describe_outdated(products: Iterable[str], checked: date | None, today: date) -> str | None:
+    """Return that the catalogue is outdated, or None if it is not for any of these products."""
+    for product in products:
+        if tuesday := missed_patch_tuesday(product, checked, today):
+            return _age(checked, tuesday)
+    return None
+
+
+def _age(checked: object, tuesday: str) -> str:
+    return f"the catalogue is of {checked}, before the Patch Tuesday of {tuesday}"
+
+
 def age_warning(product: str, checked: object, tuesday: str) -> str:
     """Return that the catalogue is outdated, and where to look, as text that begins in lower case."""
-    return (
-        f"the catalogue is of {checked}, before the Patch Tuesday of {tuesday}."
-        f" Look for a newer security update: {catalog_search(None, product)}"
-    )
+    return f"{_age(checked, tuesday)}. {REFRESH} Or look for a newer security update: {catalog_search(None, product)}"
 
 
 def describe_age(rows: Sequence[Mapping[str, Any]]) -> str:
-    """Return the date of the catalogue, as a warning if it is outdated and Microsoft Update was not asked instead."""
-    if old := next((row for row in rows if row["patch_tuesday"] and not row["asked_microsoft"]), None):
+    """Return the date of the catalogue, as a warning if it is outdated and Microsoft Update does not make up for it."""
+    if old := next((row for row in rows if row["patch_tuesday"] and not row["silence_is_proof"]), None):
         return f"WARNING: {age_warning(old['product'], old['catalogue_date'], old['patch_tuesday'])}"
     return next((f"The catalogue is of {row['catalogue_date']}." for row in rows if row["catalogue_date"]), "")

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from ..formats.update import Update
 from .kinds import kind_of
 from .procedures import procedure_for
-from .security import month
+from .security import is_hotfix_update, month
 
 # V: Microsoft's table of builds, with a link to the article of each.
 _BUILDS = "https://learn.microsoft.com/exchange/new-features/build-numbers-and-release-dates"
@@ -55,7 +55,7 @@ def _is_in_update_catalog(update: Update) -> bool:
     It lacks the paid updates, and the hotfix updates of April 2025 and May 2026 [V, the Exchange team's posts on them].
     So no hotfix update is looked for there.
     """
-    if not kind_of(update).one_of_many or "-hu" in (update["release"] or ""):
+    if not kind_of(update).one_of_many or is_hotfix_update(update):
         return False
     end_of_support = procedure_for(update).supported_until
     # An update without a month is newer than the catalogue.

@@ -4,25 +4,27 @@
 """A server to which Windows Update offers nothing to install, which is no proof that it is up to date.
 
 A client of Configuration Manager is offered nothing, and neither is one of a WSUS without the approval [V,
-ansible.windows#194, ansible/ansible#61381]. So the date of the newest installed update decides.
+ansible.windows#194, ansible/ansible#61381]. So the published build decides, or without one the date of the newest
+installed update.
 """
 
 from __future__ import annotations
 
-from datetime import date
 from typing import NamedTuple
 
 from ..formats.host import HostFacts
 from .catalogue_age import last_patch_tuesday
+from .question import Question
 from .task_updates import WINDOWS_UPDATES, articles_of, left_out_of, row_of
+from .windows_builds import build_decides
 
 
 class EmptyOffer(NamedTuple):
     """The build and the age of Windows on such a server."""
 
     text: str
-    recent: bool
-    """Whether an update was installed since the last Patch Tuesday."""
+    doubtful: bool
+    """True if only the date can decide, and no update was installed since the last Patch Tuesday."""
 
 
 def has_searched(facts: HostFacts) -> bool:
@@ -31,18 +33,20 @@ def has_searched(facts: HostFacts) -> bool:
     return bool(answer and not answer.get("problem"))
 
 
-def empty_offer(facts: HostFacts, today: date) -> EmptyOffer | None:
+def empty_offer(facts: HostFacts, question: Question) -> EmptyOffer | None:
     """Return it for a server, or None if this run has not searched, or has found updates to install."""
     row, exchange = row_of(facts, WINDOWS_UPDATES), facts["exchange"]
     if not has_searched(facts) or articles_of(row):
         return None
-    updated, tuesday = exchange.get("windows_updated"), str(last_patch_tuesday(today))
+    updated, tuesday = exchange.get("windows_updated"), str(last_patch_tuesday(question.today))
     build = exchange.get("windows_build") or exchange["os"].get("build")
     offers = f"Windows Update offers nothing{' that is selected' if left_out_of(row) else ''}."
+    if build_decides(exchange, question):
+        return EmptyOffer(f"{offers} Windows has build {build}.", doubtful=False)
     if updated and updated >= tuesday:
-        return EmptyOffer(f"{offers} Windows has build {build}, and was last updated on {updated}.", recent=True)
+        return EmptyOffer(f"{offers} Windows has build {build}, and was last updated on {updated}.", doubtful=False)
     age = "shows no date of an installed update"
     if updated:
         age = f"was last updated on {updated}, before the Patch Tuesday of {tuesday}"
     advice = "Check the approvals in WSUS or Configuration Manager."
-    return EmptyOffer(f"{offers} That is no proof: Windows has build {build}, and {age}. {advice}", recent=False)
+    return EmptyOffer(f"{offers} That is no proof: Windows has build {build}, and {age}. {advice}", doubtful=True)

@@ -7,18 +7,21 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from datetime import date
 from typing import Any
 
 from ..formats.host import Exchange, HostFacts
 from ..formats.update import FinalLevel, Update
 from . import security
-from .empty_offer import empty_offer
-from .harmful import Harm, describe_harm
+from .catalogue_age import age_warning, missed_patch_tuesday
+from .harmful import describe_harm
 from .kinds import kind_of
+from .lost_fixes import find_loss
 from .missing_releases import missing_updates, newer_updates
 from .offered import unknown_updates
+from .question import Question
+from .serviced import describe_left_out_cu
 from .task_updates import names
+from .verdict import windows_doubts
 
 Entries = Mapping[str, Update]
 # V: each of Microsoft's posts on a security update advises it.
@@ -68,19 +71,41 @@ def still_lacking(
 
 
 def unproven_servers(
-    hosts: Mapping[str, HostFacts], updated: Collection[str], harms: Mapping[str, Harm], today: date
+    hosts: Mapping[str, HostFacts], updated: Collection[str], question: Question
 ) -> dict[str, list[str]]:
-    """Return host -> what a plan does not mend there: an empty offer that proves nothing, and harmful updates.
+    """Return host -> what a plan does not mend there: a Windows that may be outdated, and harmful updates.
 
     ``updated``: the hosts that the plan updates. They may get the repair, so only the preflight checks warn of these.
     """
     texts = {}
     for name, facts in sorted(hosts.items()):
         if "exchange" in facts:
-            offer = empty_offer(facts, today)
-            texts[name] = [offer.text] if offer and not offer.recent else []
-            texts[name] += [] if name in updated else describe_harm(harms, facts)
+            texts[name] = [text for _code, text in windows_doubts(facts, question)]
+            texts[name] += [] if name in updated else describe_harm(question.harms, facts)
     return {name: some for name, some in texts.items() if some}
+
+
+def exchange_doubts(exchange: Exchange, final: FinalLevel, question: Question) -> list[str]:
+    """Return why a server may lack security fixes of Exchange after a plan. ``exchange``: its data before it."""
+    after: Exchange = {**exchange, "product": final["product"], "build": final["build"]}
+    doubts = _catalogue_doubts(after, question)
+    changes_cu = security.parts(exchange["build"])[:3] != security.parts(after["build"])[:3]
+    if changes_cu and (loss := find_loss(str(exchange["build"]), str(after["build"]), question)):
+        doubts.insert(0, f"{loss.what}. {loss.remedy}")
+    return doubts
+
+
+def _catalogue_doubts(exchange: Exchange, question: Question) -> list[str]:
+    """Return why the newest update in the catalogue may not be enough for a server, if a run asks for the newest."""
+    if not question.newest:
+        return []
+    doubts = []
+    product = str(exchange["product"])
+    if tuesday := missed_patch_tuesday(product, question.checked, question.today):
+        doubts.append(age_warning(product, question.checked, tuesday))
+    if left_out := describe_left_out_cu(exchange, question):
+        doubts.append(left_out)
+    return doubts
 
 
 def unapproved_articles(approved: Mapping[str, Any], plan: Mapping[str, Any]) -> list[str]:

@@ -59,6 +59,12 @@ def is_release(name: str) -> bool:
     return name == NEWEST or _RELEASE.fullmatch(name) is not None
 
 
+def is_hotfix_update(entry: Update) -> bool:
+    """Return whether an entry's release is a hotfix update, and not a security update."""
+    match = _RELEASE.fullmatch(entry["release"] or "")
+    return match is not None and match[3] == "hu"
+
+
 def asks_for_newest(entries: Iterable[Update]) -> bool:
     """Return whether one of the specified updates stands for ``exchange-newest-su`` or ``newest``."""
     return any(entry.get(OR_NEWER) for entry in entries)

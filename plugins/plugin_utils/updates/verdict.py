@@ -8,10 +8,7 @@ The terminal, the pages, the metrics, the change record and the exit code of ``v
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
-from datetime import date
-from functools import cached_property
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from ..formats.host import HostFacts
@@ -22,15 +19,17 @@ from .broken_updates import describe_broken_update
 from .catalogue_age import missed_patch_tuesday
 from .chain import find_needs
 from .empty_offer import empty_offer, has_searched
-from .harmful import Harm, describe_harm
+from .harmful import describe_harm
 from .kinds import kind_of
 from .missing_releases import missing_releases, outdated_cumulative_update, release_name
 from .offered import download_of, exchange_offers
 from .paid_updates import left_without
 from .problems import Problems, not_read
+from .question import Question
 from .server_state import SETUP_AT_WORK, server_state
+from .serviced import SERVICED_CUS, count_later_cus, describe_left_out_cu, is_surely_serviced
 from .task_updates import WINDOWS_UPDATES, articles_of, in_full, left_out_of, names, row_of
-from .updates import Updates, with_required
+from .windows_builds import describe_old_windows
 
 PATCHED, MISSING, NOT_KNOWN = "patched", "missing", "not_known"
 WORDS: Final = {MISSING: "missing something", NOT_KNOWN: "not known", PATCHED: "patched"}
@@ -47,35 +46,13 @@ REASONS: Final = {
     "unchecked": (NOT_KNOWN, True),
     "no_check": (NOT_KNOWN, False),
     "empty_offer": (NOT_KNOWN, False),
+    "old_windows": (NOT_KNOWN, False),
     "harmful": (NOT_KNOWN, False),
     "old_catalogue": (NOT_KNOWN, False),
+    "old_cu": (NOT_KNOWN, False),
 }
 """Code of a reason -> its verdict, and whether ``verify`` fails. docs/verify.md explains each."""
 _Reasons = Iterator[tuple[str, str]]
-
-
-@dataclass(frozen=True)
-class Question:
-    """The updates that the servers should have, and what the control node knows."""
-
-    catalogue: Mapping[str, Update]
-    today: date
-    keys: Sequence[str] = ()
-    """The specified updates. Without any, the question is for the newest ones of Exchange."""
-    checked: date | None = None
-    """The date of the catalogue."""
-    harms: Mapping[str, Harm] = field(default_factory=dict)
-
-    @cached_property
-    def updates(self) -> Updates:
-        """The specified updates as the planner takes them. A server with a later one has them, too."""
-        entries = with_required(self.catalogue, self.keys)
-        return Updates([{**entry, security.LOOKED_AT: True} for entry in entries], Problems())
-
-    @property
-    def newest(self) -> bool:
-        """True if the question is for the newest updates of Exchange."""
-        return not self.keys or security.asks_for_newest(self.updates.given)
 
 
 def judge(facts: HostFacts | None, question: Question, failures: Sequence[Reason] = ()) -> Verdict:
@@ -105,6 +82,29 @@ def needed_updates(facts: HostFacts, question: Question, problems: Problems | No
 def asked_microsoft(facts: HostFacts) -> bool:
     """Return whether a source has answered that has Exchange's updates for sure. A WSUS may lack the approval."""
     return has_searched(facts) and bool(facts.get("microsoft_update"))
+
+
+def silence_is_proof(facts: HostFacts, question: Question) -> bool:
+    """Return whether a server would have been offered a security update that the catalogue lacks."""
+    return asked_microsoft(facts) and is_surely_serviced(facts["exchange"], question)
+
+
+def windows_doubts(facts: HostFacts, question: Question) -> _Reasons:
+    """Yield why Windows may be outdated, although nothing is left to install, and no restart is pending for it."""
+    if facts.get("windows_restart"):
+        return
+    offer = empty_offer(facts, question)
+    if offer and offer.doubtful and _asks_windows_update(question):
+        yield "empty_offer", offer.text
+    old = describe_old_windows(facts["exchange"], question)
+    # A site's own patch tool stands for its Windows updates.
+    is_asked = not question.keys or any(kind_of(entry).by_tasks for entry in question.updates.given)
+    if old and is_asked and not any(kind_of(entry).by_tasks for entry in needed_updates(facts, question)):
+        yield "old_windows", old
+
+
+def _asks_windows_update(question: Question) -> bool:
+    return not question.keys or WINDOWS_UPDATES in question.keys
 
 
 def _why_unread(facts: HostFacts | None) -> str:
@@ -168,21 +168,26 @@ def _of_exchange(facts: HostFacts, question: Question) -> _Reasons:
     if outdated:
         yield "newer", outdated
     elif missing and missing[-1]["id"] not in [entry["id"] for entry in needed]:
-        yield "newer", f"It lacks {release_name(missing[-1])}."
+        article = f": {missing[-1]['kb']}" if missing[-1]["kb"] else ""
+        yield "newer", f"It lacks {release_name(missing[-1])}{article}."
+    if not outdated and (left_out := describe_left_out_cu(exchange, question)):
+        # One month's fixes may not concern a cumulative update that is still serviced.
+        is_retired = count_later_cus(exchange, question) >= SERVICED_CUS
+        yield "newer" if is_retired else "old_cu", left_out
     tuesday = missed_patch_tuesday(product, question.checked, question.today)
-    if tuesday and not asked_microsoft(facts):
-        age = f"The catalogue does not know the Patch Tuesday of {tuesday}"
-        yield "old_catalogue", f"{age}, and Microsoft Update was not asked for updates of Exchange."
+    if tuesday and not silence_is_proof(facts, question):
+        why = "Microsoft Update was not asked for updates of Exchange"
+        if asked_microsoft(facts):
+            why = "Microsoft Update is no proof: the server's cumulative update may no longer get security updates"
+        yield "old_catalogue", f"The catalogue does not know the Patch Tuesday of {tuesday}, and {why}."
 
 
 def _of_windows(facts: HostFacts, question: Question) -> _Reasons:
     """Yield why a server may lack Windows updates, although there are none to install."""
-    if question.keys and WINDOWS_UPDATES not in question.keys:
-        return
-    if doubt := windows_notices.doubts(left_out_of(row_of(facts, WINDOWS_UPDATES))):
+    is_asked = _asks_windows_update(question)
+    if is_asked and (doubt := windows_notices.doubts(left_out_of(row_of(facts, WINDOWS_UPDATES)))):
         yield "category", " ".join(doubt)
-    if offer := empty_offer(facts, question.today):
-        if not offer.recent:
-            yield "empty_offer", offer.text
+    yield from windows_doubts(facts, question)
+    if is_asked and empty_offer(facts, question):
         # The source does not offer the repair, so it is not up to date itself.
         yield from (("harmful", text) for text in describe_harm(question.harms, facts, only_windows=True))

@@ -92,3 +92,18 @@ def test_other_files_do_no_harm(tmp_path: Path) -> None:
         "agent.msp": "Patch of the backup agent for Microsoft Exchange Server",
     }
     assert NEXT_KEY in chosen(tmp_path, files)
+
+
+@pytest.mark.parametrize(
+    ("file", "labels", "kb"),
+    [
+        (f"{NEXT}.msp", f"{TITLE} 15.2.2562.58", "KB5140002"),
+        (f"{NEXT}.msp", f"Based on KB5047155. {TITLE} 15.2.2562.58", "KB5140002"),
+        (f"15.2.2562.58-{NEXT}.exe", TITLE, "KB5140002"),
+        (f"{NEXT}.exe", "15.2.2562.58", None),
+    ],
+)
+def test_only_a_signed_kb_number_fills_a_gap_of_the_catalogue(tmp_path: Path, file: str, labels: str, kb: str) -> None:
+    (tmp_path / file).write_text(labels, encoding="utf-8")
+    entry = load([str(tmp_path)])["exchangese-rtm-2026-12-su"]
+    assert (entry["kb"], entry["package"]["sha256"]) == (kb, "0" * 64)

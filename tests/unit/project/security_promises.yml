@@ -6,7 +6,14 @@
 "No agent is installed":
   - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
   - lab/test_security_promises.py::test_no_task_or_service_stays_and_powershell_is_not_started
-"The collection downloads nothing":
+"and only when you run it":
+  - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
+  - unit/action/test_catalogue_refresh.py::test_only_the_months_are_requested_and_the_file_is_written_once
+  - unit/action/test_catalogue_refresh.py::test_the_certificate_is_verified_with_the_systems_authorities
+"supplies only dates, builds and KB numbers":
+  - unit/exchange/test_guide.py::test_the_file_adds_nothing_to_what_a_run_can_install
+  - lab/test_old_release.py::test_the_file_voids_no_approval_and_what_it_knows_is_named
+"An update downloads nothing":
   - lab/test_security_promises.py::test_a_run_connects_only_to_the_servers_and_sends_no_readable_password
 "Missing permissions fail a preflight check":
   - lab/test_gates_driven.py::test_a_failed_preflight_check_stops_the_run_before_any_change

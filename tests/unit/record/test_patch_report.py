@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, in_words, patch_rows
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import Question
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
 
 AT = "2026-10-20T04:00:00+00:00"

@@ -18,7 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.verify_adv
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import is_newest, update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import needs_contract
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import REASONS, WORDS, Question
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import REASONS, WORDS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 from ansible_collections.mailops.exchange.tests.unit.record.test_patch_report import AT, server
@@ -55,7 +56,10 @@ def rows_of(hosts, names, today=DECEMBER, **more):
 
 FAILED_SEARCH = {"update_tasks": {WINDOWS: {"answer": {"problem": "0x8024401C"}}}}
 MICROSOFT = {"microsoft_update": True}
+CU1 = "15.2.2956.6"
 HARMED = {"windows_build": "20348.5761"}
+BY_PUBLISHED_BUILDS = {"old_windows", "old_cu"}
+"""test_published_builds.py has their cases."""
 CASES = {
     "everything is installed": (se(), [NEWEST, WINDOWS], DECEMBER, ""),
     "a specified release is missing": (se(build="15.2.2562.53"), [OCTOBER], DECEMBER, "specified"),
@@ -82,7 +86,10 @@ CASES = {
     "an old catalogue without a search": (se(searched=False, facts=MICROSOFT), [NEWEST], JANUARY, "old_catalogue"),
     "an old catalogue and a failed search": (se(facts=FAILED_SEARCH | MICROSOFT), [NEWEST], JANUARY, "old_catalogue"),
     "an old catalogue and a WSUS": (se(), [NEWEST], JANUARY, "old_catalogue"),
-    "an old catalogue and Microsoft Update": (se(facts=MICROSOFT), [NEWEST], JANUARY, ""),
+    "an old catalogue and Microsoft Update": (se(build=CU1, facts=MICROSOFT), [NEWEST], JANUARY, ""),
+    "the same for the CU before the newest": (se(facts=MICROSOFT), [NEWEST], JANUARY, "old_catalogue"),
+    "the same after half a year": (se(build=CU1, facts=MICROSOFT), [NEWEST], date(2027, 6, 10), "old_catalogue"),
+    "Windows updates wait for a restart": (se(facts={"windows_restart": True}), [WINDOWS], DECEMBER, "restart"),
     "an old catalogue and one release": (se(searched=False), [OCTOBER], JANUARY, ""),
     "the last update of a product": (server("2019", "15.2.1748.55"), [NEWEST], JANUARY, ""),
     "the newest needs a contract": (server("2019", "15.2.1748.39"), [NEWEST], DECEMBER, "newer"),
@@ -138,7 +145,7 @@ def test_the_manual_has_each_reason_with_its_verdict_and_exit_code():
     page = (ROOT / "docs/verify.md").read_text(encoding="utf-8")
     listed = re.findall(r"^\| `(\w+)` \| ([a-z ]+) \| (fails|warns) \|", page, re.MULTILINE)
     assert listed == [(code, WORDS[word], "fails" if fails else "warns") for code, (word, fails) in REASONS.items()]
-    assert {code for case in CASES.values() for code in case[3].split()} == set(REASONS)
+    assert {code for case in CASES.values() for code in case[3].split()} == set(REASONS) - BY_PUBLISHED_BUILDS
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ file to the processes that tests start. tests/unit/exchange/test_monthly_update.
 from __future__ import annotations
 
 import os
+from datetime import UTC, datetime
 from types import ModuleType
 from typing import Any
 
@@ -27,6 +28,9 @@ def hide_later_releases(yaml: ModuleType) -> None:
             # The checkout of an earlier release may not have it yet.
             while last in releases and next(reversed(releases)) != last:
                 releases.popitem()
+            # Otherwise every plan would warn from the next Patch Tuesday on. Only the simulated year lets it age.
+            if "MAILOPS_YEAR" not in os.environ:
+                data["checked"] = datetime.now(UTC).date()
         return data
 
     vars(yaml)["load"] = load_until

@@ -26,6 +26,8 @@ from ...formats.update import Update
 from ...hosts.errors import Refused
 from .check import DEFAULTS, ENTRY, LOG, PACKAGE, RESULT, TASK_FILES, WHOLE_FILE, CatalogueError
 
+GUIDE = "security_update_guide"
+"""Key of Microsoft's published builds, which ``guide_file.py`` parses. It cannot be the id of an update."""
 _EXIT_CODE = ("meaning", "success", "restart", "again", "remedy")
 _NUMBERS = ("minutes", "database_minutes")
 # Accepts 113246208, 113.246.208, and the form of Windows: 108 MB (113,246,208 bytes).
@@ -97,7 +99,7 @@ def normalise_content(path: str, content: Content, known: tuple[str, ...] = ()) 
     if not isinstance(harmful, dict):
         raise file.mistake("harmful", "a mapping of names is expected, each with harm and updates")
     for written, entry in content.data.items():
-        if written == "harmful":
+        if written in ("harmful", GUIDE):
             continue
         key = _id(file, str(written), known, new=isinstance(entry, dict) and "title" in entry)
         if key in entries:

@@ -434,6 +434,11 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
     return (fitting[0], {}) if fitting else ("", {})
 
 
+def key_of_new_update(build: str, article: str | None) -> str:
+    """Return the key of a security update that the catalogue lacks: ``exchangese-rtm-kb5999901``."""
+    return f"{key_of({'product': product_of(build), 'name': cumulative_update_name(build)})}-{article or build}".lower()
+
+
 def _new_update(
     file: Path, signed: str, build: str, article: str | None, known: Mapping[str, Mapping[str, Any]]
 ) -> tuple[str, Recognised]:
@@ -441,7 +446,7 @@ def _new_update(
 
     ``signed``: the metadata of the file.
     """
-    key = f"{key_of({'product': product_of(build), 'name': cumulative_update_name(build)})}-{article or build}".lower()
+    key = key_of_new_update(build, article)
     named = build not in builds_in(signed)
     # An update that is released again may keep its KB article, and then has a higher build.
     again = article in articles_in(signed) and parts(build) > _build_of(known.get(key, {}))

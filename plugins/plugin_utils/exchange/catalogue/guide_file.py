@@ -1,0 +1,148 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The catalogue file with Microsoft's published builds: its text, and its parser.
+
+Only dates, builds and KB numbers are read. Names and links are made from these, and are in the file for its readers.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from ...updates.downloads import article_address
+from ...updates.guide import Guide, PublishedUpdate, WindowsBuild
+from .catalogue_file import GUIDE, CatalogueFile, read
+from .modern_exchange import MODERN_WINDOWS, made_for, product_of
+from .package_folder import key_of_new_update
+
+_HEAD = """\
+# Builds from Microsoft's Security Update Guide. The playbook mailops.exchange.catalogue replaces this whole file.
+# List it in mailops_exchange_catalogue. It tells what is missing, and never decides what is installed.
+"""
+_EXCHANGE_BUILD = r"15\.[012]\.[1-9]\d{2,4}\.(0|[1-9]\d{0,2})"
+_WINDOWS_NUMBERS = {name: number for number, name in MODERN_WINDOWS.items()}
+
+
+def published_update(build: str, kb: str, month: str) -> PublishedUpdate:
+    """Return an update with the names that follow from its numbers."""
+    return PublishedUpdate(
+        key=key_of_new_update(build, kb),
+        product=str(product_of(build)),
+        cumulative_update=made_for(build),
+        kb=kb,
+        build=build,
+        month=month,
+    )
+
+
+def as_text(guide: Guide) -> str:
+    """Return the content of the file. Its date comes last, so that a file which was cut off has none."""
+    exchange = {
+        update.build: {
+            "cumulative_update": update.cumulative_update,
+            "kb": update.kb,
+            "month": update.month,
+            "link": article_address(update.kb),
+        }
+        for update in guide.exchange
+    }
+    windows = {
+        name: {"build": row.build, "kb": row.kb, "link": article_address(row.kb), "hotpatches": dict(row.hotpatches)}
+        for name, row in guide.windows.items()
+    }
+    content = {"exchange": exchange, "windows": windows, "since": str(guide.since), "checked": str(guide.checked)}
+    return _HEAD + yaml.safe_dump({GUIDE: content}, sort_keys=False, explicit_start=True)
+
+
+def newest_guide(paths: Sequence[str], built_in: date, today: date) -> Guide | None:
+    """Return the newest published builds in these catalogue files, or None. Raises CatalogueError.
+
+    ``built_in``: the date of the collection's own catalogue.
+    """
+    guides = []
+    for file in (read(path) for path in paths if not Path(path).is_dir()):
+        guide = parse_guide(file)
+        if guide is None:
+            continue
+        if guide.checked > today + timedelta(days=1):
+            raise file.not_as(f"{GUIDE}.checked", "a date that is not in the future is expected")
+        if guide.since > built_in:
+            why = f"a later release of the collection has written this file, so it lacks the updates after {built_in}"
+            raise file.mistake(f"{GUIDE}.since", f"{why}. A file of this release is expected")
+        guides.append(guide)
+    return max(reversed(guides), key=lambda guide: guide.checked, default=None)
+
+
+def parse_guide(file: CatalogueFile) -> Guide | None:
+    """Return the published builds in a file, or None if it has none. Raises CatalogueError."""
+    if GUIDE not in (file.content.data or {}):
+        return None
+    content = _mapping(file, GUIDE, file.content.data[GUIDE], ("exchange", "windows", "since", "checked"))
+    exchange = _mapping(file, f"{GUIDE}.exchange", content.get("exchange"))
+    windows = _mapping(file, f"{GUIDE}.windows", content.get("windows"), tuple(_WINDOWS_NUMBERS))
+    return Guide(
+        since=_date(file, f"{GUIDE}.since", content.get("since")),
+        checked=_date(file, f"{GUIDE}.checked", content.get("checked")),
+        exchange=tuple(_exchange_update(file, str(build), row) for build, row in exchange.items()),
+        windows={name: _windows_build(file, name, row) for name, row in windows.items()},
+    )
+
+
+def _exchange_update(file: CatalogueFile, build: str, written: Any) -> PublishedUpdate:
+    place = f"{GUIDE}.exchange.{build}"
+    row = _mapping(file, place, written, ("cumulative_update", "kb", "month", "link"))
+    return published_update(
+        build=_matching(file, place, build, _EXCHANGE_BUILD, "a build such as 15.2.2562.58"),
+        kb=_kb(file, f"{place}.kb", row.get("kb")),
+        month=_matching(file, f"{place}.month", row.get("month"), r"20\d\d-(0[1-9]|1[0-2])", "a month such as 2027-01"),
+    )
+
+
+def _windows_build(file: CatalogueFile, name: str, written: Any) -> WindowsBuild:
+    place = f"{GUIDE}.windows.{name}"
+    row = _mapping(file, place, written, ("build", "kb", "link", "hotpatches"))
+    number = _WINDOWS_NUMBERS[name]
+
+    def build_at(key: str, value: Any) -> str:
+        # Without quotes, YAML reads 20348.5870 as a number, and drops the last 0.
+        text = value if isinstance(value, str) else file.text(f"{place}.{key}", value)
+        return _matching(file, f"{place}.{key}", text, rf"{number}\.\d{{1,6}}", f"a build such as {number}.5870")
+
+    hotpatches = {
+        _kb(file, f"{place}.hotpatches", kb): build_at(f"hotpatches.{kb}", build)
+        for kb, build in _mapping(file, f"{place}.hotpatches", row.get("hotpatches", {})).items()
+    }
+    return WindowsBuild(build_at("build", row.get("build")), _kb(file, f"{place}.kb", row.get("kb")), hotpatches)
+
+
+def _mapping(file: CatalogueFile, place: str, value: Any, keys: Sequence[str] = ()) -> Mapping[Any, Any]:
+    if not isinstance(value, Mapping):
+        raise file.not_as(place, "a mapping is expected")
+    for key in value:
+        if keys and key not in keys:
+            raise file.mistake(f"{place}.{key}", f"this key is unknown; {', '.join(keys)} are known")
+    return value
+
+
+def _matching(file: CatalogueFile, place: str, value: Any, pattern: str, expected: str) -> str:
+    if not re.fullmatch(pattern, str(value), re.ASCII):
+        raise file.not_as(place, f"{expected} is expected")
+    return str(value)
+
+
+def _kb(file: CatalogueFile, place: str, value: Any) -> str:
+    return _matching(file, place, value, r"KB\d{6,7}", "a KB number such as KB5133453")
+
+
+def _date(file: CatalogueFile, place: str, value: Any) -> date:
+    try:
+        return date.fromisoformat(str(value))
+    except ValueError:
+        raise file.not_as(place, "a date such as 2027-01-12 is expected") from None

@@ -1,0 +1,44 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The updates and builds with which a verdict, a plan and the preflight checks compare the servers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from functools import cached_property
+
+from ..formats.update import Update
+from . import security
+from .guide import Guide
+from .harmful import Harm
+from .problems import Problems
+from .updates import Updates, with_required
+
+
+@dataclass(frozen=True)
+class Question:
+    """The updates that the servers should have, and what the control node knows."""
+
+    catalogue: Mapping[str, Update]
+    today: date
+    keys: Sequence[str] = ()
+    """The specified updates. Without any, the question is for the newest ones of Exchange."""
+    checked: date | None = None
+    """The date of the catalogue."""
+    harms: Mapping[str, Harm] = field(default_factory=dict)
+    guide: Guide | None = None
+    """Microsoft's published builds. ``catalogue`` and ``checked`` already include them."""
+
+    @cached_property
+    def updates(self) -> Updates:
+        """The specified updates as the planner takes them. A server with a later one has them, too."""
+        entries = with_required(self.catalogue, self.keys)
+        return Updates([{**entry, security.LOOKED_AT: True} for entry in entries], Problems())
+
+    @property
+    def newest(self) -> bool:
+        """True if the question is for the newest updates of Exchange."""
+        return not self.keys or security.asks_for_newest(self.updates.given)

@@ -1,0 +1,56 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The cumulative updates (CUs) that still get security updates, after the date of the collection's catalogue.
+
+Microsoft services the last two CUs [V, its "Exchange Server update FAQ"]. An older one is offered nothing, and so
+looks up to date [V, blog.rmilne.ca/?p=46325].
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from ..formats.host import Exchange
+from .kinds import kind_of
+from .question import Question
+from .security import parts
+
+SERVICED_CUS = 2
+_UNTIL_TWO_MORE = timedelta(days=183)
+"""For so long, the newest CU is taken to be one of the last two [I, the dates in cumulative_updates.yml]."""
+
+
+def count_later_cus(exchange: Exchange, question: Question) -> int:
+    """Return how many later CUs of a server's product are known, also from packages and published builds."""
+    known = {
+        parts(entry["result"]["build"])[:3]
+        for entry in question.catalogue.values()
+        if kind_of(entry).by_build and entry["product"] == exchange["product"]
+    }
+    return sum(cu > parts(exchange["build"])[:3] for cu in known)
+
+
+def is_surely_serviced(exchange: Exchange, question: Question) -> bool:
+    """Return whether a server's CU is serviced, whatever Microsoft has released since the catalogue's date."""
+    is_recent = question.checked is None or question.today - question.checked <= _UNTIL_TWO_MORE
+    return is_recent and not count_later_cus(exchange, question)
+
+
+def describe_left_out_cu(exchange: Exchange, question: Question) -> str | None:
+    """Return a sentence if the last published security update of a server's product is only for later CUs."""
+    guide = question.guide
+    if guide is None or guide.checked != question.checked:
+        return None
+    # Up to the month of the collection's catalogue, the file has only the packages that were missing there.
+    published = [update for update in guide.exchange if update.month > f"{guide.since:%Y-%m}"]
+    of_product = [update for update in published if update.product == exchange["product"]]
+    if not of_product:
+        return None
+    month = max(update.month for update in of_product)
+    own_cu = parts(exchange["build"])[:3]
+    last = [update for update in of_product if update.month == month]
+    if any(parts(update.build)[:3] <= own_cu for update in last):
+        return None
+    served = " and ".join(sorted({update.cumulative_update for update in last}))
+    return f"Microsoft has published the fixes of {month} only for {served}: install a newer cumulative update."
