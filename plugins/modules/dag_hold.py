@@ -16,16 +16,20 @@ description:
     an hour. V(held) suspends this while members are being updated, and V(released) restores the original setting.
   - Before it changes the DAG, the module saves the location of each active copy and the rebalancing interval in a state
     file on the member (C(C:\Windows\mailops\roll\server.json)). A later run can read it from any control node.
+  - The module uses C(Set-DatabaseAvailabilityGroup -SkipDagValidation), which leaves quorum model and witness alone.
+  - If an interrupted run has blocked the member for its switchovers, every state restores its activation policy.
 requirements:
   - psrpcore and pypsrp on the control node, pypsrp[kerberos] for O(transport=kerberos)
 options:
   state:
     description:
       - V(held) suspends automatic rebalancing. V(released) resumes it.
+      - V(saved) only saves where the databases are active.
     type: str
     choices:
       - held
       - released
+      - saved
     default: held
   dag:
     description:
@@ -34,12 +38,13 @@ options:
     required: true
   databases:
     description:
-      - The member to save for each database, with O(state=held). Defaults to the member where the database is active.
+      - The member to save for each database, with O(state=held) or O(state=saved). Defaults to the member where the
+        database is active.
     type: dict
   moves_home_every:
     description:
       - Rebalancing interval to save, in seconds, if an earlier run saved it on another member. Defaults to the current
-        value.
+        value with O(state=held).
     type: float
   keep_note:
     description:

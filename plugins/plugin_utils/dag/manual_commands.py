@@ -65,7 +65,7 @@ def failback_command(dag: str, seconds: float) -> str:
     minutes, second = divmod(round(seconds), 60)
     hours, minute = divmod(minutes, 60)
     span = f"{hours // 24}.{hours % 24:02}:{minute:02}:{second:02}"
-    return f"Set-DatabaseAvailabilityGroup {quote(dag)} -PreferenceMoveFrequency {span}"
+    return f"Set-DatabaseAvailabilityGroup {quote(dag)} -PreferenceMoveFrequency {span} -SkipDagValidation"
 
 
 def service_commands(services: Mapping[str, ServiceEntry]) -> list[str]:

@@ -12,14 +12,14 @@ from collections.abc import Collection, Mapping
 
 from .maintenance_checks import Objection, copies_without
 from .names import quote
-from .state import Dag
+from .state import BLOCKED, Dag
 
 
 def is_drained(dag: Dag, name: str) -> bool:
     """Return whether a member has given away the databases that it can, and something keeps them from coming back."""
     member = dag.members[name]
     has_databases = any(len(dag.databases[database].copies) > 1 for database in dag.active_on(name))
-    return not has_databases and bool(member.away or member.policy == "Blocked" or member.move_now)
+    return not has_databases and bool(member.away or member.policy == BLOCKED or member.move_now)
 
 
 def has_quorum_without(voters: Mapping[str, str], members: Collection[str], *, witness_works: bool) -> bool:

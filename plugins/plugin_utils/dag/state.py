@@ -20,6 +20,7 @@ from .names import short
 HEALTHY = "Healthy"
 MOUNTED = "Mounted"
 UNRESTRICTED = "Unrestricted"
+BLOCKED = "Blocked"
 
 
 @dataclass(frozen=True)
@@ -158,7 +159,10 @@ class Dag:
         )
 
     def seen_by(self, hosts: Collection[HostFacts]) -> Dag:
-        """Return the group with what ``host_info`` has read of its members: other work, removed votes, quarantines."""
+        """Return the group with what ``host_info`` has read of its members: other work, removed votes, quarantines.
+
+        A member that an interrupted run has blocked for its switchovers has its own policy, which a rerun restores.
+        """
         told = (
             other["words"]
             for each in hosts
@@ -170,6 +174,11 @@ class Dag:
             name: replace(each, votes=name not in silent and each.votes, quarantined_until=ends.get(name, ""))
             for name, each in self.members.items()
         }
+        for host in hosts:
+            saved = host["dag_note"]
+            member = members.get(member_name(host))
+            if saved and saved.get("policy") and member and member.policy == BLOCKED:
+                members[member.name] = replace(member, policy=saved["policy"])
         return replace(self, at_work=next(told, ""), members=members)
 
     @property

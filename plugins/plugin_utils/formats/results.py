@@ -24,6 +24,8 @@ class ObjectState(Version, total=False):
 
     # A server.
     serving: bool
+    active_databases: list[str]
+    """Databases that were active on a DAG member after its planned switchovers."""
     rotation: str
     boot_time: str
     services: Mapping[str, str]

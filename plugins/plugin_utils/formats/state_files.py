@@ -125,6 +125,9 @@ class SavedDatabases(TypedDict, total=False):
     databases: dict[str, str]
     """Database -> the member on which it was active."""
     moves_home_every: float | None
+    """The interval of the automatic failback that is to be restored, or None if it was not paused."""
+    policy: str
+    """The member's own activation policy, while it is blocked for its switchovers."""
     since: float
 
 

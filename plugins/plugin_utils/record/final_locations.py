@@ -9,6 +9,7 @@ from __future__ import annotations
 from ..rolling.steps import MOVES
 from .data_format import ChangeRecord, RecordedStep
 from .databases import active_again
+from .unplanned_switchovers import describe_unplanned_switchovers
 
 
 def list_final_locations(record: ChangeRecord) -> list[str]:
@@ -24,4 +25,4 @@ def list_final_locations(record: ChangeRecord) -> list[str]:
         why = str(step.get("reason") or "").partition(";")[0].rstrip(".")
         if owner:
             lines.append(f"{where} is on {owner}{f': {why}' if why else ''}")
-    return lines + active_again(record["steps"])
+    return lines + describe_unplanned_switchovers(record["steps"]) + active_again(record["steps"])

@@ -38,6 +38,8 @@ class StepDetails(InTurn, total=False):
     group: str
     node: str
     """Target of a move, also of a database, or the node of an upgrade."""
+    blocks: str
+    """Of a move_database: the member that is blocked for activation first, so that nothing fails back to it."""
     resource: str
     nodes: list[str]
     """With ``resource``: the possible owners that limit_owners and restore_owners set."""
@@ -128,6 +130,8 @@ class Turn(TypedDict):
     """Whether it is unavailable when the run begins. Its cluster or DAG then comes first."""
     at_once: NotRequired[list[str]]
     """Other members of the DAG that are in maintenance mode at the same time."""
+    paused_failback: NotRequired[float]
+    """Interval of the DAG's automatic failback in seconds, if the run has to pause it."""
     mates: NotRequired[list[str]]
     """Members of the pool that are updated together, including the host itself."""
     updates: NotRequired[list[str]]

@@ -165,7 +165,8 @@ def _paused_failback(hosts: Hosts, dag: str) -> str:
         return ""
     results = [hosts.fact(host, RESUMED) for host, own in hosts.plan["members"].items() if own == dag]
     steps = hosts.plan["finish"][dag]["steps"]
-    every = next((step["before"].get("moves_home_every") for step in steps if step["step"] == _RESUMES), None)
+    intervals = (step["before"].get("moves_home_every") for step in steps if step["step"] == _RESUMES)
+    every = next(filter(None, intervals), None)
     if every is None or any(each and not (each.get("failed") or each.get("skipped")) for each in results):
         return ""
     return (

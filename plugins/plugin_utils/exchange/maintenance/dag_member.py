@@ -24,7 +24,7 @@ from ...dag.activation import POOR_INDEX, lacking
 from ...dag.maintenance_checks import Objection, after_maintenance, member_removal_advice, members_away, objections
 from ...dag.names import quote, short
 from ...dag.remedies import VOTES, end_quarantine_command
-from ...dag.state import HEALTHY, Dag
+from ...dag.state import BLOCKED, HEALTHY, Dag
 from ...dag.switchover import after_switchover, moving_databases, states_of
 from ...formats.dag import DagFacts, MemberFacts
 from ...formats.state_files import SavedMember
@@ -34,9 +34,10 @@ from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitT
 from ...hosts.restart import BACK
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import REPLICATION
-from . import dags, member_view
+from . import activation_block, dags, member_view
 from .dag_hold import RebalancingHold
 from .database_moves import (
+    ARRIVES,
     COMMENT,
     Moves,
     copy_not_ready_reason,
@@ -46,15 +47,14 @@ from .database_moves import (
     suspended_copy_message,
 )
 
-BLOCKED = "Blocked"
 # Checks that a member must pass itself. The others of Test-ReplicationHealth are about its group, or about copies that
 # may have been suspended on purpose.
 _OWN_CHECKS = frozenset({"ClusterService", "ReplayService", "ActiveManager", "TasksRpcListener", "TcpListener"})
 _PASSED, _NOT_PASSED = "Passed", ("Undefined", "Warning", "Failed")
 # The same values as in Exchange's own script [V].
 _TRIES, _PAUSE = 2, 60.0
-_ARRIVES, _MOVES = 180.0, 3
-"""Seconds for a database to be mounted again after a move, and how many moves of each database are waited for."""
+_MOVES = 3
+"""How many moves of each database are waited for."""
 _INDEX_MENDS = 900.0
 """Seconds for which a content index may be failed without a break. After a start of the search services it is failed
 for some minutes, and Exchange reseeds some indexes by itself [R]. One that has failed for longer needs an
@@ -73,6 +73,10 @@ class Membership:
     timeout: float
     at_once: Sequence[str] = ()
     """Other members that are out of service at the same time, because the operator allows it."""
+    own_policy: str | None = None
+    """Its policy before the run has blocked it for its switchovers, or None if the run has not."""
+    switched_over: list[str] = field(default_factory=list)
+    """Databases that ``step_back`` has found active here."""
     _members: Mapping[str, MemberFacts] = field(default_factory=dict)
     """The members at the check."""
     _asked: tuple[int | None, Sequence[str]] = (None, ())
@@ -132,7 +136,7 @@ class Membership:
         }
         return {
             "group": self.group,
-            "policy": self.policy,
+            "policy": self.own_policy or self.policy,
             "paused": nodes.get(self.name) == PAUSED,
             "active": [name for name in dag.active_on(self.name) if name in here and len(here[name].copies) > 1],
             # These are not waited for afterwards, because they were unhealthy before or serve no users.
@@ -176,6 +180,8 @@ class Membership:
         nodes = {name.upper(): state for name, state in self._cluster.read_status().nodes.items()}
         for member, each in plain["members"].items():
             each["node"] = nodes.get(member, each["node"])
+            if member == self.name and self.own_policy:
+                each["policy"] = self.own_policy
         return plain, nodes, Dag.read(self.group, plain)
 
     def _against(self, dag: Dag, copies_left: int | None) -> list[Objection]:
@@ -200,7 +206,7 @@ class Membership:
 
         what = f"{', '.join(sorted(moving))} to be activated on another member"
         try:
-            return self.session.wait(have_arrived, what=what, timeout=_ARRIVES, interval=5)
+            return self.session.wait(have_arrived, what=what, timeout=ARRIVES, interval=5)
         except WaitTimeout:
             return False
 
@@ -273,6 +279,7 @@ class Membership:
         here = dags.active_replicated_databases(self.shell, self.name, rows)
         if not here:
             return False
+        self.switched_over += here
         # If the content index of the active copy is poor, a switchover cannot make search worse.
         poor = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
         attempts: Counter[str] = Counter()
@@ -437,7 +444,7 @@ class Membership:
     # ---- parts -------------------------------------------------------------------------------------------------
 
     def _set_policy(self, policy: str) -> None:
-        self.shell.change("Set-MailboxServer", Identity=self.name, DatabaseCopyAutoActivationPolicy=policy)
+        activation_block.set_policy(self.shell, self.name, policy)
         self.policy = policy
 
 

@@ -8,6 +8,7 @@ The output of the cmdlet is not relied on. Instead, the state of the copies is r
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from ...cmdlets.cmdlet_errors import CmdletFailed
@@ -28,6 +29,9 @@ COMMENT = "mailops.exchange"
 _SUPPRESSED = "MoveSuppressed"
 # Exchange's own script for maintenance tries twice, a minute apart [V].
 _TRIES, _PAUSE = 2, 60.0
+ARRIVES = 180.0
+"""Seconds for a database to be mounted again after a switchover."""
+_IN_TRANSIT = ("Dismounting", "Mounting")
 _ENDED_BY = {
     SUSPENDED: "Resume-MailboxDatabaseCopy {}",
     # The replication service has suspended what it cannot repair. Unlike a failed copy, it is not retried.
@@ -56,6 +60,24 @@ class Moves:
                 # If the name is wrong, the list of all copies shows that.
                 self._rows = copies(self.shell)
         return self._find_active(self._rows, database)[0] or None
+
+    def wait_for_arrival(self, database: str) -> str | None:
+        """Return ``where``, after the end of a switchover that is in progress, such as the DAG's own failback."""
+
+        def is_moving(rows: Rows) -> bool:
+            own = (row for row in rows if str(row["DatabaseName"]).casefold() == database.casefold())
+            return any(row["Status"] in _IN_TRANSIT for row in own)
+
+        self.where(database)
+        if is_moving(self._rows):
+            with suppress(WaitTimeout):
+                self.session.wait(
+                    lambda: None if is_moving(self._read(database)) else True,
+                    what=f"the switchover of {database} that is in progress",
+                    timeout=ARRIVES,
+                    soon=True,
+                )
+        return self.where(database)
 
     def copy_failure(self, database: str, to: str) -> str:
         """Return the ``copy_failure_message`` for the copy on ``to``."""
@@ -157,7 +179,8 @@ class Moves:
                     return
                 raise
             except CmdletFailed as error:
-                if self._is_mounted_on(database, to):
+                self._read(database)
+                if self.wait_for_arrival(database) == to and self._find_active(self._rows, database)[1]:
                     return
                 if not left or _SUPPRESSED in error.reason:
                     raise move_refused_error(error, f"{database} was not switched over to {to}", database, to) from None

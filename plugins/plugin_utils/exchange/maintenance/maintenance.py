@@ -17,11 +17,12 @@ from typing import Any
 from ...cmdlets.result_fields import NotKnown
 from ...dag.manual_commands import end_maintenance_commands
 from ...dag.names import quote
-from ...formats.state_files import SavedMaintenance
+from ...dag.state import BLOCKED
+from ...formats.state_files import RecordChanges, SavedMaintenance
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import Refused
-from ..state_files.server_record import MAINTENANCE, SERVICES, TRACKS_HOOKS, read_entry, write_entries
-from . import maintenance_end, service_snapshot, standalone_databases
+from ..state_files.server_record import GROUP, MAINTENANCE, SERVICES, TRACKS_HOOKS, read_record, write_entries
+from . import activation_block, maintenance_end, obsolete_state, service_snapshot, standalone_databases
 from .components import (
     CALLS,
     COPIES,
@@ -33,7 +34,6 @@ from .components import (
     States,
     maintenance_components,
 )
-from .dag_member import BLOCKED
 from .dags import REQUESTER
 from .maintenance_base import MaintenanceBase
 from .maintenance_result import MaintenanceResult
@@ -71,11 +71,16 @@ class Maintenance(MaintenanceBase):
         ``at_once``: members that are in maintenance at the same time. ``again``: the first attempt has met another
         member in maintenance mode. ``broken_off``: an installation has broken off, which the caller does not finish.
         """
+        record = read_record(self.session)
+        state_file = record.get(MAINTENANCE)
+        layout = record.get(GROUP)
+        is_blocked_by_run = layout and layout.get("policy") and GROUP not in obsolete_state.judge(self.session).obsolete
         if self.member:
             self.member.at_once = at_once
+            if layout and is_blocked_by_run and self.member.policy == BLOCKED:
+                self.member.own_policy = layout["policy"]
         states = self.components.read()
         served = not maintenance_components(states)
-        state_file = read_entry(self.session, MAINTENANCE)
         if state_file and state_file.get("drained") and states[WIDE].get(REQUESTER) == INACTIVE:
             changed = self.components.ask(states, TRANSPORT, REQUESTER, DRAINING)
             changed = (bool(state_file.get("member")) and self._step_back(states)) or changed
@@ -123,7 +128,10 @@ class Maintenance(MaintenanceBase):
             }
             if broken_off and INACTIVE not in states[WIDE].values():
                 state_file["served_broken"] = True
-            write_entries(self.session, {MAINTENANCE: state_file, SERVICES: services})
+            changes: RecordChanges = {MAINTENANCE: state_file, SERVICES: services}
+            if layout and is_blocked_by_run:
+                changes[GROUP] = activation_block.without_policy(layout)
+            write_entries(self.session, changes)
         elif state_file.get("drained") and states[TRANSPORT].get(REQUESTER) != DRAINING:
             # Somebody has activated transport since, so it has to be restarted again.
             state_file["drained"] = False

@@ -39,7 +39,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     A name there must be that of the inventory, or it could aim the cmdlets at another server. Edge Transport uses none.
     """
     session.ask_ahead(
-        questions(session, *[MAINTENANCE] * 5, GROUP),
+        questions(session, *[MAINTENANCE] * 5, GROUP, GROUP),
         values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 2, IN_PROGRESS_KEY],
         services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION, WMI],
     )

@@ -238,8 +238,13 @@ def describe(session: Session, obsolete: ServerRecord) -> list[str]:
     if GROUP in obsolete:
         told.append(
             f"{session.host}: a run on {obsolete[GROUP]['dag']} was not completed for weeks. The databases stay "
-            "where they are now, and the DAG's PreferenceMoveFrequency is restored."
+            "where they are now. If that run has paused the DAG's automatic failback, it is resumed."
         )
+        if policy := obsolete[GROUP].get("policy"):
+            told.append(
+                f"{session.host}: that run had blocked the activation of its databases. Unless it is blocked on "
+                f"purpose now, set its DatabaseCopyAutoActivationPolicy to {policy} (Set-MailboxServer)."
+            )
     return told
 
 

@@ -29,7 +29,6 @@ def lacking(shell: ExchangeShell, server: str, group: str | None) -> list[str]:
         tried |= {
             "Set-MailboxServer": {"Identity": server},
             "Move-ActiveMailboxDatabase": {"Server": server},
-            "Set-DatabaseAvailabilityGroup": {"Identity": group},
         }
     return [cmdlet for cmdlet, parameters in tried.items() if not _may(shell, cmdlet, parameters)]
 

@@ -70,7 +70,7 @@ _FORMS: dict[str, Any] = {
             "answered": _FLAG,
         }
     },
-    GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER, "since": _NUMBER},
+    GROUP: {"dag": _TEXT, "databases": {}, "moves_home_every": _NUMBER, "policy": _TEXT, "since": _NUMBER},
     MISSING: {"services": _NAMES, "databases": _NAMES, "before": {"at": _NUMBER}, "member": _MEMBER},
     SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT}},
     OTHER_SERVICES: {"*": {"start_type": _TEXT, "state": _TEXT, "since": _NUMBER}},

@@ -41,15 +41,16 @@ def dag_of(dags: Mapping[str, Dag], computer: str, product: str) -> str | None:
 
 
 def read_original_places(dags: Mapping[str, Dag], hosts: Mapping[str, Host]) -> dict[str, dict[str, Any]]:
-    """Return group -> its original ``databases`` and ``moves_home_every``, by the first run's state files on the
-    members.
+    """Return group -> its original ``databases``, and ``moves_home_every`` if a run has paused the automatic failback,
+    by the state files on the members.
 
     A database that is missing from the state files is new, and taken as it is. Databases that serve nobody now are left
     out, even if they did then, because the run does not move them.
     """
     stood = {}
     for name, dag in dags.items():
-        state_file = next((host.state_file for host in hosts.values() if host.dag == name and host.state_file), None)
+        state_files = [host.state_file for host in hosts.values() if host.dag == name and host.state_file]
+        state_file = next(iter(state_files), None)
         then = {
             str(each).casefold(): short(member) for each, member in ((state_file or {}).get("databases") or {}).items()
         }
@@ -57,7 +58,7 @@ def read_original_places(dags: Mapping[str, Dag], hosts: Mapping[str, Host]) -> 
             each: then.get(each.casefold(), database.active) for each, database in dag.databases_in_use.items()
         }
         databases = {each: member for each, member in databases.items() if member}
-        every = state_file.get("moves_home_every") if state_file else dag.moves_home_every
+        every = next(filter(None, (each.get("moves_home_every") for each in state_files)), None)
         stood[name] = {"databases": databases, "moves_home_every": every}
     return stood
 
@@ -145,12 +146,9 @@ def move_database(model: Model, step: Step, updates: Updates) -> None:
 
 
 def note_databases(model: Model, step: Step, updates: Updates) -> None:
-    """Save where the databases are active, and keep the group from moving them by itself; or undo both."""
+    """Save where the databases are active, or delete that."""
     saved = step["after"]["databases"] is not None
     model.change_host(step["host"], state_file=step["after"] if saved else None)
-    dag = model.dags[str(step["cluster"])]
-    every = None if saved else step["before"].get("moves_home_every")
-    model.dags[dag.name] = replace(dag, moves_home_every=every)
 
 
 EFFECTS = {

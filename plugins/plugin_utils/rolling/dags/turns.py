@@ -28,6 +28,7 @@ from ..mailbox_server import maintenance_of
 from ..model import Host, Model, PlannerError
 from ..options import MOST
 from .approved_route import keep_stages, read_stages
+from .automatic_failback import members_short_of_room
 from .greedy_route import find_route
 from .members import serving
 from .parallel_rounds import find_rounds
@@ -91,13 +92,23 @@ def _all_back(draft: Draft, name: str) -> Dag:
 
 
 def save_places(draft: Draft, name: str) -> list[Step]:
-    """Add the state file of the databases on a member that has a turn, unless it is already there."""
+    """Add the state file of the databases on a member that has a turn, unless it is already there.
+
+    The step also unblocks a member whose switchovers were interrupted, because another one may be updated first now.
+    """
     host = draft.model.hosts[name]
-    if host.dag is None or host.state_file or not needs_turn(host):
+    if host.dag is None:
+        return []
+    if host.state_file and host.state_file.get("policy"):
+        is_due = any(map(needs_turn, members_in_run(draft.model, host.dag).values()))
+        why = "An interrupted run has blocked the activation of its databases. This restores its policy."
+    else:
+        is_due = needs_turn(host) and not host.state_file
+        why = "This allows a failback even after an interruption."
+    if not is_due:
         return []
     stood = draft.model.original_places[host.dag]
     after = {"databases": dict(sorted(stood["databases"].items())), "moves_home_every": stood["moves_home_every"]}
-    why = "This allows a failback even after an interruption. Automatic failback is paused."
     return [draft.on_host("note_databases", name, "prepare", why, {"databases": None}, after, host.dag)]
 
 
@@ -144,6 +155,7 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
     few: dict[str, list[str]] = {}
     for stage in stages:
         turns.append(_turn(draft, name, members[stage.member].name, stage, few))
+    _pause_failback(draft, name, turns, members_short_of_room(rules, [*stages, last]))
     if at_once != 1:
         _mention_at_once(draft, name, stages)
     if idle := draft.model.dags[name].recovery_databases:
@@ -155,6 +167,27 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
     _mention_few(draft, name, few)
     _mention_homes(draft, name, rules, stages, last)
     return turns
+
+
+def _failback_interval(model: Model, name: str) -> float | None:
+    """Return the seconds between two automatic failbacks of a DAG, even if a run has paused them, or None for never."""
+    paused: float | None = model.original_places[name]["moves_home_every"]
+    return model.dags[name].moves_home_every or paused
+
+
+def _pause_failback(draft: Draft, name: str, turns: Sequence[Turn], short_of_room: Sequence[str]) -> None:
+    """Let the turns pause the automatic failback if some members have no room for an early one."""
+    interval = _failback_interval(draft.model, name)
+    with_layout = [(turn, saved) for turn in turns if (saved := draft.model.hosts[turn["host"]].state_file)]
+    if not (interval and short_of_room and with_layout):
+        return
+    for turn, saved in with_layout:
+        turn["paused_failback"] = interval
+        draft.model.change_host(turn["host"], state_file={**saved, "moves_home_every": interval})
+    draft.notices.append(
+        f"The automatic failback of {name} is paused during the run: it could bring {_join_names(short_of_room)} to "
+        "the limit of active databases before a planned switchover."
+    )
 
 
 def _one_serves(draft: Draft, members: Mapping[str, Host]) -> list[Round]:
@@ -193,6 +226,8 @@ def _turn(draft: Draft, name: str, host: str, stage: Stage, few: dict[str, list[
         if active != stage.member:
             why = f"It makes room on {active} for the databases of {stage.member}, which is updated next."
         steps.append(_move(draft, "move_database", host, name, (database, goal), "leave", why, turn=host))
+    if steps and _failback_interval(draft.model, name):
+        steps[0]["blocks"] = stage.member
     dag, problems = draft.model.dags[name], Problems()
     for against in objections(dag, stage.member, draft.options.copies_left, stage.beside):
         problems.add(name, *against)
@@ -229,7 +264,9 @@ def finish_dag(draft: Draft, name: str) -> tuple[str, list[Step]]:
     for host in hosts:
         state_file = draft.model.hosts[host].state_file
         if state_file:
-            why = "Automatic failback is set as before the update."
+            why = "The failback is done."
+            if state_file.get("moves_home_every"):
+                why = "Automatic failback is set as before the update."
             steps.append(
                 draft.on_host("remove_databases_note", host, "finish", why, dict(state_file), {"databases": None}, name)
             )

@@ -55,8 +55,7 @@ stop_cluster_service:
 note_databases:
   title: Save the active copies
   says: "Save the database layout of {object} on {host}"
-  does: Saves on the host where the databases of its DAG are active and how often the DAG rebalances them, and pauses the
-    rebalancing until the end.
+  does: Saves on the host where the databases of its DAG are active.
   seconds: 10
   kind: prepare
   state: databases (database -> member, or None), moves_home_every (seconds, or None)
@@ -79,7 +78,7 @@ move_database_home:
 remove_databases_note:
   title: Remove the saved database layout
   says: "Remove the saved database layout of {object} from {host}"
-  does: Resumes the DAG's rebalancing, and deletes the saved layout from the host.
+  does: Deletes the saved layout from the host, and resumes the DAG's automatic failback if a run has paused it.
   seconds: 10
   kind: prepare
   state: databases (database -> member, or None), moves_home_every (seconds, or None)

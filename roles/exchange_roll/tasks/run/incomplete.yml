@@ -21,7 +21,7 @@
 
     # The next run pauses it again. After a kill nothing would resume it until then. If another run has the lock, it
     # needs the pause now.
-    - name: Resume the DAG's automatic failback
+    - name: Resume the automatic failback if it was paused, and unblock a member whose switchovers have stopped
       mailops.exchange.dag_hold:
         state: released
         dag: "{{ exchange_roll_progress.held }}"

@@ -1,0 +1,57 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Block the activation of databases on a DAG member between its first switchover and its maintenance mode.
+
+Microsoft's StartDagServerMaintenance.ps1 also blocks first, and then moves [V]. Otherwise the DAG's automatic failback
+could bring the databases straight back. The member's own policy is saved in the state file's entry ``group``, until
+maintenance mode takes it over.
+"""
+
+from __future__ import annotations
+
+from ...cmdlets.shell import ExchangeShell
+from ...dag.state import BLOCKED
+from ...formats.state_files import SavedDatabases
+from ...hosts.session import Session
+from ..state_files.server_record import GROUP, MAINTENANCE, questions, read_entry, read_record, write_entries
+
+
+def block(session: Session, shell: ExchangeShell, member: str) -> None:
+    """Block the member, unless it is blocked already, has begun maintenance mode, or has no saved database layout."""
+    session.ask_ahead(questions(session, GROUP, GROUP))
+    record = read_record(session)
+    saved = record.get(GROUP)
+    if saved is None or MAINTENANCE in record:
+        return
+    policy = _read_policy(shell, member)
+    if policy != BLOCKED:
+        write_entries(session, {GROUP: {**saved, "policy": policy}})
+        set_policy(shell, member, BLOCKED)
+
+
+def unblock(session: Session, shell: ExchangeShell, member: str) -> bool:
+    """Undo ``block``, and return whether that was due. A policy that somebody has set since stays."""
+    saved = read_entry(session, GROUP)
+    if saved is None or not saved.get("policy"):
+        return False
+    if _read_policy(shell, member) == BLOCKED:
+        set_policy(shell, member, saved["policy"])
+    write_entries(session, {GROUP: without_policy(saved)})
+    return True
+
+
+def without_policy(saved: SavedDatabases) -> SavedDatabases:
+    """Return the entry as it was before ``block``."""
+    entry = saved.copy()
+    entry.pop("policy", None)
+    return entry
+
+
+def set_policy(shell: ExchangeShell, member: str, policy: str) -> None:
+    """Set a member's policy for the automatic activation of databases."""
+    shell.change("Set-MailboxServer", Identity=member, DatabaseCopyAutoActivationPolicy=policy)
+
+
+def _read_policy(shell: ExchangeShell, member: str) -> str:
+    return str(shell.one("Get-MailboxServer", Identity=member)["DatabaseCopyAutoActivationPolicy"])
