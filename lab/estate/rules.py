@@ -199,6 +199,7 @@ def _check_today(rules: Rules, name: str) -> None:
             "components",
             "move_now",
             "max_active",
+            "max_preferred",
             "internet_facing",
             "subscribed",
             "installation_broken_off",
@@ -244,7 +245,7 @@ def _check_today(rules: Rules, name: str) -> None:
 def _check_tools(rules: Rules, name: str) -> None:
     """Report what a computer with only the management tools cannot have, as it serves no clients."""
     host = rules.estate["hosts"][name]
-    for key in ("components", "internet_facing", "load_balanced", "move_now", "max_active"):
+    for key in ("components", "internet_facing", "load_balanced", "move_now", "max_active", "max_preferred"):
         if host["role"] == TOOLS and host[key]:
             text = f"found {shown(key)} with role: {TOOLS}, which is not a server role; expected a server as well"
             rules.wrong(("hosts", name, key), text)

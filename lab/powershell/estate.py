@@ -159,6 +159,7 @@ def _join(organization: Organization, host: Host, settings: dict[str, Any]) -> S
         for requester, state in states.items():
             _write_request(host, component, requester, state)
     server.move_now, server.max_active = settings["move_now"], settings["max_active"]
+    server.max_preferred = settings["max_preferred"]
     server.own_port = "own_port" not in host.lacks
     organization.add(server)
     _certify(organization, host, server, settings["certificate_ends"])

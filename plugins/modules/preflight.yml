@@ -72,6 +72,12 @@ DOCUMENTATION:
     dags_remedy:
       description: Remedy for O(dags_problem), from the module that reported it.
       type: str
+    standby_copies:
+      description:
+        - Whether a database with no other target may switch over to a copy that is blocked or suspended for automatic
+          activation, or to a member at its C(MaximumPreferredActiveDatabases). A lagged copy is never used.
+        - By default C(mailops_exchange_standby_copies).
+      type: bool
     copies_left:
       description:
         - Number of usable copies of each database that must remain while a member is unavailable. By default

@@ -174,6 +174,12 @@ DOCUMENTATION:
         - run
         - person
       default: run
+    standby_copies:
+      description:
+        - Whether a database with no other target may switch over to a copy that is blocked or suspended for automatic
+          activation, or to a member at its C(MaximumPreferredActiveDatabases). A lagged copy is never used.
+        - By default C(mailops_exchange_standby_copies).
+      type: bool
     copies_left:
       description:
         - Minimum number of usable copies of each DAG database while a member is updated.

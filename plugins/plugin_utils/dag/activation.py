@@ -5,7 +5,8 @@
 """Rules that decide whether a copy of a database may become active.
 
 The limits are those of Active Manager [V, Microsoft's "Active Manager": best copy and server selection]. If a target is
-named, some of them do not apply, but no plan relies on that.
+named, some of them do not apply [V, "Configure activation policy for a mailbox database copy"]. A plan relies on that
+to bring a database back to where it was, and for standby copies if the operator agrees.
 """
 
 from __future__ import annotations
@@ -52,9 +53,16 @@ def obstacle(dag: Dag, database: str, member: str, *, named: bool = False) -> Ob
         return f"{member} is out of service: {server.away}", remedies.back_in_service(server)
     copy = state.copies[member]
     if state.active != member:
+        named = named or (dag.standby_copies and _has_only_standby_copies(dag, state))
         return _activation_block(dag, database, member, named=named) or _behind(state, member)
     # Otherwise its state is unknown, or it is being moved to another server.
     return None if state.mounted else _ill(copy, database, member)
+
+
+def _has_only_standby_copies(dag: Dag, database: Database) -> bool:
+    """Return whether an administrator has excluded all passive copies from automatic activation."""
+    passive = (name for name in database.copies if name != database.active and not dag.members[name].is_lost)
+    return all(_activation_block(dag, database.name, name, named=False) for name in passive)
 
 
 def _activation_block(dag: Dag, database: str, member: str, *, named: bool) -> Obstacle | None:
@@ -112,7 +120,7 @@ def is_at_database_limit(dag: Dag, member: str) -> bool:
     """Return whether a member has reached its limit of active databases.
 
     Beyond the maximum, its store mounts no more databases. Beyond the preferred number, a move is refused unless it
-    asks to skip this check, which no move of a run does.
+    asks to skip this check, see ``Member.exceeds_preferred``.
     """
     most = dag.members[member].most
     return most is not None and len(dag.active_on(member)) >= most

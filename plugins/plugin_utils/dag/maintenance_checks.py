@@ -64,9 +64,15 @@ def few_copies(dag: Dag, member: str, copies_left: int | None = None, beside: Co
     Databases that serve no users are ignored.
     """
     objections: list[Objection] = []
+    with_standby = replace(dag, standby_copies=True).beyond_preferred(dag.members)
     for database in dag.databases_in_use.values():
-        if member in database.copies:
-            objections += _database(dag, database, member, copies_left, beside)
+        if member not in database.copies:
+            continue
+        for objection in _database(dag, database, member, copies_left, beside):
+            if _database(with_standby, database, member, copies_left, beside):
+                objections.append(objection)
+            elif not dag.standby_copies:
+                objections.append(objection._replace(remedy=f"{objection.remedy} {remedies.USE_STANDBY}"))
     return objections
 
 

@@ -18,6 +18,10 @@ from .state import HEALTHY, Dag, Database, Member
 
 SUSPENDED, FAILED_AND_SUSPENDED, FAILED, SILENT = "Suspended", "FailedAndSuspended", "Failed", "ServiceDown"
 _INDEX_ILL = frozenset({"Failed", "FailedAndSuspended", "Suspended"})
+USE_STANDBY = (
+    "Or keep that setting, and agree that users are served from there during the update "
+    "(mailops_exchange_standby_copies: true)."
+)
 VOTES = (
     "Check which nodes have a vote (Get-ClusterNode | Format-Table Name, State, NodeWeight, DynamicWeight), and "
     "restore the missing votes."

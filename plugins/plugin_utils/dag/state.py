@@ -87,10 +87,14 @@ class Member:
     """False if an administrator has removed the node's vote."""
     quarantined_until: str = ""
     """End of the time for which the cluster keeps the node out, or empty if it is not known to do so."""
+    exceeds_preferred: bool = False
+    """True if switchovers to the member skip the check of ``max_preferred``."""
 
     @property
     def most(self) -> int | None:
         """The limit of active databases for moves to this member, or None if there is none."""
+        if self.exceeds_preferred:
+            return self.max_active
         return min((each for each in (self.max_active, self.max_preferred) if each is not None), default=None)
 
     @property
@@ -131,6 +135,8 @@ class Dag:
     """Seconds after which the group moves databases back to their preferred copy by itself, or None for never."""
     at_work: str = ""
     """Other work in progress in the group. Members that are out of service because of it return by themselves."""
+    standby_copies: bool = False
+    """True if the operator agrees to use a copy that Exchange would not choose, where a database has no other."""
 
     @classmethod
     def read(cls, name: str, plain: DagFacts) -> Dag:
@@ -203,6 +209,11 @@ class Dag:
     def change_member(self, name: str, **changes: Any) -> Dag:
         """Return the group with changed fields of one member."""
         return replace(self, members={**self.members, name: replace(self.members[name], **changes)})
+
+    def beyond_preferred(self, names: Collection[str]) -> Dag:
+        """Return the group in which these members take more active databases than their preferred maximum."""
+        exceeding = {name: replace(self.members[name], exceeds_preferred=True) for name in names}
+        return replace(self, members={**self.members, **exceeding})
 
     def move(self, name: str, goal: str) -> Dag:
         """Return the group with a database active on ``goal``. Its previous copy becomes a healthy passive one."""

@@ -11,7 +11,7 @@ The plan checks the same again for the state that it finds.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ..dag.activation import has_no_index
 from ..dag.maintenance_checks import Objection, few_copies, member_removal_advice, missing_member_advice, no_majority
@@ -52,6 +52,7 @@ def _open_groups(view: View) -> Iterator[_Group]:
     computers = {short(facts["exchange"]["computer_name"] or name): name for name, facts in view.readable_hosts.items()}
     for name, plain in sorted(view.dags.items()):
         dag = Dag.read(name, plain).seen_by(view.readable_hosts.values())
+        dag = replace(dag, standby_copies=view.limits.standby_copies)
         hosts = {member: computers[member] for member in dag.members if member in computers}
         # Exchange's cmdlets do not report a paused node, but any node of the cluster does.
         told: Mapping[str, str] = next((states for host in hosts.values() if (states := view.hosts[host]["nodes"])), {})

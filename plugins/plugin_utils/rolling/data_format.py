@@ -40,6 +40,8 @@ class StepDetails(InTurn, total=False):
     """Target of a move, also of a database, or the node of an upgrade."""
     blocks: str
     """Of a move_database: the member that is blocked for activation first, so that nothing fails back to it."""
+    exceeds_preferred: bool
+    """True if the switchover of a database skips the check of its target's MaximumPreferredActiveDatabases."""
     resource: str
     nodes: list[str]
     """With ``resource``: the possible owners that limit_owners and restore_owners set."""

@@ -44,6 +44,7 @@ OTHERS = (
     "lanes",
     "canary",
     "copies_left",
+    "standby_copies",
     "members_at_once",
     "sites_at_once",
 )
@@ -57,6 +58,7 @@ OTHERS = (
 * ``canary``: whether the first turn of each kind has a wave of its own.
 * ``copies_left``: how many copies that can serve each database of an availability group keeps during a turn; None for
   the default of ``dag/maintenance_checks.py``.
+* ``standby_copies``: whether a database with no other target may use a standby copy; see ``dag/standby.py``.
 * ``members_at_once``: how many members of an availability group may be out of service at once; ``most`` for as many as
   the group can spare.
 * ``sites_at_once``: in how many sites a single Mailbox server may be out of service at once; ``most`` for all."""
@@ -82,7 +84,7 @@ def shown_options(updates: Mapping[str, Update], dags: Collection[str], options:
         # It changes no step. A notice names these servers.
         "dead_members": False,
         "directory_preparation": prepared,
-        **dict.fromkeys(("databases_home", "copies_left", "members_at_once"), bool(dags)),
+        **dict.fromkeys(("databases_home", "copies_left", "standby_copies", "members_at_once"), bool(dags)),
         **dict.fromkeys(OF_WINDOWS, WINDOWS_UPDATES in updates),
     }
     defaults = vars(type(options)())
@@ -106,9 +108,7 @@ def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
     most, lanes = (_whole(options, name, problems) for name in ("max_virtual_servers", "lanes"))
     left = None if options.get("copies_left") is None else _whole(options, "copies_left", problems)
     members, sites = (_at_once(options, name, problems) for name in ("members_at_once", "sites_at_once"))
-    canary = options.get("canary") or False
-    if not isinstance(canary, bool):
-        problems.add("", f"canary cannot be {canary!r}.", "Specify true or false.")
+    canary = _flag(options, "canary", problems)
     done, dead = (_names(options, name, problems) for name in ("front_ends_done", "dead_members"))
     categories, accept, reject = (tuple(map(str, options.get(name) or ())) for name in OF_WINDOWS)
     commands = options.get("addon_commands") or []
@@ -122,7 +122,8 @@ def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
         dead_members=dead,
         addon_commands=tuple(commands),
         lanes=lanes,
-        canary=canary is True,
+        canary=canary,
+        standby_copies=_flag(options, "standby_copies", problems),
         copies_left=left,
         members_at_once=members,
         sites_at_once=sites,
@@ -130,6 +131,14 @@ def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
         windows_accept=accept,
         windows_reject=reject,
     )
+
+
+def _flag(options: Mapping[str, Any], name: str, problems: Problems) -> bool:
+    """Return an option that is true or false, and report any other value as a problem."""
+    value = options.get(name) or False
+    if not isinstance(value, bool):
+        problems.add("", f"{name} cannot be {value!r}.", "Specify true or false.")
+    return value is True
 
 
 def _at_once(options: Mapping[str, Any], name: str, problems: Problems) -> int | str:

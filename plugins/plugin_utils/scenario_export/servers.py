@@ -183,6 +183,8 @@ def _member(seen: ObservedServers, computer: str, told: OrganizationServer) -> W
         written["move_now"] = True
     if member and member["max_active"] is not None:
         written["max_active"] = member["max_active"]
+    if member and member["max_preferred"] is not None:
+        written["max_preferred"] = member["max_preferred"]
     return written
 
 

@@ -17,6 +17,7 @@ RUN = frozenset(
         *("update", "hosts", "controllers", "approved_plan", "start_after", "stop_after", "take_over"),
         *("directory", "directory_preparation", "directory_controllers", "replication_timeout", "controller_timeout"),
         *("lanes", "sites_at_once", "members_at_once", "canary", "copies_left", "databases_home", "dead_members"),
+        "standby_copies",
         *("rehearsed", "rehearsal", "show_plan", "records", "metrics", "width"),
         *("windows_categories", "windows_accept", "windows_reject"),
         *("statements", "overrides", "backup_age", "backup_timeout", "setup_method"),

@@ -15,8 +15,10 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from typing import Any
 
 from ...cluster.failover import DOWN, PAUSED, UP, FailoverCluster
+from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
@@ -24,6 +26,7 @@ from ...dag.activation import POOR_INDEX, lacking
 from ...dag.maintenance_checks import Objection, after_maintenance, member_removal_advice, members_away, objections
 from ...dag.names import quote, short
 from ...dag.remedies import VOTES, end_quarantine_command
+from ...dag.standby import find_standby_target, leaves_all_blocked, no_client_access
 from ...dag.state import BLOCKED, HEALTHY, Dag
 from ...dag.switchover import after_switchover, moving_databases, states_of
 from ...formats.dag import DagFacts, MemberFacts
@@ -39,6 +42,7 @@ from .dag_hold import RebalancingHold
 from .database_moves import (
     ARRIVES,
     COMMENT,
+    SKIP_PREFERRED_MAXIMUM,
     Moves,
     copy_not_ready_reason,
     reason_of,
@@ -73,6 +77,8 @@ class Membership:
     timeout: float
     at_once: Sequence[str] = ()
     """Other members that are out of service at the same time, because the operator allows it."""
+    standby_copies: bool = False
+    """See ``Dag.standby_copies``."""
     own_policy: str | None = None
     """Its policy before the run has blocked it for its switchovers, or None if the run has not."""
     switched_over: list[str] = field(default_factory=list)
@@ -117,6 +123,10 @@ class Membership:
             if gone:
                 why, remedy = f", because {', '.join(gone)} is down", member_removal_advice(gone, self.group)
             against = [Objection(f"Its cluster reports that it would lose quorum{why}.", remedy, "quorum")]
+        if not against and leaves_all_blocked(dag, self.name):
+            server = self.shell.one("Get-ExchangeServer", Identity=self.name)
+            if build := values.version(server["AdminDisplayVersion"]):
+                against = no_client_access(dag, self.name, build)
         if against:
             error = Refused(
                 f"{self.name} in {self.group} cannot enter maintenance mode now: "
@@ -182,7 +192,7 @@ class Membership:
             each["node"] = nodes.get(member, each["node"])
             if member == self.name and self.own_policy:
                 each["policy"] = self.own_policy
-        return plain, nodes, Dag.read(self.group, plain)
+        return plain, nodes, replace(Dag.read(self.group, plain), standby_copies=self.standby_copies)
 
     def _against(self, dag: Dag, copies_left: int | None) -> list[Objection]:
         # If another member is away, all other objections follow from that.
@@ -297,6 +307,7 @@ class Membership:
                         Identity=name,
                         MoveComment=COMMENT,
                         **({"SkipClientExperienceChecks": True} if name in poor else {}),
+                        **self._standby_parameters(name),
                     )
                 except CmdletFailed as error:
                     # No other switchover begins until this one has succeeded.
@@ -311,6 +322,19 @@ class Membership:
             if here:
                 self.session.clock.sleep(_PAUSE)
         return True
+
+    def _standby_parameters(self, database: str) -> dict[str, Any]:
+        """Return the parameters that name a standby copy, if that is allowed and Exchange would find no target."""
+        if not self.standby_copies:
+            return {}
+        dead = self._asked[1]
+        dag = self._read_status(dead, brief=True)[2]
+        target = find_standby_target(dag, database, self.at_once)
+        if target is None:
+            return {}
+        self.session.progress(f"users of {database} will be served from its standby copy on {target.member}")
+        skipped = {SKIP_PREFERRED_MAXIMUM: True} if target.exceeds_preferred else {}
+        return {"ActivateOnServer": target.member, **skipped}
 
     # ---- back in service ---------------------------------------------------------------------------------------
 

@@ -25,6 +25,8 @@ from .dags import active_copies, copies
 
 COMMENT = "mailops.exchange"
 """Comment on each move in the event log."""
+SKIP_PREFERRED_MAXIMUM = "SkipMaximumActiveDatabasesChecks"
+"""Despite its name, MaximumActiveDatabases still applies [V, the reference of the cmdlet]."""
 # Part of the exception's name when a database was moved too often lately [V].
 _SUPPRESSED = "MoveSuppressed"
 # Exchange's own script for maintenance tries twice, a minute apart [V].
@@ -89,12 +91,12 @@ class Moves:
         self.where(database)
         return self._find_active(self._rows, database)[1] is False
 
-    def move(self, database: str, to: str, *, indexed: bool = True) -> bool:
+    def move(self, database: str, to: str, *, indexed: bool = True, exceeds_preferred: bool = False) -> bool:
         """Activate and mount a database on ``to``. Return whether it had to move.
 
         ``indexed``: whether the content index there has to be complete. Otherwise Exchange is told to skip that check.
         It never has to be if no copy has a complete one. Raises Refused if there is no copy, and CommandFailed if
-        Exchange does not make the move.
+        Exchange does not make the move. ``exceeds_preferred``: skip the check of MaximumPreferredActiveDatabases.
         """
         to = short(to)
         if self.where(database) == to and self._find_active(self._rows, database)[1]:
@@ -102,7 +104,10 @@ class Moves:
         rows = (row for row in self._rows if str(row["DatabaseName"]).casefold() == database.casefold())
         indexed = indexed and not has_no_index(row.value("ContentIndexState") for row in rows)
         self._wait_until_ready(database, to, indexed)
-        self._try(database, to, indexed)
+        skipped = {} if indexed else {"SkipClientExperienceChecks": True}
+        if exceeds_preferred:
+            skipped[SKIP_PREFERRED_MAXIMUM] = True
+        self._try(database, to, skipped)
         self.session.wait(
             lambda: True if self._is_mounted_on(database, to) else None,
             what=f"{database} to be mounted on {to}",
@@ -162,8 +167,7 @@ class Moves:
                 remedy=f"Get-MailboxDatabaseCopyStatus {copy_name(database, to)} | Format-List shows the cause",
             ) from None
 
-    def _try(self, database: str, to: str, indexed: bool) -> None:
-        skipped = {} if indexed else {"SkipClientExperienceChecks": True}
+    def _try(self, database: str, to: str, skipped: dict[str, bool]) -> None:
         for left in reversed(range(_TRIES)):
             try:
                 self.shell.change(

@@ -64,6 +64,8 @@ class MaintenanceBase:
     timeout: float
     planned: bool = False
     """True for a step of a plan. Its preflight checks have read the whole DAG, and its databases have been moved."""
+    standby_copies: bool = False
+    """See ``Dag.standby_copies``."""
 
     @cached_property
     def components(self) -> Components:
@@ -93,7 +95,9 @@ class MaintenanceBase:
         if server is None or not group:
             return None
         policy = server["DatabaseCopyAutoActivationPolicy"]
-        return Membership(self.session, self.shell, self.name, group, policy, self.timeout)
+        return Membership(
+            self.session, self.shell, self.name, group, policy, self.timeout, standby_copies=self.standby_copies
+        )
 
     def commands_without_file(self, components: Iterable[str]) -> str:
         """Return the commands that end a maintenance of these components of which there is no state file."""

@@ -9,10 +9,12 @@ These are activation blocks, suspended copies, and limits for active databases.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 
+from ...dag.activation import activation_block_reason, is_at_database_limit
 from ...dag.state import UNRESTRICTED, Copy, Dag, Member
 from ..model import Model
+from .placement_rules import PlacementRules, Stage
 
 _SUSPENDED = ("Suspended", "FailedAndSuspended")
 
@@ -34,32 +36,64 @@ def describe_operator_limits(initial: Model, working: Collection[str]) -> list[s
     return [f"{', '.join(who)}: {how}" for how, who in lines.items()]
 
 
+def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list[str]:
+    """Return a sentence for each member whose standby copies serve users during the run."""
+    dag = rules.dag
+    if not dag.standby_copies:
+        return []
+    databases: dict[tuple[str, str], list[str]] = {}
+    for database, target in (move for stage in stages for move in stage.moves):
+        why = activation_block_reason(dag, database, target, named=target == rules.found.get(database))
+        if not why and is_at_database_limit(dag.change_member(target, exceeds_preferred=False), target):
+            why = "that exceeds its MaximumPreferredActiveDatabases"
+        if why:
+            databases.setdefault((target, why), []).append(database)
+        dag = dag.move(database, target)
+    lines = []
+    for (target, why), names in databases.items():
+        site = dag.members[target].site
+        place = f"{target} in the site {site}" if site else target
+        lines.append(
+            f"During the update of {dag.name}, users of {', '.join(dict.fromkeys(names))} will be served from {place}, "
+            f"although {why} (mailops_exchange_standby_copies)."
+        )
+    return lines
+
+
 def _of_group(dag: Dag, own: set[str]) -> Iterator[tuple[str, str]]:
     """Yield what has a restriction, and how the run respects it. own: members that a run has put into maintenance."""
     for name, member in dag.members.items():
         # During maintenance some of these settings are those of the run.
         if name not in own:
-            yield from ((name, how) for how in _of_member(member))
+            yield from ((name, how) for how in _of_member(member, standby=dag.standby_copies))
     for name, database in dag.databases_in_use.items():
         for where, copy in database.copies.items():
             if database.active != where:
-                yield from ((f"the copy of {name} on {where}", how) for how in _of_copy(copy))
+                yield from (
+                    (f"the copy of {name} on {where}", how) for how in _of_copy(copy, standby=dag.standby_copies)
+                )
 
 
-def _of_member(member: Member) -> Iterator[str]:
-    if member.policy == "Blocked":
+def _of_member(member: Member, *, standby: bool) -> Iterator[str]:
+    if standby and member.policy != UNRESTRICTED:
+        yield f"activation policy {member.policy}. It takes databases with no other target, and keeps the setting."
+    elif member.policy == "Blocked":
         yield "blocked for activation. It gets no database that was not active there before, and stays blocked."
     elif member.policy != UNRESTRICTED:
         yield "activates databases from its own site only. The plan respects that, and keeps the setting."
     if member.move_now:
         yield "has DatabaseCopyActivationDisabledAndMoveNow set. It gets no databases, and keeps the setting."
-    if member.most is not None:
+    if standby and member.most != member.max_active:
+        yield f"prefers at most {member.most} active databases. The plan exceeds that only if there is no other way."
+    elif member.most is not None:
         yield f"limited to {member.most} active databases. The plan never exceeds that."
 
 
-def _of_copy(copy: Copy) -> Iterator[str]:
+def _of_copy(copy: Copy, *, standby: bool) -> Iterator[str]:
     if copy.status in _SUSPENDED:
         yield "suspended. It is not used for a switchover, and stays suspended."
+    elif copy.activation_suspended and standby and not copy.lag:
+        yield "suspended for activation. It is activated only if there is no other target, and stays suspended."
     elif copy.activation_suspended:
         yield "suspended for activation. It is not activated, and stays suspended."
     if copy.lag:

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ...dag.activation import activation_obstacle_reason
 from ...dag.state import Dag
@@ -82,12 +82,15 @@ class PlacementRules:
 
         It is the first of the ``wanted`` members on which the database may be active, and that is not the home of too
         many others. If there is none, the database belongs where it is now. waiting: members that their databases have
-        to leave once. So these databases must be able to return.
+        to leave once. So these databases must be able to return. A standby copy is no home.
         """
+        usual = PlacementRules(replace(self.dag, standby_copies=False), self.found) if self.dag.standby_copies else self
         homes: dict[str, str] = {}
         for name, start in self.start.items():
-            open_to = {other for members in self.targets[name].values() for other in members}
-            open_to |= set() if start in waiting else {start}
+            open_to = {other for members in usual.targets[name].values() for other in members}
+            may_be_standby = self.dag.standby_copies and start != self.found.get(name)
+            if start not in waiting and not may_be_standby:
+                open_to.add(start)
             taken = list(homes.values())
             homes[name] = next(
                 (each for each in wanted[name] if each in open_to and self.has_room(each, taken.count(each))), start

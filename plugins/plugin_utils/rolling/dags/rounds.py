@@ -12,6 +12,7 @@ member still fits into which round.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import count, permutations, product
 
 from ...dag.activation import activation_obstacle_reason
@@ -77,7 +78,8 @@ def _serves(dag: Dag, database: Database, member: str) -> bool:
     """
     if database.active == member:
         dag = dag.move(database.name, next(other for other in database.copies if other != member))
-    return activation_obstacle_reason(dag, database.name, member) is None
+    # A standby copy is no reason to take more members at once.
+    return activation_obstacle_reason(replace(dag, standby_copies=False), database.name, member) is None
 
 
 def fewest_rounds(

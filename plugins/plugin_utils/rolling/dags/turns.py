@@ -16,7 +16,8 @@ from typing import Any
 from ...dag.activation import activation_obstacle_reason
 from ...dag.maintenance_checks import copies_without, objections
 from ...dag.names import quote
-from ...dag.remedies import raise_database_limit
+from ...dag.remedies import USE_STANDBY, raise_database_limit
+from ...dag.standby import no_client_access
 from ...dag.state import Dag
 from ...formats.rules import Name
 from ...updates.problems import NoPlan, Problems, problem
@@ -31,6 +32,7 @@ from .approved_route import keep_stages, read_stages
 from .automatic_failback import members_short_of_room
 from .greedy_route import find_route
 from .members import serving
+from .operator_limits import describe_standby_use
 from .parallel_rounds import find_rounds
 from .placement_rules import Move, NoWay, PlacementRules, Round, Stage
 
@@ -79,6 +81,8 @@ def check_dag(draft: Draft, name: str, problems: Problems) -> None:
     for member, host in members_in_run(draft.model, name).items():
         if needs_turn(host):
             for against in objections(dag, member, draft.options.copies_left):
+                problems.add(name, *against)
+            for against in no_client_access(dag, member, str(host.level.build)):
                 problems.add(name, *against)
 
 
@@ -134,23 +138,34 @@ def dag_turns(draft: Draft, name: str) -> list[Turn]:
     rules = PlacementRules(_all_back(draft, name), draft.model.original_places[name]["databases"])
     homes = rules.homes(_preferred_members(draft, name), waiting)
     at_once, copies_left = draft.options.members_at_once, draft.options.copies_left
-    try:
+
+    def find_stages(rules: PlacementRules) -> list[Stage]:
         if at_once == 1 and not together:
             away = next(iter(gone), None)
             approved = read_stages(draft.approved, name, {host.name: member for member, host in members.items()})
-            kept = keep_stages(rules, approved, waiting, homes, away)
-            *stages, last = kept or find_route(rules, waiting, homes, away)
-        else:
-            most = None if at_once == MOST else int(at_once)
-            find = partial(find_rounds, rules, waiting, homes, together or gone[:1], most, copies_left)
-            apart = _one_serves(draft, members)
-            *stages, last = find(apart)
-            sites = _within(members, [hosts for hosts in draft.model.alternates if len(hosts) > 1])
-            # Search again only if a site would have no server left. All other groups keep the plans that they had.
-            if any(site <= {stage.member, *stage.beside} for site in sites for stage in stages):
-                *stages, last = find([*apart, *sites])
-    except NoWay as error:
-        raise _no_way(name, rules, error) from error
+            return keep_stages(rules, approved, waiting, homes, away) or find_route(rules, waiting, homes, away)
+        most = None if at_once == MOST else int(at_once)
+        find = partial(find_rounds, rules, waiting, homes, together or gone[:1], most, copies_left)
+        apart = _one_serves(draft, members)
+        stages = find(apart)
+        sites = _within(members, [hosts for hosts in draft.model.alternates if len(hosts) > 1])
+        # Search again only if a site would have no server left. All other groups keep the plans that they had.
+        if any(site <= {stage.member, *stage.beside} for site in sites for stage in stages):
+            return find([*apart, *sites])
+        return stages
+
+    while True:
+        try:
+            *stages, last = find_stages(rules)
+            break
+        except NoWay as error:
+            full = _at_preferred_maximum(rules, error)
+            if not (full and rules.dag.standby_copies):
+                raise _no_way(name, rules, error) from error
+            # Each round lifts the limit of one more member, so this ends.
+            rules = PlacementRules(rules.dag.beyond_preferred(full[:1]), rules.found)
+            draft.model.dags[name] = draft.model.dags[name].beyond_preferred(full[:1])
+    draft.notices += describe_standby_use(rules, stages)
     draft.homeward[name] = last.moves
     few: dict[str, list[str]] = {}
     for stage in stages:
@@ -247,6 +262,8 @@ def _turn(draft: Draft, name: str, host: str, stage: Stage, few: dict[str, list[
 def _move(draft: Draft, word: str, host: str, dag: str, move: Move, phase: str, why: str, **extra: Any) -> Step:
     database, goal = move
     before, after = {"active": draft.model.dags[dag].databases[database].active}, {"active": goal}
+    if draft.model.dags[dag].members[goal].exceeds_preferred:
+        extra["exceeds_preferred"] = True
     return draft.on_host(word, host, phase, why, before, after, database, node=goal, **extra)
 
 
@@ -273,6 +290,12 @@ def finish_dag(draft: Draft, name: str) -> tuple[str, list[Step]]:
     return hosts[0], steps
 
 
+def _at_preferred_maximum(rules: PlacementRules, error: NoWay) -> list[str]:
+    """Return the targets of a database that would have more room without their MaximumPreferredActiveDatabases."""
+    members = (rules.dag.members[name] for name in rules.targets[error.database][error.member])
+    return [member.name for member in members if member.most != member.max_active]
+
+
 def _no_way(name: str, rules: PlacementRules, error: NoWay) -> NoPlan:
     """Return the refusal for a database that no other member can take over."""
     goals = rules.targets[error.database][error.member]
@@ -286,6 +309,8 @@ def _no_way(name: str, rules: PlacementRules, error: NoWay) -> NoPlan:
             "active databases, and nothing there can be moved away."
         )
         remedy = raise_database_limit(rules.dag, goals)
+    if _at_preferred_maximum(rules, error):
+        remedy += f" {USE_STANDBY}"
     rule: Name = "limit" if goals else "last-copy"
     return NoPlan(f"No plan can be made. {what}", remedy, [problem(where, what, remedy, rule)])
 
