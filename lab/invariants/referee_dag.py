@@ -10,7 +10,8 @@
   failure, and each database keeps as many copies as the operator wants.
 * 13: a database is unavailable only during a switchover. One that an administrator has dismounted, or keeps for
   recovery, does not count.
-* 14: automatic moves and the location of the databases are as before the run.
+* 14: automatic moves and the location of the databases are as before the run, and nothing has made Exchange work on
+  the quorum model or the witness.
 
 A database without copies is unavailable with its server, which an operator has to allow. The effects of a crash are not
 judged.
@@ -120,6 +121,8 @@ class DagReferee:
         """
         for name, watched in self._groups.items():
             dag, hosts = watched.dag, watched.hosts.values()
+            if dag.validations:
+                yield name, "Set-DatabaseAvailabilityGroup has worked on its quorum model and its witness"
             if dag.moves_home_every != watched.homecoming:
                 before, now = (_often(each) for each in (watched.homecoming, dag.moves_home_every))
                 yield name, f"automatic failback runs {now}, but ran {before}"
@@ -270,6 +273,8 @@ class DagReferee:
                 self._judge(host, 12, f"{why} while {other} of the same DAG is unavailable")
         elif away:
             self._several(watched, name, away, operator.get("copies_left"), why)
+        if len(watched.hosts) > 1 and not dag.locates_databases():
+            self._judge(host, 13, f"{why}, and clients find no database, because all members are blocked")
         if len(watched.hosts) > 1 and not self._world.failover[dag.name].has_quorum(without=host):
             self._judge(host, 12, f"{why}, and the cluster of {dag.name} loses quorum without it")
         for database in (each for each in dag.databases if each.serves):

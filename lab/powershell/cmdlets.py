@@ -200,6 +200,8 @@ def _redirect_message(organization: Organization, here: Server, parameters: Para
             text = f"'{target}' isn't the fully qualified domain name of another Mailbox server."
             raise Problem("LocalizedException", text, 5)
         if not parameters.get("WhatIf"):
+            # It accepts no new messages meanwhile [V]. That this lasts until transport restarts is the worst case [U].
+            server.takes_mail = False
             for queue in server.queues:
                 if not queue.stays and not queue.leaving_for:
                     queue.leaving_for = str(target)

@@ -104,6 +104,8 @@ def seconds_of(value: Any) -> float | None:
 
 def _set_dag(organization: Organization, here: Server, parameters: Parameters) -> Iterator[Thing]:
     dag = dag_of(organization, str(parameters["Identity"]))
+    if not (parameters.get("SkipDagValidation") or parameters.get("WhatIf")):
+        dag.validations += 1
     if "PreferenceMoveFrequency" in parameters:
         every = seconds_of(parameters["PreferenceMoveFrequency"])
         if not parameters.get("WhatIf"):
@@ -267,7 +269,7 @@ DAG_CMDLETS: dict[str, Cmdlet] = {
     "Get-DatabaseAvailabilityGroup": Cmdlet(_get_dag, ("Identity", "Status", CONTROLLER)),
     "Set-DatabaseAvailabilityGroup": Cmdlet(
         _set_dag,
-        ("Identity", "PreferenceMoveFrequency", CONTROLLER, *CHANGES),
+        ("Identity", "PreferenceMoveFrequency", "SkipDagValidation", CONTROLLER, *CHANGES),
         ("Identity",),
         since_2016=("PreferenceMoveFrequency",),
     ),

@@ -92,6 +92,8 @@ class Dag:
     """
     index_seconds: float = 0.0
     """Seconds from the start of a server with Exchange 2013 or 2016 until its content indexes are complete [R]."""
+    validations: int = 0
+    """How often Set-DatabaseAvailabilityGroup has validated the quorum model and checked the witness [V]."""
     cluster: Cluster = field(init=False)
     trouble: Callable[[str], str] = lambda database: ""
     """Callback before each move. It returns what goes wrong: ``fail``, ``suppressed`` or nothing."""
@@ -120,6 +122,11 @@ class Dag:
         if found is None:
             raise KeyError(name)
         return found
+
+    def locates_databases(self) -> bool:
+        """Return whether clients find their databases: before Exchange 2013 CU7, not if all members are blocked [V]."""
+        servers = map(self.server, self.members)
+        return any(each.activation_policy != BLOCKED or each.version >= (15, 0, 1044, 0) for each in servers)
 
     def active_on(self, member: str) -> list[Database]:
         """Return the databases that are active on a member."""
@@ -251,6 +258,7 @@ class Dag:
         if database.moving:
             raise self.failure(database, "Another operation on this database is in progress.")
         copy = self._copy_on(database, target, skip) if target else self.choice(database, skip)
+        self._end_seeding(database, skip)
         befalls = self.trouble(database.name)
         if befalls == "suppressed" and not {"SkipMoveSuppressionChecks", "SkipAllChecks"} & set(skip):
             raise self.failure(
@@ -270,6 +278,14 @@ class Dag:
         if copy.server in database.failed and (target or database.server in {source, *database.failed}):
             raise self._not_mounted(database, copy)
         return database.server
+
+    def _end_seeding(self, database: Database, skip: Collection[str]) -> None:
+        """Refuse to move a source of seeding, or cancel the seeding if that check is skipped [V; text and state: I]."""
+        seeded = [copy for copy in database.copies if copy.lasting == "Seeding"] if database.mounted else []
+        if seeded and not {"SkipActiveCopyChecks", "SkipAllChecks"} & set(skip):
+            raise self.failure(database, f"The active copy of database '{database.name}' is a seeding source.")
+        for copy in seeded:
+            copy.lasting = "FailedAndSuspended"
 
     def _not_mounted(self, database: Database, copy: Copy) -> Problem:
         return self.failure(

@@ -125,7 +125,7 @@ function Set-MailboxServer {
 }
 function Set-DatabaseAvailabilityGroup {
     [CmdletBinding(SupportsShouldProcess)]
-    param([Parameter(Mandatory, Position = 0)][string]$Identity, [Nullable[timespan]]$PreferenceMoveFrequency, [string]$DomainController)
+    param([Parameter(Mandatory, Position = 0)][string]$Identity, [Nullable[timespan]]$PreferenceMoveFrequency, [switch]$SkipDagValidation, [string]$DomainController)
     if ($PSCmdlet.ShouldProcess($Identity)) { Note 'Set-DatabaseAvailabilityGroup' $PSBoundParameters }
 }
 function Mount-Database {
