@@ -32,6 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_c
     RETRY,
     SEARCHED,
     Calls,
+    remedy_for_start,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection, one_line
 
@@ -73,7 +74,7 @@ class ActionModule(HostAction):
         if not answered:
             reason = one_line(result.get("msg") or "no reason is given").rstrip(".")
             once = f"Windows Update has failed: {reason}"
-            follows = calls.take_failure(reason) if options["repeat"] else calls.fail(once, "")
+            follows = calls.take_failure(reason) if options["repeat"] else calls.fail(once, remedy_for_start(reason))
         else:
             marks = self._read_marks(session, restarted=restarted) if installs else []
             reason, follows = "an update has failed", calls.take(result, selection, marks)

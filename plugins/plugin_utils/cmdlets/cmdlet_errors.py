@@ -113,6 +113,8 @@ def from_connection_error(error: Exception, endpoint: Endpoint, server: str, *, 
         return _by_front_end(match, server, may_have_run)
     if isinstance(error, WinRMTransportError) and error.code in (404, 503):
         return _without_exchange(error.code, endpoint, server, may_have_run)
+    if isinstance(error, WinRMTransportError) and error.code == 403 and _NO_ROLE not in (error.response_text or ""):
+        return _forbidden(endpoint, server)
     if isinstance(error, AuthenticationError) and "authentication methods" in str(error):
         return _other_logon(endpoint, server)
     if isinstance(error, ValueError) and "incompatible with the specified auth_provider" in str(error):
@@ -159,6 +161,18 @@ def _without_exchange(status: int, endpoint: Endpoint, server: str, may_have_run
         "specify a Mailbox server with Exchange 2013 or later: an Edge Transport server has none",
         why=OTHER_SETTINGS,
     )
+
+
+def _forbidden(endpoint: Endpoint, server: str) -> HostError:
+    """Return the error for HTTP 403. Over http, its known cause is "Require SSL" [V, KB 2276957]."""
+    remedy = "check whether IIS, a proxy or a Client Access rule denies the control node the PowerShell directory"
+    if endpoint.scheme == "http":
+        remedy = (
+            'if "Require SSL" is set on the PowerShell virtual directory in IIS, clear it, or specify scheme: https in '
+            f"mailops_exchange_shell; otherwise {remedy}"
+        )
+    what = f"{server} responds, but refuses remote PowerShell with HTTP 403 ({endpoint.url})"
+    return Unreachable(what, remedy=remedy, why=OTHER_SETTINGS)
 
 
 def _by_front_end(match: re.Match[str], server: str, may_have_run: bool) -> HostError:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ..updates import domain_hardening
 from ..updates.cumulative import PARTS
-from ..updates.directory_requirements import Due, find_due, fitting, late, newest
+from ..updates.directory_requirements import Due, find_due, fitting, late, newest, why_no_server
 from ..updates.kinds import kind_of
 from ..updates.unreadable_directory import unknown_preparation_reason
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names
@@ -59,8 +59,9 @@ def directory_prepared(view: View) -> Iterator[Finding]:
         unknown = f"; whether {join_names(list(silent))} shows it is unknown: {'; '.join(silent.values())}"
         yield Finding("", WARNING, text + unknown, _REACH) if silent else Finding("", PASSED, text)
         return
-    places = fitting(due, {host: each["exchange"] for host, each in hosts.items()}, preparation.get("sites", {}))
-    yield _judge_preparation(view, due, places)
+    servers = {host: each["exchange"] for host, each in hosts.items()}
+    places = fitting(due, servers, preparation.get("sites", {}))
+    yield _judge_preparation(view, due, places, why_no_server(due, servers, preparation))
     if due.master:
         yield Finding(
             due.master,
@@ -120,8 +121,8 @@ def _for_may_2022(view: View, hosts: list[str]) -> Iterator[Finding]:
         )
 
 
-def _judge_preparation(view: View, due: Due, places: list[str]) -> Finding:
-    """Judge whether the run can do the remaining preparation."""
+def _judge_preparation(view: View, due: Due, places: list[str], why_none: str) -> Finding:
+    """Judge whether the run can do the remaining preparation. ``why_none``: the reason if there are no places."""
     title, account = due.update["title"], view.logon
     if due.silent:
         why = "; ".join(f"{name}: {problem}" for name, problem in due.silent.items())
@@ -141,7 +142,7 @@ def _judge_preparation(view: View, due: Due, places: list[str]) -> Finding:
         return Finding("", INFORMATION, text)
     if not places:
         remedy = f"{by_hand}; or set {_SETTING} to person, and the run asks for it and waits."
-        return Finding("", FAILED, f"{missing}, and no server in this run can do that", remedy)
+        return Finding("", FAILED, f"{missing}, and {why_none}", remedy)
     who = view.job_account(places[0])
     if not who:
         remedy = f"Specify one (mailops_exchange_setup_user), or set {_SETTING} to person. {by_hand} otherwise."

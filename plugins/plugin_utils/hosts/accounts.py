@@ -51,7 +51,7 @@ def principal(name: str, servers: Sequence[str], is_realm: Callable[[str], bool]
     ``servers``: CONTOSO is contoso.example if there is such a domain, or else often ad.contoso.example. The part after
     an @ may be a suffix that was added to the forest, such as the domain of its mail addresses [V, MS-ADTS,
     uPNSuffixes]. If it is unrelated to the servers' domains and ``is_realm`` does not know it, the realm is that of the
-    servers.
+    servers. So it is for a related suffix that ``is_realm`` does not know, if it knows the servers' domain.
     """
     domain, user = domain_of(name), name.rpartition("\\")[2].partition("@")[0]
     suffixes = [server.strip().casefold().rstrip(".").partition(".")[2] for server in servers]
@@ -61,8 +61,9 @@ def principal(name: str, servers: Sequence[str], is_realm: Callable[[str], bool]
         within = [suffix for suffix in own if domain and f".{domain}." in f".{suffix}"]
         named = [suffix[f".{suffix}".index(f".{domain}.") :] for suffix in within]
         domain = next((each for each in named if each in own or is_realm(each)), (within or [""])[0])
-    elif own and not any(_of_one_tree(domain, suffix) for suffix in own) and not is_realm(domain):
-        domain = own[0]
+    elif own and domain not in own and not is_realm(domain):
+        is_related = any(_of_one_tree(domain, suffix) for suffix in own)
+        domain = next(filter(is_realm, own), domain) if is_related else own[0]
     return f"{user}@{domain.upper()}" if domain else name
 
 

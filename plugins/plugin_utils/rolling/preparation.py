@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ..formats.estate import Estate
-from ..updates.directory_requirements import Due, find_due, fitting, newest
+from ..updates.directory_requirements import Due, find_due, fitting, newest, why_no_server
 from ..updates.kinds import kind_of
 from .data_format import Step
 from .draft import Draft
@@ -33,7 +33,8 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     person = draft.options.directory_preparation == "person"
     if not places and due.parts and not person:
         draft.notices.append(
-            f"Active Directory is not prepared for {due.update['title']}, and no server of this run can prepare it."
+            f"Active Directory is not prepared for {due.update['title']}, and"
+            f" {why_no_server(due, servers, preparation)}."
             f" That needs {due.place}. Prepare it there first: {' and '.join(due.commands())}, as a member of"
             f" {due.rights}."
         )

@@ -210,14 +210,30 @@ def fitting(due: Due, servers: Mapping[str, Exchange], sites: Mapping[str, str |
 
     def at_home(host: str) -> bool:
         own = servers[host]
-        site = sites.get(str(own["computer_name"] or "").upper()) or own.get("site")
-        return site == due.site and str(own["domain"] or "").lower() == due.home
+        return _site_of(own, sites) == due.site and str(own["domain"] or "").lower() == due.home
 
     # An Edge Transport server has no domain.
     members = [host for host in sorted(servers) if servers[host]["domain"]]
     members.sort(key=lambda host: servers[host]["role"] == "tools")
     there = [host for host in members if at_home(host)]
     return there if due.needs_schema_master else [*there, *(host for host in members if host not in there)]
+
+
+def why_no_server(due: Due, servers: Mapping[str, Exchange], preparation: Preparation) -> str:
+    """Return why ``fitting`` has found no host. It takes a server's primary DNS suffix for its domain."""
+    domains = {due.home, *(each["domain"] for each in preparation.get("controllers", []))}
+    for host, exchange in sorted(servers.items()):
+        suffix = str(exchange["domain"] or "").lower()
+        if suffix and suffix not in domains and _site_of(exchange, preparation.get("sites", {})) == due.site:
+            return (
+                f"the run cannot tell whether {host} is in the domain {due.home}, because its primary DNS suffix is "
+                f"{suffix}, as in a disjoint namespace"
+            )
+    return "no server in this run can do that"
+
+
+def _site_of(exchange: Exchange, sites: Mapping[str, str | None]) -> str | None:
+    return sites.get(str(exchange["computer_name"] or "").upper()) or exchange.get("site")
 
 
 def _number(controller: DomainController, part: str) -> int | None:

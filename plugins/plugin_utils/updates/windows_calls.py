@@ -30,6 +30,19 @@ _NOTHING = "^$"
 """A search selects nothing, because win_updates accepts the license terms of what it selects [V, its source]."""
 _NOT_SELECTED = "Windows Update offers it, but win_updates has not selected it by its title"
 _HISTORY = "Look for the cause in the server's Windows Update history, and rerun."
+_NO_TASK = "Failed to start new win_updates task with Task Scheduler"
+"""Message of win_updates [V, its source]. With become it needs no scheduled task [V, its documentation]."""
+
+
+def remedy_for_start(reason: str) -> str:
+    """Return the remedy if a call has failed because win_updates cannot start its task, and otherwise ""."""
+    if _NO_TASK not in reason:
+        return ""
+    return (
+        "win_updates cannot start its scheduled task on the server. Repair the Task Scheduler, or let the module work"
+        " without it: set ansible_become: true, ansible_become_method: runas and ansible_become_user: SYSTEM for the"
+        " server."
+    )
 
 
 @dataclass
@@ -106,7 +119,7 @@ class Calls:
             self.unconfirmed, self.changed = read_articles([*self.unconfirmed, *self.asked]), True
         if self.failures <= len(PAUSES):
             return RETRY
-        remedy = (
+        remedy = remedy_for_start(reason) or (
             "Check the connection: mailops.exchange.doctor also finds a proxy on the control node that is in the way."
             " Check the server's update source and its Windows Update service. Then rerun."
         )

@@ -44,6 +44,7 @@ _CAUSES: dict[int, tuple[str, str]] = {
     _BASE + 37: ("the clock skew is too great", "compare the control node's clock with the domain controller's"),
     -1765328230: (
         "no KDC of the user's realm is known",
+        "the suffix of a logon name need not be the realm: "
         "write the user as name@REALM, with the DNS name of the domain, and check that krb5.conf or DNS knows it",
     ),
     -1765328228: (
