@@ -116,7 +116,8 @@ def reset_health_baseline(session: Session) -> None:
     if now.before and IDLE in now.before:
         before = now.before.copy()
         del before[IDLE]
-        save_health_baseline(session, before)
+        if not session.read_only:
+            write_entries(session, {MISSING: replace(now, before=before).plain()})
 
 
 def read_current(session: Session) -> IncompleteRecovery:

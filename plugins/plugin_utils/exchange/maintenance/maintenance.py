@@ -73,6 +73,8 @@ class Maintenance(MaintenanceBase):
         """
         record = read_record(self.session)
         state_file = record.get(MAINTENANCE)
+        if state_file and self._is_still_offline(state_file):
+            return self._out(state_file, changed=False, served=False, left=None)
         layout = record.get(GROUP)
         is_blocked_by_run = layout and layout.get("policy") and GROUP not in obsolete_state.judge(self.session).obsolete
         if self.member:
@@ -157,6 +159,13 @@ class Maintenance(MaintenanceBase):
         self.components.ask(states, WIDE, REQUESTER, INACTIVE)
         write_entries(self.session, {MAINTENANCE: {**state_file, "offline": True}})
         return self._out(state_file, True, served, left)
+
+    def _is_still_offline(self, state_file: SavedMaintenance) -> bool:
+        """Return whether the registry is enough for a run's repeated check of a standalone server, whose users wait."""
+        if not self.session.caller.is_ours or self.planned or state_file.get("member"):
+            return False
+        is_complete = bool(state_file.get("drained") and state_file.get("offline"))
+        return is_complete and obsolete_state.shows_drained_and_offline(self.session)
 
     def _out(self, state_file: SavedMaintenance, changed: bool, served: bool, left: int | None) -> MaintenanceResult:
         """Return the result for a server in maintenance, with the warning that an interrupted run could not give."""

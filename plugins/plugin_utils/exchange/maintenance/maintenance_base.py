@@ -40,7 +40,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     """
     session.ask_ahead(
         questions(session, *[MAINTENANCE] * 5, GROUP, GROUP),
-        values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 2, IN_PROGRESS_KEY],
+        values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 3, IN_PROGRESS_KEY],
         services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION, WMI],
     )
     state_file: SavedMaintenance = {}

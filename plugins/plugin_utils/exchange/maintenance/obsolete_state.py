@@ -178,6 +178,15 @@ def is_offline(session: Session) -> bool:
     return False
 
 
+def shows_drained_and_offline(session: Session) -> bool:
+    """Return whether the registry proves both requests of a maintenance: for transport, and for the whole server."""
+    keys = _read_request_keys(session)
+    with suppress(Unreadable):
+        requests = [keys[component].value(REQUESTER) for component in (TRANSPORT, WIDE) if keys]
+        return bool(requests) and all(request and not _parse(request)[0] for request in requests)
+    return False
+
+
 def shows_offline(key: Key) -> bool | None:
     """Return whether a maintenance or Setup keeps the server offline, or None if ``OFFLINE_KEY`` does not tell."""
     with suppress(Unreadable):
