@@ -138,12 +138,3 @@ def test_a_late_store_is_waited_for_before_its_databases_are_mounted(tmp_path: P
         late = [{"host": "post", "on": "start MSExchangeIS", "do": "late", "minutes": minutes}]
         after(lab, "shutdown", 0, lambda: lab.world.faults.load(late))
         assert_restored(lab, lab.run(), "exchange_mailbox_server", "main", status=0)
-
-
-def test_a_failback_that_no_member_can_resume_is_a_follow_up_task(tmp_path: Path) -> None:
-    fault = {"on": "answer Set-DatabaseAvailabilityGroup", "do": "refused", "times": 99}
-    refused = [{**fault, "host": host} for host in ("m1", "m2")]
-    with lab_of(tmp_path, ROLES["exchange_dag"][0], {"host": "m2", "on": "install", "do": "exit", "code": 1603}) as lab:
-        after(lab, "installer_started", 0, lambda: lab.world.faults.load(refused))
-        (task,) = (text for text in lab.run().record["due"] if text.startswith("NORTH: The automatic failback"))
-        assert task.endswith("Set-DatabaseAvailabilityGroup NORTH -PreferenceMoveFrequency 0.01:00:00")

@@ -11,7 +11,6 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.lab.powershell.dags import Dag
 from ansible_collections.mailops.exchange.lab.powershell.mail import TodayReceiver
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 
@@ -26,10 +25,6 @@ def estate(hosts: dict[str, Any], update: Any = SECURITY, **dag: Any) -> dict[st
 
 def members(count: int, product: str = "2019") -> dict[str, Any]:
     return {f"mx{number}": {"product": product} for number in range(1, count + 1)}
-
-
-def dag_of(lab: Bench) -> Dag:
-    return next(iter(lab.lab.organizations.values())).dags["MAIL"]
 
 
 def check(run: Ended, name: str, result: str) -> str:
@@ -82,29 +77,6 @@ def test_a_suspended_copy_is_a_warning(tmp_path: Path) -> None:
     with bench(estate(members(4), databases={"Staff": {"states": {"mx4": "Suspended"}}}), tmp_path) as lab:
         said = check(lab.run("preflight"), "dag_copies", "warning")
     assert "Staff on MX4 is Suspended" in said and "Resume-MailboxDatabaseCopy" in said
-
-
-@pytest.mark.parametrize("read_at_start", [False, True])
-def test_rebalancing_is_in_force_again_after_the_run(tmp_path: Path, read_at_start: bool) -> None:
-    """It is unsure whether Exchange reads PreferenceMoveFrequency at once, or when the Replication service starts."""
-    databases = {"Staff": {"copies": ["mx1", "mx3", "mx2"]}, "Sales": {"copies": ["mx2", "mx1", "mx3"]}}
-    found = estate(members(3), databases=databases, moves_home_every=1, moves_home_read_at_start=read_at_start)
-    with bench(found, tmp_path) as lab:
-        run = lab.run()
-        assert_done(lab, run)
-        assert [dag_of(lab).interval_of(member) for member in dag_of(lab).members] == [60.0] * 3
-        assert lab.world.referee.report()["final"]["MAIL"]["databases"] == {"Staff": "mx1", "Sales": "mx2"}
-    assert any("becomes active (home)" in call["call"] for call in run.calls) == read_at_start
-
-
-def test_members_that_are_updated_together_all_keep_the_rebalancing_interval(tmp_path: Path) -> None:
-    found = estate(members(7), databases={"Staff": {}}, moves_home_read_at_start=True)
-    found["operator"] = {**found["operator"], "members_at_once": 2}
-    with bench(found, tmp_path, side_by_side=True) as lab:
-        run = lab.run()
-        assert_done(lab, run)
-        assert max(map(len, run.plan["waves"])) == 2
-        assert {dag_of(lab).interval_of(member) for member in dag_of(lab).members} == {3600.0}
 
 
 def test_a_script_policy_is_a_warning_before_a_security_update(tmp_path: Path) -> None:

@@ -133,9 +133,9 @@ class Ended:
 
     @property
     def steps(self) -> list[tuple[str, str, str, bool]]:
-        """Steps that a plan can predict."""
+        """Steps that a plan can predict. A switchover counts as made if the DAG's automatic failback was quicker."""
         return [
-            (step["host"], step["step"], step["object"], step["changed"])
+            (step["host"], step["step"], step["object"], step["changed"] or "planned" in step.get("before", {}))
             for step in self.record["steps"]
             if not step.get("unpredictable")
         ]

@@ -181,7 +181,7 @@ def test_the_rights_of_an_account_are_tried_without_a_change(site: Site) -> None
     assert read(site, aspects=["rights"])["organization"]["lacking"] == []
     site.organization.roles[ADMIN] = {"Get-ExchangeServer", "Get-MailboxServer", "Set-ServerComponentState"}
     found = read(site, aspects=["rights"])
-    wanted = ["Set-MailboxServer", "Move-ActiveMailboxDatabase", "Set-DatabaseAvailabilityGroup"]
+    wanted = ["Set-MailboxServer", "Move-ActiveMailboxDatabase"]
     assert found["organization"]["lacking"] == wanted
     assert site.organization.servers["ex1"].components.get("HubTransport", {}) == {}
 

@@ -112,7 +112,6 @@ def test_a_run_that_is_cut_off_anywhere_comes_to_the_same_end(seed: int) -> None
             assert plan["scope_digest"] == first["scope_digest"]
     carried_out(world, plan)
     assert {f"DAG1/{name}": each["active"] for name, each in first["final"]["dags"]["DAG1"].items()} == world.active()
-    assert world.dags["DAG1"]["moves_home_every"] == 3600.0
     assert not [name for name, host in world.hosts.items() if host["dag_note"] or host["maintenance"]]
     last = world.plan(**options)
     assert (last["changes"], last["steps"]) == (False, [])

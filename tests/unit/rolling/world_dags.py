@@ -77,17 +77,14 @@ class DagWorld:
     def _do_note_databases(self, step: dict[str, Any]) -> None:
         assert self.hosts[step["host"]]["dag_note"] is None
         self.hosts[step["host"]]["dag_note"] = {"dag": step["object"], **step["after"]}
-        self.dags[step["object"]]["moves_home_every"] = None
 
     def _do_remove_databases_note(self, step: dict[str, Any]) -> None:
-        note = self.hosts[step["host"]]["dag_note"]
-        self.dags[note["dag"]]["moves_home_every"] = note["moves_home_every"]
+        assert self.hosts[step["host"]]["dag_note"]
         self.hosts[step["host"]]["dag_note"] = None
 
     def _do_move_database(self, step: dict[str, Any]) -> None:
         dag = self.dags[step["cluster"]]
         database, goal = dag["databases"][step["object"]], step["node"]
-        assert dag["moves_home_every"] is None
         assert database["active"] == step["before"]["active"] != goal
         member = dag["members"][goal]
         assert not member["held"] and member["node"] == "up"
