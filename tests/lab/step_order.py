@@ -47,3 +47,8 @@ def assert_plan_order(record: Mapping[str, Any]) -> None:
 
 if __name__ == "__main__":
     assert_plan_order(json.loads(Path(sys.argv[1]).read_text(encoding="utf-8")))
+
+
+def predictable_part(step: Mapping[str, Any]) -> tuple[str, str, str, bool]:
+    """Return what a plan predicts of a recorded step. A switchover counts even if automatic failback was quicker."""
+    return step["host"], step["step"], step["object"], step["changed"] or "planned" in step.get("before", {})

@@ -18,7 +18,7 @@ from zlib import crc32
 
 import yaml
 
-from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order
+from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order, predictable_part
 
 ROOT = Path(__file__).resolve().parents[2]
 ESTATES = ROOT / "lab" / "estates"
@@ -43,11 +43,7 @@ class Run:
     @property
     def steps(self) -> list[tuple[str, str, str, bool]]:
         """Steps that a plan can predict, for the comparison of check mode and run."""
-        return [
-            (step["host"], step["step"], step["object"], step["changed"])
-            for step in self.record["steps"]
-            if not step.get("unpredictable")
-        ]
+        return [predictable_part(step) for step in self.record["steps"] if not step.get("unpredictable")]
 
     @property
     def changing(self) -> list[dict[str, Any]]:

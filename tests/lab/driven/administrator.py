@@ -74,6 +74,8 @@ def put_back(lab: Bench, name: str) -> None:
     elif "maintenance" in saved:
         stopped = saved.get("other_services")
         type_commands(lab, name, end_maintenance_commands(name.upper(), saved["maintenance"], services=stopped))
+    elif policy := saved.get("group", {}).get("policy"):
+        type_commands(lab, name, [f"Set-MailboxServer {name.upper()} -DatabaseCopyAutoActivationPolicy {policy}"])
 
 
 def type_commands(lab: Bench, name: str, lines: list[str]) -> None:

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.tests.lab.driven.estates import Case
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.step_order import predictable_part
 
 #: A run may be interrupted once. The next one must succeed.
 ATTEMPTS = 2
@@ -115,7 +116,7 @@ def _part(check: Ended, run: Ended) -> None:
     for step in sorted(steps, key=lambda step: step["index"]):
         if step.get("unpredictable") or step["status"] != "ok":
             continue
-        word = (step["host"], step["step"], step["object"], step["changed"])
+        word = predictable_part(step)
         require(word in planned, f"the run took a step that check mode did not tell: {word}", *planned)
 
 

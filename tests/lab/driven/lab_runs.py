@@ -33,7 +33,7 @@ from ansible_collections.mailops.exchange.tests.lab.driven.actions import Action
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor, variables_of
 from ansible_collections.mailops.exchange.tests.lab.driven.direct_calls import DirectCalls
 from ansible_collections.mailops.exchange.tests.lab.driven.in_process import InProcess
-from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order
+from ansible_collections.mailops.exchange.tests.lab.step_order import assert_plan_order, predictable_part
 from ansible_collections.mailops.exchange.tests.lab.support import WEATHER
 
 #: Environment variable with the folder for the record and for files of the actions.
@@ -133,12 +133,8 @@ class Ended:
 
     @property
     def steps(self) -> list[tuple[str, str, str, bool]]:
-        """Steps that a plan can predict. A switchover counts as made if the DAG's automatic failback was quicker."""
-        return [
-            (step["host"], step["step"], step["object"], step["changed"] or "planned" in step.get("before", {}))
-            for step in self.record["steps"]
-            if not step.get("unpredictable")
-        ]
+        """Steps that a plan can predict."""
+        return [predictable_part(step) for step in self.record["steps"] if not step.get("unpredictable")]
 
 
 class _Processes:

@@ -59,6 +59,13 @@ def test_whether_the_run_can_begin(
         assert COMMAND in seen["remedy"] and "Enterprise Admins" in seen["remedy"]
 
 
+def test_a_disjoint_dns_suffix_is_named_as_the_cause() -> None:
+    given = behind([OLD, OLD], [519])
+    given["hosts"]["ex1"]["exchange"]["domain"] = "servers.example"
+    seen = row(judged(given, STATEMENTS), "directory_prepared")
+    assert "its primary DNS suffix is servers.example" in seen["observed"] and COMMAND in seen["remedy"]
+
+
 def test_without_a_setup_account_the_run_cannot_do_it() -> None:
     given = behind([OLD, OLD])
     given["setup_account"] = None

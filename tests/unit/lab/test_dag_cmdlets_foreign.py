@@ -48,6 +48,8 @@ def test_how_often_databases_go_home(site: Site) -> None:
     assert dag.moves_home_every is None
     invoke(site, "Set-DatabaseAvailabilityGroup", Identity="DAG1", PreferenceMoveFrequency="02:00:00")
     assert dag.moves_home_every == 7200
+    invoke(site, "Set-DatabaseAvailabilityGroup", Identity="DAG1", SkipDagValidation=True)
+    assert dag.validations == 2
     (found,) = properties(invoke(site, "Get-DatabaseAvailabilityGroup"))
     assert found["PreferenceMoveFrequency"] == "PT2H"
 

@@ -26,6 +26,9 @@ def stages(
     ordered: list[Stage] = []
     at: Mapping[str, str] = rules.start
     for out, goals in zip([*rounds, Round()], [*stands, homes], strict=True):
+        if not out.isdisjoint(goals.values()):
+            # The search has found room for a database only on a member that is out of service.
+            return None
         moves = _between(rules, out, at, goals)
         if moves is None:
             return None
