@@ -18,7 +18,7 @@ SMALL_AND_LARGE: dict[str, Any] = {
     "speed": 0,
     "hosts": {name: {"product": "se"} for name in ("k1", "k2", "g1", "g2", "g3", "g4")},
     "dags": {
-        "SMALL": {"members": ["k1", "k2"], "databases": {"Board": {"copies": ["k1", "k2"]}}},
+        "SMALL": {"members": ["k1", "k2"], "databases": {"Board": {"copies": ["k1", "k2"]}}, "moves_home_every": None},
         "LARGE": {"members": ["g1", "g2", "g3", "g4"], "databases": {"G1": {"copies": ["g1", "g2", "g3"]}}},
     },
 }

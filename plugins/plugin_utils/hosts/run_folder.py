@@ -164,3 +164,9 @@ def prove(session: Session, path: str) -> None:
     session.run_facts.remember(what)
     if folder.rights is not None and folder.rights.is_closed:
         session.run_facts.remember(closed_folder_key(session, path))
+
+
+def remember_folder(session: Session, folder: str) -> None:
+    """Note that a folder of the runs exists, so that it is not created again, unless that would also close it."""
+    if not session.is_legacy and session.run_facts.knows(closed_folder_key(session, session.place)):
+        session.made.add(folder)

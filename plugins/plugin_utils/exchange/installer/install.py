@@ -327,7 +327,7 @@ def _conclude(
     session = once.session
     state = wait_for_restart(session, installer, state)
     logs = [read_line(once.job.path(name), session.token) for name in LOG_FILES]
-    installer_backup.prefetch(session, installer, lines=logs)
+    installer_backup.prefetch(session, installer, lines=[*logs, read_line(in_use_path(installer), session.token)])
     installer_backup.enable_services(session, installer)
     # Some hotfixes return long before they are done (documented for 5.5), so wait for their processes. The setup of a
     # cumulative update does not: another program of that name may be anybody's.
@@ -341,6 +341,7 @@ def _conclude(
             once.report("not ended in time")
         raise
     written, lines = once.job.log_since(phrases(installer))
+    may_have_state_file = session.is_legacy or bool(read_files_in_use(session, installer))
     # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
     after = read_started(session, database_timeout)
     if (proved := finished_if_logged(session, installer, state, after)) != state:
@@ -352,7 +353,7 @@ def _conclude(
         outcome = Outcome(True, False) if later else outcome
     if of_store := installer_processes.store_problems(installer.update, after):
         outcome = Outcome(False, outcome.restart_required, [*outcome.problems, *of_store])
-    save_files_in_use(session, installer, lines, outcome.success)
+    save_files_in_use(session, installer, lines, outcome.success, may_exist=may_have_state_file)
     if not outcome.success and state.exit_code and installer.kind.one_of_many:
         causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, since)
         outcome = Outcome(False, outcome.restart_required, causes)

@@ -32,18 +32,20 @@ def names_in(text: str | None) -> list[str]:
     return [line.strip() for line in (text or "").split("\n") if line.strip()]
 
 
-def save_files_in_use(session: Session, installer: Installer, lines: Sequence[str], success: bool) -> None:
+def save_files_in_use(
+    session: Session, installer: Installer, lines: Sequence[str], success: bool, *, may_exist: bool = True
+) -> None:
     """Save the files that were in use according to the log, or delete an earlier state file after a successful
     installation.
 
     The registry can show an update that is incomplete because of a file in use, so the state file has to outlive the
-    run.
+    run. ``may_exist``: False if the caller has just found no such state file.
     """
     names = files_in_use(installer.update, lines)
     if names:
         # Only characters that the code page of every console has.
         session.write_text(in_use_path(installer), [re.sub(r"[^ -~]", "?", name) for name in names])
-    elif success and read_files_in_use(session, installer):
+    elif success and may_exist and read_files_in_use(session, installer):
         session.delete(in_use_path(installer))
 
 

@@ -11,6 +11,7 @@ belongs to the run and the server is already out of service. If a file cannot be
 from __future__ import annotations
 
 from ...hosts.console.commands import Raw, command, quote
+from ...hosts.run_folder import remember_folder
 from ...hosts.session import Session
 from .installer import Installer
 
@@ -39,7 +40,10 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
         session.make_dir(folder)
         line = command("copy", Raw("/y"), Raw("/b"), quote(package), quote(f"{folder}\\{name}"))
         session.change(line, f"copying {package} to {folder}", timeout=_COPYING)
-    for stray in find_stray_files(session.file_names(folder) or [], name):
+    names = session.file_names(folder) or []
+    if names:
+        remember_folder(session, folder)
+    for stray in find_stray_files(names, name):
         session.delete(f"{folder}\\{stray}")
         session.progress(
             f"{folder}\\{stray} was removed: it does not belong to this run, and the package could load it"

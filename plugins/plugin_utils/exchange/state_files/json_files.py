@@ -17,7 +17,7 @@ from typing import Any
 from ...hosts.console.files import read_line
 from ...hosts.errors import Unreadable
 from ...hosts.legacy_folder import ROOT
-from ...hosts.run_folder import closed_folder_key
+from ...hosts.run_folder import remember_folder
 from ...hosts.session import Session
 
 LARGEST, DEPTH = 4 << 20, 64
@@ -53,13 +53,8 @@ def read_json(session: Session, name: str) -> dict[str, Any] | None:
 def parse_json(session: Session, name: str, text: str | None) -> dict[str, Any] | None:
     """Return the object in the text of a state file that was read together with others."""
     path = path_of(session, name)
-    if (
-        text is not None
-        and not session.is_legacy
-        and session.run_facts.knows(closed_folder_key(session, session.place))
-    ):
-        # So ``write_json`` has neither to create the folder nor to close it.
-        session.made.add(session.own(_FOLDER))
+    if text is not None:
+        remember_folder(session, session.own(_FOLDER))
     if text is None and session.earlier is not None:
         text, path = session.earlier.text(rf"{_FOLDER}\{name}"), rf"{ROOT}\{_FOLDER}\{name}"
     if text is None:
