@@ -267,7 +267,7 @@ new-estates: night ## Check mode against the run on the 24 random estates of thi
 	@$(MAKE) sweep ESTATES=24 FIRST=$$(($(NIGHT) * 24))
 
 new-faults: night .venv/dev.ready ## The kills, faults and odd answers of this night, for each topology
-	@$(REHEARSE) $(SWEEPS) --night $(NIGHT) $(ARGS)
+	@$(REHEARSE) $(SWEEPS) tests/lab/test_whole_change.py --night $(NIGHT) $(ARGS)
 
 new-weather: night .venv/dev.ready ## Each topology in the weather of this night
 	@$(REHEARSE) tests/lab/test_weather.py --weather $(NIGHT) $(ARGS)

@@ -13,9 +13,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import wi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_identity import other_run
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.update_action import UpdateAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.wmi_recovery import SetupAtWork
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import obsolete_state
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_status import (
+    how_to_end_maintenance,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file, pending_hooks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import Wanted, for_plan, read_host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import (
@@ -26,8 +28,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_read
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, Leftovers, OtherRun
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable, sentence
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import task_updates
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import (
+    SETUP_AT_WORK,
+    saved_progress,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import MODERN
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import SETUP_AT_WORK, server_state
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 
 
@@ -81,7 +86,7 @@ class ActionModule(UpdateAction, HostAction):
         applies = wanted.newest and exchange["product"] in MODERN and search["id"] not in facts[task_updates.KEY]
         if applies and not windows_update.obstacle(search, self._connection):
             result["exchange_search"] = {"check": search["check"], "client": search["client"], "saved": ""}
-        result["lacking"] = list(server_state(facts).lacking)
+        result["lacking"] = list(saved_progress(facts).not_recovered)
         if other and not other["over"]:
             # Tell this to runs that only read, too, though nothing stops them.
             self._say(f"{other['words']}.")
@@ -93,7 +98,7 @@ class ActionModule(UpdateAction, HostAction):
         if connector and connector["due"] and options["leave_connector"]:
             result["due"] = [left_connector(session.host, connector, known)]
         if facts.get("manual_maintenance"):
-            result["due"] = [_how_to_end_maintenance(session.host, exchange)]
+            result["due"] = [how_to_end_maintenance(session.host, exchange)]
         return result
 
     def _perform_or_preview(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
@@ -107,18 +112,11 @@ class ActionModule(UpdateAction, HostAction):
         return self.reach(session, read, seconds)
 
 
-def _how_to_end_maintenance(host: str, exchange: Exchange) -> str:
-    """Return the follow-up task for a maintenance mode that no run has begun."""
-    name = exchange["computer_name"] or host
-    commands = "; ".join(end_maintenance_commands(name, member=bool(exchange["member"])))
-    return f"{host}: Ask who is working on it. If it was left in maintenance mode by mistake: {commands}."
-
-
 def _leftover_notices(host: str, left: Leftovers) -> list[str]:
     """Return what an operator should know of the leftovers of interrupted runs."""
     tasks = [
         f"{host}: an interrupted run has left the scheduled task {name}, which stores a password."
-        " mailops.exchange.apply deletes it."
+        " The next update deletes it."
         for name in left["tasks"]
     ]
     return [*left["told"], *tasks]
@@ -136,5 +134,7 @@ def _at_setup(session: Session, error: SetupAtWork, other: OtherRun | None) -> d
         "remedy": remedy,
         SETUP_AT_WORK: {"words": f"{sentence(message)} {sentence(remedy, capital=True)}", "computer": error.computer},
         "maintenance": maintenance,
+        "at_work": other,
+        "unfinished_work": {"installing": message if error.is_running else "", "restart_pending": False},
     }
     return {"found": facts, "maintenance": maintenance, "at_work": other, "msg": message}

@@ -9,7 +9,8 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.action import server_lock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import Session
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
 
 _UNCHANGED = "Nothing was changed."
@@ -25,15 +26,15 @@ class ActionModule(server_lock.ActionModule):
         state = "observed" if options["only_read"] else "taken"
         result = super().perform(session, {**options, "state": state, "maintenance": None, "silent": False})
         host, other = self._host_name, result["other"]
-        state_now = server_state(read_host_facts(result, host))
+        facts = result.get("found") or no_facts()
         if other and not (options["only_read"] and other["over"]):
             result["refusal"] = f"{host}: {result['msg']} {_UNCHANGED}"
         # The plan itself evaluates the members of a DAG.
-        elif (state_now.offline or state_now.partly_returned) and not state_now.policy:
+        elif server_state(host, facts).is_left_by_run and not saved_progress(facts).policy:
             result["refusal"] = (
                 f"{host} is out of service after an interrupted run, so"
-                f" {', '.join(self._task_variables['ansible_play_hosts_all'])} must stay in service. {_UNCHANGED} Rerun"
-                f" without --limit, or add {host} to it, so that it is finished first."
+                f" {', '.join(self._task_variables['ansible_play_hosts_all'])} must stay in service. {_UNCHANGED}"
+                f" {host} has to be finished first, but --limit excludes it."
             )
         if "refusal" in result:
             session.run_facts.remember(self._gives_way)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -15,9 +16,21 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_ident
     other_run,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import obsolete_state
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance.maintenance_status import (
+    how_to_end_maintenance,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers.exchange_info import read_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file
-from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import MaintenanceFacts, OtherRun
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.server_record import GROUP
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import unfinished_work
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import (
+    HostFacts,
+    MaintenanceFacts,
+    OtherRun,
+    no_facts,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.results import ObjectState, Result
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 
 _GIVES_WAY = "yields to another run"
 
@@ -27,6 +40,8 @@ class LockResult(Result, total=False):
 
     other: OtherRun | None
     maintenance: MaintenanceFacts | None
+    found: HostFacts
+    """The facts that ``server_state`` needs."""
     locked: bool
     refusal: str
     """With ``locked``: only of ``run_lock``."""
@@ -44,12 +59,27 @@ class ActionModule(HostAction):
     @property
     def _gives_way(self) -> str:
         """A fact of the run about the servers of one task. It does not concern one that has a task of its own."""
-        return f"{_GIVES_WAY}: {self._task_variables.get('inventory_hostname')}"
+        # A run that could not lock all of its servers still locks one to return it to service.
+        return f"{_GIVES_WAY} in {type(self).__module__}: {self._task_variables.get('inventory_hostname')}"
 
     def _read_lock(self, session: Session, options: dict[str, Any]) -> LockResult:
-        other, maintenance = self.observe(session, options)["other"], obsolete_state.judge(session).maintenance
+        other = self.observe(session, options)["other"]
+        saved = obsolete_state.judge(session)
+        maintenance = saved.maintenance
         words = f"{other['words']}." if other else "No other run holds the lock."
-        return {"other": other, "maintenance": maintenance, "msg": words}
+        found: HostFacts = {**no_facts(), "maintenance": maintenance, "at_work": other}
+        found["dag_note"] = saved.entries.get(GROUP)
+        if maintenance:
+            # An installer may have stopped WMI.
+            with suppress(Refused, Unreadable):
+                found["unfinished_work"] = unfinished_work.read_obstacles(session)
+        elif not session.is_legacy:
+            found["manual_maintenance"] = obsolete_state.has_maintenance_request(session)
+        result: LockResult = {"other": other, "maintenance": maintenance, "found": found, "msg": words}
+        if found.get("manual_maintenance"):
+            with suppress(Refused, Unreadable):
+                result["due"] = [how_to_end_maintenance(session.host, read_exchange(session))]
+        return result
 
     def perform(self, session: Session, options: dict[str, Any]) -> LockResult:
         """Write or remove the lock. After finding a server with another run, this run locks no further ones."""

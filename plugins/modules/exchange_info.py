@@ -435,6 +435,17 @@ unfinished_work:
       type: str
       returned: when that keeps the server out of service
       version_added: 1.4.0
+    half_installed:
+      description: Whether that installation is a security update, which has to be completed manually.
+      type: bool
+      returned: when an installation keeps the server out of service
+      version_added: 1.4.0
+    other_installers:
+      description: The programs that are installing something, and that no run has started.
+      type: list
+      elements: str
+      returned: when there are any
+      version_added: 1.4.0
     restart_pending:
       description: Whether the maintenance of a run has not ended, and Windows or an installer wants a restart.
       type: bool

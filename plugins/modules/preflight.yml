@@ -211,6 +211,13 @@ DOCUMENTATION:
       type: bool
       default: false
       version_added: 1.3.0
+    before_window:
+      description:
+        - Whether the run has yet to wait for its maintenance window. The module then only shows the checks that would stop
+          the run, and returns them as C(outlook).
+      type: bool
+      default: false
+      version_added: 1.4.0
     backup_timeout:
       description:
         - Seconds from the start of the maintenance window, or of a later run, for which O(may_wait) applies.

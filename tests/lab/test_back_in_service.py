@@ -145,16 +145,16 @@ def test_after_a_front_end_could_not_leave_its_pool(tmp_path: Path) -> None:
         assert (("fe1", "leave_rotation", "web", True) in run.steps, installations(lab)) == (True, {})
 
 
-@pytest.mark.parametrize("role", ["exchange_mailbox_server", "exchange_recovery"])
+@pytest.mark.parametrize("role", ["exchange_mailbox_server", "exchange_roll"])
 def test_the_record_shows_that_a_mailbox_server_is_back_in_its_pool(tmp_path: Path, role: str) -> None:
     estate = merge(ALONE, {"hosts": {"post": {"load_balanced": "owa", "balancer": "nlb"}}})
-    killed = role == "exchange_recovery"
+    killed = role == "exchange_roll"
     faults = [] if killed else [{"host": "post", "on": "install", "do": "exit", "code": 1603}]
     with lab_of(tmp_path, estate, *faults) as lab:
         if killed:
             interrupt(lab, "shutdown")
         run = lab.run(extra={"approved_plan": "0" * 64} if killed else {})
-        assert_restored(lab, run, role, "return_to_service" if killed else "put_back")
+        assert_restored(lab, run, role, "run/interrupted_server" if killed else "put_back")
         assert ("post", "join_rotation", "owa", True) in run.steps
 
 
@@ -203,7 +203,7 @@ def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
         run = lab.run(extra=in_three_hours(), between=stop_at_the_wait)
         lab.settle()
         assert (run.killed, unavailable(lab), lab.world.hosts["post"].pending_restart) == (True, [], False)
-        assert "roles/exchange_recovery/tasks/return_to_service.yml" in run.files
+        assert "roles/exchange_roll/tasks/run/interrupted_server.yml" in run.files
 
 
 @pytest.mark.integration
@@ -213,7 +213,7 @@ def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
         killed = interrupt(lab, "shutdown")
         assert list(killed.record["out_of_service"]) == ["bergen"]
         run = lab.run(extra={"approved_plan": killed.plan["digest"]})
-        assert_restored(lab, run, "exchange_recovery", "return_to_service")
+        assert_restored(lab, run, "exchange_roll", "run/interrupted_server")
         assert (run.outcome, installations(lab)) == ("stopped", {"bergen": 1})
 
 

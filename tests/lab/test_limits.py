@@ -119,7 +119,7 @@ def test_a_set_needs_a_fork_for_each_member(tmp_path: Path) -> None:
         run = lab.run()
         assert [call for call in run.calls if call["changes"]] == []
         (problem,) = run.record["problems"]
-        assert (run.outcome, "Rerun with --forks 2 or more" in problem["what"]) == ("refused", True)
+        assert (run.outcome, "Add --forks 2 or more" in problem["what"]) == ("refused", True)
         # With a single host, no host waits for another.
         assert lab.run(limit=["relay"]).outcome == "done"
 

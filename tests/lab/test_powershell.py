@@ -279,7 +279,7 @@ def test_a_session_that_ends_in_the_middle(exchange: tuple[Site, RealShells], sh
         threading.Thread(target=cut).start()
         with pytest.raises(ConnectionLost, match="error 995") as lost:
             opened.change("Start-Work", Name=name)
-        assert "rerun" in lost.value.remedy
+        assert "next run" in lost.value.remedy
         assert opened.mutated and opened.ask("Test-Work", Name=name) == [{"value": True}]
 
 

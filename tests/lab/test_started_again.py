@@ -149,7 +149,7 @@ def test_no_member_enters_maintenance_mode_while_copies_are_unhealthy_after_an_u
         (ill,) = updated()
         # The message does not recommend a run that would be refused before the repair.
         looked = str(lab.run("verify").record["problems"])
-        assert f"DB01\\\\{ill.upper()} -DeleteExistingFiles). Only then run mailops.exchange.apply" in looked, looked
+        assert f"DB01\\\\{ill.upper()} -DeleteExistingFiles). No update continues before that" in looked, looked
         second = lab.run()
         assert second.outcome == "refused" and updated() == [ill], told(second)
         assert f"the copy of DB01 on {ill.upper()} has been unhealthy since its update" in str(second.record["gates"])
@@ -176,7 +176,7 @@ def test_messages_about_a_service_that_blocks_copies_give_the_same_remedy(tmp_pa
             for problem in run.record["problems"]:
                 said = f"{problem['what']} {problem['remedy']}"
                 before, _, after = said.partition(line)
-                assert "apply" not in before and re.search("Only then|rerun only when", after), said
+                assert "apply" not in before and re.search("No update continues|continue only when", after), said
         lab.world.faults.faults.clear()
         lab.world.hosts[ill].service_manager.start("MSExchangeIS")
         with lab.world.clock.lock:

@@ -79,7 +79,7 @@ def test_a_failure_is_said_once_and_tasks_are_not(site: Path) -> None:
         "    What to do: Pause the antivirus.",
         f"  Full result of the task: {file}",
     ]
-    assert WHY not in record and "shown above" in record
+    assert WHY in record
     assert json.loads(file.read_text())["services"] == FAILED["services"]
     assert "hunter2" not in file.read_text() + done.stdout + done.stderr
 
@@ -92,7 +92,9 @@ def test_a_message_of_several_hosts_is_printed_once_with_all_their_names(site: P
     command, environment = prepared(site, [{"tasks": [{"block": tasks[:1], "ignore_errors": True}, tasks[1]]}])
     environment["ANSIBLE_STDOUT_CALLBACK"] = "mailops.exchange.terminal"
     done = subprocess.run(command, cwd=site, env=environment, capture_output=True, text=True, timeout=120, check=False)
-    assert done.stdout.count("no controller that answers") == 1, done.stdout
+    assert [part.count("no controller that answers") for part in done.stdout.split("CHANGE RECORD")] == [1, 1], (
+        done.stdout
+    )
     assert done.stdout.count("FAILED: Reach") == 1 and done.stdout.count("FAILED for the same reason") == 1
 
 

@@ -176,14 +176,14 @@ def test_a_server_that_an_administrator_put_into_maintenance_mode_is_left_alone(
         def maintain(host: str, state: str) -> Ended:
             return lab.run("maintenance", limit=[host], extra={"maintenance": state})
 
-        way_back = "mailops.exchange.maintenance --limit ex1 -e maintenance=left returns it to service."
+        way_back = "mailops.exchange.maintenance --limit ex1 -e maintenance=left."
         entered = maintain("ex1", "entered")
         assert entered.outcome == "done"
         update, without_it, second = lab.run(), lab.run(limit=["ex2"]), maintain("ex2", "entered")
         for run in (update, without_it, second):
             assert run.outcome == "refused" and "has ex1 in maintenance mode in a run on" in told(run), told(run)
         for run in (entered, update, second):
-            assert out_of_service.lines(run.record)[0].endswith(way_back)
+            assert run.record["next_step"].endswith(way_back)
         for state in ("left", "restarted"):
             run = maintain("ex1", state)
             assert (run.outcome, out_of_service.lines(run.record)) == ("done", [])

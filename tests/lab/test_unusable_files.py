@@ -54,7 +54,7 @@ def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mi
         interrupt(lab, "installer_started")
         happen(tmp_path)
         run = lab.run(extra=extra)
-        assert_restored(lab, run, "exchange_recovery", "return_to_service")
+        assert_restored(lab, run, "exchange_roll", "run/interrupted_server")
         assert (installations(lab), lab.world.hosts["post"].pending_restart) == ({"post": 1}, False)
         assert word in str(run.record["problems"])
 
@@ -83,7 +83,7 @@ def test_a_run_does_not_wait_for_its_window_with_an_unusable_file(tmp_path: Path
         interrupt(lab, "installer_started", seconds=0)
         MISHAPS["no YAML"][0](tmp_path)
         run = lab.run(extra=extra | in_three_hours())
-        assert_restored(lab, run, "exchange_recovery", "return_to_service")
+        assert_restored(lab, run, "exchange_roll", "run/interrupted_server")
         assert CATALOGUE in str(run.record["problems"])
 
 

@@ -104,7 +104,7 @@ def test_an_installation_that_hangs_ends_the_run_and_keeps_the_server_in_mainten
         assert 1800 < lab.world.clock.time - begun < 7200
         assert (serves(lab), seen.restarts) == (False, [])
         (task,) = (text for text in run.record["due"] if text.startswith("ex1 stays in maintenance mode"))
-        assert "ServicingInProgress is 2" in task and "restart the server, and rerun" in task
+        assert "ServicingInProgress is 2" in task and "restart the server" in task
 
 
 def test_after_a_result_the_installation_is_over_whatever_the_registry_says(

@@ -24,8 +24,7 @@ _UNDERSTOOD = (
     r"^Start \w+ and its Cluster service",
     r"^Wait (?:until|for) ",
 )
-_APPLY = r"(?:[Rr]un mailops\.exchange\.apply\b|mailops\.exchange\.apply (?:returns|tries))"
-_LAST_COMMAND = r"(?:Next[^:]*|rerun|To continue): ansible-playbook \S+ \S+ mailops\.exchange\.(\w+)"
+_LAST_COMMAND = r"(?:Next[^:]*|run): ansible-playbook \S+ \S+ mailops\.exchange\.(\w+)"
 
 
 class CannotFollow(Exception):
@@ -50,7 +49,7 @@ def read(text: str) -> Advice:
         if not any(re.search(pattern, " ".join(hint.split())) for pattern in (*REMEDIES.values(), *_UNDERSTOOD)):
             raise CannotFollow(f"the operator cannot follow this remedy: {' '.join(hint.split())}")
     commands = re.findall(_LAST_COMMAND, words)
-    advice.playbook = "apply" if re.search(_APPLY, words) else commands[-1] if commands else ""
+    advice.playbook = commands[-1] if commands else ""
     if not advice.playbook:
         raise CannotFollow("the mail reports a failure, and names no command")
     return advice

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.filter.settings import setting
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.account_options import Account, account_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx import advice_for_awx
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag import unhealthy_copies
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate, with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import (
@@ -28,12 +29,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.role_step
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.run_end import pending_hooks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.server_summary import (
     is_modern,
+    must_return,
     summarise,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.way_back import Attempt, way_back
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.way_back import Attempt, Occasion, way_back
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import excluded_hosts as inventory
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.server_names import shell_address
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import same_computers
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
 
 
 def of_hosts(hosts: Iterable[str], variables: Mapping[str, Mapping[str, Any]], name: str, default: Any = None) -> Any:
@@ -80,7 +83,9 @@ def survey(
 ) -> dict[str, Any]:
     """Return what the tasks for a whole run ask about its servers. ``listed``: see ``remote_shell``."""
     hosts = list(hosts)
-    facts = read_hosts(of_hosts(hosts, variables, "exchange_roll_facts", {}), "hosts").values()
+    facts_by_host = read_hosts(of_hosts(hosts, variables, "exchange_roll_facts", {}), "hosts")
+    facts = facts_by_host.values()
+    second_names = {name for names, _words in same_computers(facts_by_host) for name in names[1:]}
     modern = [each["exchange"] for each in facts if "exchange" in each and is_modern(each["exchange"])]
     saved = of_hosts(hosts, variables, "exchange_roll_saved_plan", {}).values()
     return {
@@ -88,7 +93,8 @@ def survey(
         "modern": [each["computer_name"] for each in modern],
         "members": any(each["member"] for each in modern),
         "shells": remote_shell(modern, listed=listed)["servers"],
-        "interrupted": any(server_state(each).maintained for each in facts),
+        "interrupted": any(saved_progress(each).in_maintenance for each in facts),
+        "to_return": [host for host in hosts if host not in second_names and must_return(host, facts_by_host[host])],
         "saved_plans": [each["packed"] for each in saved if each.get("packed")],
     }
 
@@ -166,17 +172,21 @@ def summary(
     installed: Mapping[str, Any] | None = None,
     *,
     restart_due: bool = False,
+    host: str = "",
+    in_awx: bool = False,
 ) -> Mapping[str, object]:
-    """See ``server_summary.summarise``. With ``before``, the answers of ``way_back`` are added."""
+    """See ``server_summary.summarise``. With ``before``, it is also the released name of the filter ``way_back``."""
     now = read_host_facts(facts, "facts")
     # Ansible evaluates each entry that is read, so those of the other servers are left alone.
     name = str(now["exchange"]["computer_name"]).upper() if "exchange" in now else ""
     own = {name: listed[name]} if listed and name in listed else {}
-    answers = summarise(now, read_as(dict[str, DirectoryServer], own, "listed"))
+    answers = summarise(now, read_as(dict[str, DirectoryServer], own, "listed"), host)
+    if in_awx:
+        answers["cannot_wait"] = advice_for_awx(answers["cannot_wait"])
     if before is None:
         return answers
     attempt = Attempt.of(installed or {}, restart_due=restart_due)
-    return {**answers, **way_back(now, read_host_facts(before, "before"), attempt)}
+    return {**answers, **way_back(Occasion.FAILURE, now, read_host_facts(before, "before"), attempt)}
 
 
 def hosts_with_pending_hooks(hosts: object) -> dict[str, list[str]]:
@@ -216,7 +226,7 @@ def mend_first(estate: Estate) -> str:
     """Return what has to be repaired before a run can continue. ``estate``: ``hosts`` and ``dags``."""
     estate = with_complete_facts(estate)
     # The run itself returns servers in maintenance to service.
-    there = [facts for facts in estate["hosts"].values() if not server_state(facts).maintained]
+    there = [facts for facts in estate["hosts"].values() if not saved_progress(facts).in_maintenance]
     return unhealthy_copies.next_repairs(there, estate["dags"])
 
 

@@ -25,6 +25,8 @@ _FIELDS = {
 """Variables that surveys and credentials of the playbook ``awx`` pass on, even if not filled in -> the variable that
 has to be blank, too, to ignore them."""
 _MAINTENANCE = re.compile(r"ansible-playbook mailops\.exchange\.maintenance --limit (\S+) -e maintenance=(\w+)")
+_TAKE_OVER = re.compile(r"If you know that it is dead, take over: -e \S+")
+"""No survey asks for that variable, so AWX would drop it."""
 
 
 def awx_variable(extra: Mapping[str, Any], name: str) -> str:
@@ -82,6 +84,9 @@ def _handed_on(extra: Mapping[str, Any]) -> Mapping[str, Any]:
 
 def advice_for_awx(text: str) -> str:
     """Return advice that names the template to launch instead of a command line."""
+    text = _TAKE_OVER.sub(
+        "If it is dead, its lock expires, and a later job of its own template takes over at once.", text
+    )
     return _MAINTENANCE.sub(r'launch the template server_maintenance with the answers \1 and "\2"', text)
 
 

@@ -38,6 +38,11 @@ def begins_playbook(play: Any) -> bool:
     return file.parent == PLAYBOOKS and _first_lines.setdefault(file, line) == line
 
 
+def playbook_name(play: Any) -> str:
+    """Return the name of the file in which a play is written, without its suffix."""
+    return _place(play)[0].stem
+
+
 def _place(play: Any) -> tuple[Path, str]:
     file, _colon, line = str(play.get_path()).rpartition(":")
     return Path(file).resolve(), line

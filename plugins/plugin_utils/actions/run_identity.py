@@ -14,7 +14,7 @@ from typing import Any
 
 from ..exchange.state_files.lock_file import ObservedLock, Run
 from ..formats.host import OtherRun
-from .awx import RELAUNCH, awx_variable
+from .awx import awx_variable
 from .user import user
 
 _PREFIX, _RANDOM = "ansible-local-", 8
@@ -35,8 +35,7 @@ def this_run(folder: Path, variables: Mapping[str, Any]) -> Run:
     template = f"{awx_variable(variables, 'job_template_id')} {awx_variable(variables, 'job_template_name')}".strip()[
         :100
     ]
-    again = template if awx_variable(variables, "job_launch_type") == RELAUNCH else ""
-    return Run(f"run-{name}", awx_variable(variables, "user_name") or user(), node, job, process or "", template, again)
+    return Run(f"run-{name}", awx_variable(variables, "user_name") or user(), node, job, process or "", template)
 
 
 def has_ended(run: Run) -> bool | None:
@@ -48,13 +47,9 @@ def has_ended(run: Run) -> bool | None:
 
 
 def is_abandoned(seen: ObservedLock, take_over: str | None = None, own: Run | None = None) -> bool:
-    """Return whether the run that locked a server has ended. ``take_over``: the run that an operator declares dead.
-
-    AWX relaunches a job only after its end, and runs one job of a template at a time. So ``own`` replaces the earlier
-    one.
-    """
+    """Return whether the run that locked a server has ended. ``take_over``: the run that an operator declares dead."""
     lock = seen.lock
-    if own and own.again and (lock.template, lock.out) == (own.again, "") and lock.job != own.job:
+    if own and not lock.out and _is_later_job(own, lock):
         return True
     if take_over and lock.run == take_over:
         return True
@@ -64,6 +59,16 @@ def is_abandoned(seen: ObservedLock, take_over: str | None = None, own: Run | No
     # A run cannot send a heartbeat to a server while that is restarting.
     ended = has_ended(lock)
     return seen.too_quiet if ended is None else ended
+
+
+def _is_later_job(own: Run, other: Run) -> bool:
+    """Return whether AWX has started this run after the other one has ended: it runs one job of a template at a time.
+
+    A process that is known to be alive shows that somebody has allowed concurrent jobs.
+    """
+    if not own.template or own.template != other.template or not (own.job.isdecimal() and other.job.isdecimal()):
+        return False
+    return int(own.job) > int(other.job) and has_ended(other) is not False
 
 
 def is_own_maintenance(seen: ObservedLock, own: Run, out: str) -> bool:

@@ -33,7 +33,9 @@ def back_in_service(member: Member) -> str:
     name = quote(member.name)
     requests = [(component, "Maintenance") for component in sorted(member.held)]
     lines = end_maintenance_commands(member.name, requests=requests, member=True)
-    if member.node == "paused" and not member.held:
+    if member.held_by_run:
+        return f"{member.name} has to return to service first, but --limit excludes it."
+    if member.node == "paused" and not member.held and member.policy != "Blocked":
         return (
             f"Ask who is working on {member.name}; if nobody is, resume it from any member (Resume-ClusterNode {name})."
         )

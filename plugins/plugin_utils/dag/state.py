@@ -83,6 +83,8 @@ class Member:
     """Components that are inactive for maintenance, with their state."""
     dead: bool = False
     """True if the operator has declared that the member will not return."""
+    held_by_run: bool = False
+    """True if --limit excludes the member, and its state file shows that a run has taken it out of service."""
     votes: bool = True
     """False if an administrator has removed the node's vote."""
     quarantined_until: str = ""
@@ -185,6 +187,12 @@ class Dag:
             member = members.get(member_name(host))
             if saved and saved.get("policy") and member and member.policy == BLOCKED:
                 members[member.name] = replace(member, policy=saved["policy"])
+        # Exchange's cmdlets do not report a paused node. One that a run has paused is resumed by the plan.
+        for facts in hosts:
+            nodes = {short(node): state for node, state in (facts["nodes"] or {}).items()}
+            name = member_name(facts)
+            if facts.get("manual_maintenance") and name in members and nodes.get(name) == "paused":
+                members[name] = replace(members[name], node="paused")
         return replace(self, at_work=next(told, ""), members=members)
 
     @property

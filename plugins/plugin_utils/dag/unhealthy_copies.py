@@ -19,7 +19,7 @@ from .names import quote
 from .remedies import FAILED, FAILED_AND_SUSPENDED, SUSPENDED, start_services_command
 from .state import Dag, member_name
 
-_THEN = "Only then run mailops.exchange.apply."
+_THEN = "No update continues before that."
 
 
 def find_unhealthy_copies(dag: Dag, members: Mapping[str, HostFacts]) -> tuple[str, str]:

@@ -14,10 +14,11 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, TypeVar
 
-from ..cluster.failover import FailoverCluster
+from ..cluster.failover import PAUSED, FailoverCluster
 from ..exchange.catalogue.modern_exchange import EDGE, TOOLS
 from ..exchange.installer import ended_jobs
 from ..exchange.maintenance import nlb, obsolete_state
+from ..exchange.maintenance.draining import SERVICE as TRANSPORT_SERVICE
 from ..exchange.maintenance.incomplete_recovery import observe
 from ..exchange.servers import certificates, setup_prerequisites
 from ..exchange.servers.exchange_info import read_exchange
@@ -35,7 +36,7 @@ from ..legacy_loader import legacy_for_host
 from ..updates import security, task_updates
 from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_of
-from ..updates.server_state import is_maintained, server_state
+from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.waiting_restart import MARKS_OF_UPDATES, may_wait_for_restart
 from ..updates.windows_notices import SURVIVED
 from . import drives, unfinished_work
@@ -226,7 +227,7 @@ def _with_the_rest(
     setup = setup_prerequisites.questions() if asks else {"lines": [], "values": []}
     asked = questions_of_facts() if judged else {"values": _keys_of_verdict(exchange, wanted), "trees": []}
     has_components = bool(security.parts(exchange["build"])) and exchange["role"] not in (EDGE, TOOLS)
-    offline = [obsolete_state.OFFLINE_KEY] if has_components and not is_maintained(so_far) else []
+    offline = [obsolete_state.OFFLINE_KEY] if has_components and not is_in_maintenance(so_far) else []
     session.ask_ahead(
         [
             *(
@@ -263,7 +264,9 @@ def _with_the_rest(
         "gate_facts": None,
     }
     if offline:
-        whole["manual_maintenance"] = obsolete_state.is_offline(session)
+        whole["manual_maintenance"] = obsolete_state.has_maintenance_request(session) or _has_paused_node(so_far)
+    elif exchange["role"] == EDGE and not is_in_maintenance(so_far):
+        whole["manual_maintenance"] = TRANSPORT_SERVICE in services and services[TRANSPORT_SERVICE].state == "paused"
     jobs = ended_jobs.read(session) if security.parts(exchange["build"]) else None
     if older:
         whole["connector"] = older.connector.read_connector(session, entries, wanted.shipped_maps, wanted.maps)
@@ -290,6 +293,12 @@ def _with_the_rest(
         if wanted.newest:
             whole["microsoft_update"] = uses_microsoft_update(registry.key(AUTOMATIC_KEY), registry.key(SOURCES_KEY))
     return whole, lock, jobs
+
+
+def _has_paused_node(facts: HostFacts) -> bool:
+    """Return whether the cluster shows a DAG member in maintenance mode. Its own registry may be from a snapshot."""
+    own_name = str(facts["exchange"]["computer_name"]).upper()
+    return any(name.upper() == own_name and state == PAUSED for name, state in (facts["nodes"] or {}).items())
 
 
 def _keys_of_verdict(exchange: Exchange, wanted: Wanted) -> list[str]:
@@ -319,7 +328,7 @@ def for_plan(facts: HostFacts, front_end: bool | None, *, internet_facing: bool 
     whole = facts.copy()
     whole.pop("gate_facts", None)
     out = facts["cluster"] is not None and facts["cluster"]["service"] != "running"
-    whole["under_way"] = server_state(facts).unfinished or out
+    whole["under_way"] = saved_progress(facts).unfinished or out
     if internet_facing:
         whole["internet_facing"] = True
     return whole if front_end is None else {**whole, "front_end": front_end}

@@ -14,7 +14,7 @@ from ..formats.host import HostFacts, Installation, Leftovers
 from ..formats.update import Update
 from ..updates.chain import find_needs
 from ..updates.problems import Problems
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
 from ..updates.updates import Updates
 
 _NO_JOB: Installation = {"phase": "none", "exit_code": None}
@@ -59,7 +59,7 @@ def _due_while_in_service(facts: HostFacts, updates: Sequence[Update]) -> list[s
 
     A server that needs neither an update nor a restart is always finished, because that interrupts no user.
     """
-    state, exchange, rows = server_state(facts), facts["exchange"], facts["installations"]
+    state, exchange, rows = saved_progress(facts), facts["exchange"], facts["installations"]
     running = any(row["phase"] == "running" for row in rows.values())
     if not state.begun or state.out or running or exchange.get("unfinished_setup") or exchange["role"] == TOOLS:
         return None
@@ -69,4 +69,4 @@ def _due_while_in_service(facts: HostFacts, updates: Sequence[Update]) -> list[s
     due = [key for key in (needs.chain if needs else ()) if key in rows]
     if (needs and needs.chain) or hook or state.restart_pending:
         return due
-    return None if state.maintained or state.stopped_services else []
+    return None if state.in_maintenance or state.stopped_services else []

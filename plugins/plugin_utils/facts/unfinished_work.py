@@ -14,9 +14,12 @@ from collections.abc import Mapping
 from ..exchange.installer import directory_preparation, ended_jobs, install, update_progress
 from ..exchange.installer.windows_installer import SUCCESS_CODES
 from ..exchange.maintenance import obsolete_state
+from ..exchange.maintenance.running_installers import find_installers
 from ..exchange.state_files import restart_marks
 from ..formats.host import Exchange, Installation, UnfinishedWork
 from ..formats.update import ExitCode, Update, unknown_update
+from ..guards import return_to_service
+from ..guards.installers import Jobs, running_updates
 from ..hosts.errors import Unreadable
 from ..hosts.lost_contact import GONE
 from ..hosts.session import Session
@@ -31,23 +34,36 @@ def read(
     Until the maintenance of a run has ended, every restart that Windows or an installer wants is pending, except for
     the marks that have survived the last restart. Whether it may be made now is left to ``host_restart``.
     """
+    obstacles = read_obstacles(session)
+    if obstacles["installing"] or not obsolete_state.judge(session).was_taken_offline:
+        return obstacles
     jobs = {key: row for key, row in installations.items() if "folder" in row}
     for key in _job_keys(session):
         jobs[key] = jobs.get(key) or _observe(session, key, known.get(key), exchange)
-    installing = _at_work(session, [key for key, row in jobs.items() if row["phase"] == "running"])
-    if installing or not obsolete_state.judge(session).was_taken_offline:
-        return {"installing": installing, "restart_pending": False}
     asked = any(row["restart_pending"] for row in jobs.values()) or update_progress.has_asked_for_restart(session)
     marks = set() if asked else {*read_restart_reasons(session)}
-    return {"installing": "", "restart_pending": asked or bool(marks and marks - {*restart_marks.read(session)})}
+    return {**obstacles, "restart_pending": asked or bool(marks and marks - {*restart_marks.read(session)})}
+
+
+def read_obstacles(session: Session) -> UnfinishedWork:
+    """Return what keeps the server from returning, as the guards would find it. A pending restart is not read."""
+    jobs = ended_jobs.observe_jobs(session)
+    work: UnfinishedWork = {"installing": _describe_running(session, jobs), "restart_pending": False}
+    if work["installing"]:
+        return work
+    if others := find_installers(session):
+        work["other_installers"] = others
+    if broken := return_to_service.find_refusal(session, jobs):
+        work["broken_off"] = f"{broken.what} {broken.remedy}"
+        work["half_installed"] = not broken.is_setup
+    return work
 
 
 def wait(session: Session, seconds: float) -> None:
     """Wait until nothing is being installed. Raises WaitTimeout."""
 
     def has_ended() -> bool | None:
-        running = [key for key, each in ended_jobs.jobs(session) if each.job.observe().phase == "running"]
-        return None if _at_work(session, running) else True
+        return None if _describe_running(session, ended_jobs.observe_jobs(session)) else True
 
     session.wait(has_ended, what="the installation to end", timeout=seconds, tolerate=(*GONE, Unreadable))
 
@@ -64,13 +80,12 @@ def _observe(session: Session, key: str, update: Update | None, exchange: Exchan
     return install.observe(session, {**unknown_update(key), "exit_codes": codes})
 
 
-def _at_work(session: Session, running: list[str]) -> str:
-    """Return what is being installed and what ends that, or "". ``running``: the updates whose job is running."""
-    if running:
+def _describe_running(session: Session, jobs: Jobs) -> str:
+    """Return what runs are installing and what ends that, or ""."""
+    if running := running_updates(jobs):
         folders = ", ".join(session.own(key) for key in running)
         return (
-            f"the installer of {', '.join(running)} is still running. Rerun when it has ended. If it seems to hang,"
-            f" read its log in {folders}."
+            f"the installer of {', '.join(running)} is still running. If it seems to hang, read its log in {folders}."
         )
     if update_progress.is_windows_installing(session):
         return f"{update_progress.INSTALLING}. {update_progress.WHAT_ENDS_IT}"

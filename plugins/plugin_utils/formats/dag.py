@@ -45,6 +45,7 @@ class MemberFacts(TypedDict, total=False):
     max_preferred: int | None
     held: Mapping[str, str]
     dead: bool
+    held_by_run: bool
 
 
 class DagFacts(TypedDict):

@@ -223,6 +223,10 @@ class UnfinishedWork(TypedDict):
     """Whether the maintenance of a run has not ended, and the server needs a restart."""
     broken_off: NotRequired[str]
     """The installation that has broken off, and what to do. Missing if none keeps the server out of service."""
+    half_installed: NotRequired[bool]
+    """True if that installation is a security update, which only a person can complete."""
+    other_installers: NotRequired[list[str]]
+    """Programs that are installing something, and that no run has started. Missing if there is none."""
 
 
 class OtherRun(TypedDict, total=False):

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from ..formats.checks import CheckResult
 from ..settings.window import Window
+from ..updates.server_state import server_state
 from .model import FAILED, View
 
 PAUSE = 180.0
@@ -23,9 +24,9 @@ def backups_to_wait_for(view: View, rows: Sequence[CheckResult]) -> list[CheckRe
 
     A server that an earlier run has left out of service, or without mail, never waits for a backup.
     """
-    states = [view.state(host) for host in view.readable_hosts]
-    if any(state.begun or state.out or state.lacking for state in states):
-        return []
+    for host, facts in view.readable_hosts.items():
+        if view.under_way(host) or server_state(host, facts).is_left_by_run:
+            return []
     failed = [row for row in rows if row["result"] == FAILED and row["overridden"] is None]
     if any(row["id"] not in _ENDED_BY_BACKUP for row in failed):
         return []

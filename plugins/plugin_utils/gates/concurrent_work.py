@@ -6,13 +6,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from shlex import quote
 
 from ..dag.names import short
 from ..formats.host import HostFacts, OtherRun
 from ..hosts.process_names import MODERN_INSTALLERS, running
 from ..updates.kinds import kind_of
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
+from ..updates.server_state import lock_remedy
 from ..updates.task_updates import PENDING_RESTART
 from ..updates.windows_notices import SURVIVED, mark_message
 from .interfering import about, interfering, programs, unstoppable
@@ -55,21 +55,9 @@ def other_runs(view: View) -> Iterator[Finding]:
                 f", next expected within {hours(latest['silent'] / 3600)}: it is copying files or running custom tasks"
             )
         what = f"{latest['words']} ({join_names(hosts)}){heard}"
-        yield Finding("", FAILED if view.begins else WARNING, what, _wait_for(latest))
+        yield Finding("", FAILED if view.begins else WARNING, what, lock_remedy(latest))
     if not seen:
         yield Finding("", PASSED, "no other run is in progress on the servers")
-
-
-def _wait_for(other: OtherRun) -> str:
-    if other["out"]:
-        return (
-            "Ask whether the work is done. Then take the server out of maintenance mode, and rerun: ansible-playbook "
-            f"mailops.exchange.maintenance --limit {quote(other['out'])} -e maintenance=left"
-        )
-    return (
-        "Wait until that run has finished, and rerun. If you know that it is dead, take over: -e "
-        f"mailops_exchange_take_over={quote(other['run'])}"
-    )
 
 
 def pending_restart(view: View) -> Iterator[Finding]:
@@ -253,4 +241,4 @@ def _left_stopped(view: View) -> Iterator[Finding]:
 
 def _ours(facts: HostFacts) -> bool:
     rows = facts["installations"].values()
-    return server_state(facts).restart_pending or any(row.get("phase") in ("running", "finished") for row in rows)
+    return saved_progress(facts).restart_pending or any(row.get("phase") in ("running", "finished") for row in rows)

@@ -166,7 +166,7 @@ def _unhealthy_since_update(view: View, group: _Group) -> Iterator[Finding]:
     out = {
         host
         for member, host in group.hosts.items()
-        if view.state(host).maintained or (member in group.due and view.state(host).installing)
+        if view.state(host).in_maintenance or (member in group.due and view.state(host).installing)
     }
     told = {
         member: view.hosts[host]

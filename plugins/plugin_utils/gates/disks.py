@@ -93,7 +93,7 @@ def _required_bytes(view: View, host: str, purposes: Collection[str], least: int
 
 def _gets_windows_updates(view: View, host: str) -> bool:
     """Return whether a server gets Windows updates. If it is in maintenance mode, they may have taken their room."""
-    return any(update["id"] == WINDOWS_UPDATES for update in view.chain(host)) and not view.state(host).maintained
+    return any(update["id"] == WINDOWS_UPDATES for update in view.chain(host)) and not view.state(host).in_maintenance
 
 
 def _package_bytes(view: View, host: str) -> int:

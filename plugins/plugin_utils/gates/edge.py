@@ -29,7 +29,7 @@ def in_service(view: View) -> Iterator[Finding]:
             continue
         service = view.readable_hosts[host]["exchange"]["services"].get(TRANSPORT, {})
         state = service.get("state")
-        if view.state(host).maintained:
+        if view.state(host).in_maintenance:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
         elif state == "paused":
             remedy = f"Ask who is working on it. If it was left paused by mistake: sc continue {TRANSPORT}"

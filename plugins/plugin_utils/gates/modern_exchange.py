@@ -86,7 +86,9 @@ def services_enabled(view: View) -> Iterator[Finding]:
             for name, each in exchange["services"].items()
             if each.get("start_type") == "auto" and each.get("state") == "stopped"
         ]
-        if left and (view.state(host).installing or view.state(host).maintained or exchange.get("unfinished_setup")):
+        if left and (
+            view.state(host).installing or view.state(host).in_maintenance or exchange.get("unfinished_setup")
+        ):
             yield Finding(host, INFORMATION, "an installation has disabled its services; the run restores them")
         elif list(left) == [_LOGS]:
             command = f"ansible-playbook mailops.exchange.maintenance --limit {host} -e maintenance=left"
@@ -133,7 +135,7 @@ def in_service(view: View) -> Iterator[Finding]:
         asked = {component: _inactive_requesters(each) for component, each in components.items()}
         held = {component: who[MAINTENANCE] for component, who in asked.items() if MAINTENANCE in who}
         rest = {component: who for component, who in asked.items() if who and component not in held}
-        if held and view.state(host).maintained:
+        if held and view.state(host).in_maintenance:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
         elif held:
             said = ", ".join(f"{component} is {state}" for component, state in held.items())

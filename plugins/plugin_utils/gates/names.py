@@ -25,7 +25,7 @@ def computer_names(view: View) -> Iterator[Finding]:
         yield Finding(name, FAILED, f"this name belongs to a cluster; its node {computer} has it now", REMEDY)
     wrong = {name: why for name in view.readable_hosts if name not in told and (why := _contradiction(view, name))}
     # A server in maintenance mode has to come back first. No contradicted one enters it meanwhile (server_maintenance).
-    result = WARNING if wrong and any(view.state(name).maintained for name in view.readable_hosts) else FAILED
+    result = WARNING if wrong and any(view.state(name).in_maintenance for name in view.readable_hosts) else FAILED
     for name, why in wrong.items():
         yield Finding(name, result, why, server_names.REMEDY)
     if not (same or moving or wrong):

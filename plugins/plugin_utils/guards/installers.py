@@ -32,14 +32,19 @@ def wait_until_idle(session: Session, *, keys: Sequence[str] = (), services: Seq
             lines = [ended_jobs.listing(session), *questions(session, TASKS)]
             session.ask_ahead(lines, values=[IN_PROGRESS_KEY, *keys], services=services)
             jobs[:] = read_jobs(session)
-            if running := [f"the installer of {key}" for key, _job, state in jobs if state.phase == "running"]:
-                return running
+            if running := running_updates(jobs):
+                return [f"the installer of {key}" for key in running]
             if update_progress.is_windows_installing(session):
                 return ["Windows Update"]
         return find_installers(session)
 
     wait_for_installers(session, find_all)
     return jobs
+
+
+def running_updates(jobs: Jobs) -> list[str]:
+    """Return the updates whose installer is running."""
+    return [key for key, _job, state in jobs if state.phase == "running"]
 
 
 def read_jobs(session: Session) -> Jobs:

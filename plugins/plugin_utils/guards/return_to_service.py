@@ -27,10 +27,14 @@ _BEFORE_MAINTENANCE = 600.0
 """Seconds to wait for an installer on a server that is still in service. The maintenance window is running."""
 
 
-class _BrokenInstallation(NamedTuple):
+class BrokenInstallation(NamedTuple):
+    """An installation that has not reached its end."""
+
     what: str
     remedy: str
     keeps_out: bool
+    is_setup: bool = False
+    """True for Setup of a cumulative update, False for a security update."""
 
 
 def check_may_return(session: Session) -> list[str]:
@@ -46,10 +50,9 @@ def check_may_return(session: Session) -> list[str]:
     return [f"{session.host}: {broken.what} {broken.remedy}" for broken in installations]
 
 
-def describe_refusal(session: Session) -> str:
-    """Return the installation for which ``check_may_return`` would refuse the server, with the remedy, or ""."""
-    refusal = _find_refusal(session, _find_broken_installations(session, read_jobs(session)))
-    return f"{refusal.what} {refusal.remedy}" if refusal else ""
+def find_refusal(session: Session, jobs: Jobs) -> BrokenInstallation | None:
+    """Return the installation for which ``check_may_return`` would refuse the server, or None."""
+    return _find_refusal(session, _find_broken_installations(session, jobs))
 
 
 def check_could_return(session: Session) -> None:
@@ -62,15 +65,15 @@ def has_broken_installation(session: Session) -> bool:
     return any(broken.keeps_out for broken in _find_broken_installations(session, read_jobs(session)))
 
 
-def _find_broken_installations(session: Session, jobs: Jobs) -> list[_BrokenInstallation]:
+def _find_broken_installations(session: Session, jobs: Jobs) -> list[BrokenInstallation]:
     found = []
     with suppress(Unreadable):
         if action := read_unfinished_setup(session):
             what = "Setup has broken off, and Exchange does not work until it is complete."
-            found.append(_BrokenInstallation(what, _how_to_finish_setup(session, action), keeps_out=True))
+            found.append(BrokenInstallation(what, _how_to_finish_setup(session, action), keeps_out=True, is_setup=True))
     with suppress(Unreadable):
         for update in broken_jobs.find_broken_updates(session, jobs):
-            found.append(_BrokenInstallation(*describe_broken_update(update), keeps_out=update["half_installed"]))
+            found.append(BrokenInstallation(*describe_broken_update(update), keeps_out=update["half_installed"]))
     return found
 
 
@@ -79,10 +82,10 @@ def _how_to_finish_setup(session: Session, action: str) -> str:
         return cumulative.broken_off(action)[1]
     if read_entry(session, MAINTENANCE) is None:
         return cumulative.broken_off("by hand")[1]
-    return "Fix the cause, and run mailops.exchange.apply with that cumulative update: Setup resumes where it stopped."
+    return "Fix the cause. In the next run with that cumulative update, Setup resumes where it stopped."
 
 
-def _find_refusal(session: Session, installations: list[_BrokenInstallation]) -> _BrokenInstallation | None:
+def _find_refusal(session: Session, installations: list[BrokenInstallation]) -> BrokenInstallation | None:
     """Return the installation that keeps the server out, with the commands for a person who decides otherwise."""
     broken = next((each for each in installations if each.keeps_out), None)
     if broken is None or role_of(session) == TOOLS or (read_entry(session, MAINTENANCE) or {}).get("served_broken"):

@@ -351,7 +351,20 @@ class Launch(TypedDict):
     window: dict[str, str] | None
 
 
-class ChangeRecord(Origin, Launch, Activity):
+class ServerStatesPart(TypedDict):
+    """The state of each server (``ServerState``), and the keys that follow from it."""
+
+    server_states: dict[str, str]
+    other_runs: dict[str, str]
+    out_of_service: dict[str, str]
+    held_in_maintenance: list[str]
+    manual_maintenance: list[str]
+    unreachable: list[str]
+    without_mail: dict[str, str]
+    without_stand_in: list[str]
+
+
+class ChangeRecord(Origin, Launch, Activity, ServerStatesPart):
     """The content of record.json. ``read_record`` completes that of an earlier release."""
 
     format: int
@@ -384,12 +397,8 @@ class ChangeRecord(Origin, Launch, Activity):
     rollback: list[str]
     problems: list[dict[str, str]]
     standing: EstateStatus | None
-    other_runs: dict[str, str]
-    out_of_service: dict[str, str]
-    held_in_maintenance: list[str]
-    manual_maintenance: list[str]
-    unreachable: list[str]
-    without_mail: dict[str, str]
+    next_step: str | None
+    """What to do after a stop, or about a server that is not in service, in one sentence."""
     closing: Closing | None
     verdicts: dict[str, Verdict]
     """Empty unless the run has made a patch report, as ``verify`` does, and has changed nothing since."""

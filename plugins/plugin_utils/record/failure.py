@@ -26,8 +26,8 @@ _SAID = frozenset(
     }
 )
 """Keys of a result that are shown, or that mean nothing to a person."""
-_shown: dict[str, tuple[str, set[str]]] = {}
-"""Failures that this run has shown, for all of its callbacks: message -> all lines, and the hosts that have it."""
+_shown: dict[str, set[str]] = {}
+"""Failures that this run has shown: message -> the hosts that have it."""
 _TELLING = 20
 """A message with fewer characters may be a part of another one by chance."""
 
@@ -42,19 +42,14 @@ def affected_host(host: str, result: Mapping[str, Any], *, once: bool) -> str:
     return "" if who == "localhost" else who
 
 
-def mark_as_shown(who: str, words: str, lines: Iterable[str]) -> None:
-    """Remember that a failure of this host was shown with this message, in these lines."""
-    _shown[_plain(words)] = _plain(" ".join(lines)), {who}
+def mark_as_shown(who: str, words: str) -> None:
+    """Remember that a failure of this host was shown with this message."""
+    _shown[_plain(words)] = {who}
 
 
 def forget_shown() -> None:
     """Forget which failures were shown, so that those of another playbook are shown in full."""
     _shown.clear()
-
-
-def is_shown(problem: str) -> bool:
-    """Return whether a problem has been shown."""
-    return any(_plain(problem) in said for said, unused in _shown.values())
 
 
 def repeats(who: str, words: str) -> str | None:
@@ -64,7 +59,7 @@ def repeats(who: str, words: str) -> str | None:
     """
     told = _plain(words)
     if told in _shown:
-        known = _shown[told][1]
+        known = _shown[told]
         if not who or {who, ""} & known:
             return ""
         known.add(who)

@@ -25,8 +25,10 @@ from ..formats.checks import CheckResult
 from ..formats.incoming import WrongForm
 from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import verified_digests
+from ..updates.server_state import ServerState
 from .data_format import ChangeRecord, read_record
 from .gate_summary import summarise_gates, verdict_words
+from .server_states import recorded_states
 from .times import iso, moment
 
 RECORD, PAGE, PLAN, PLAN_PAGE = "record.json", "record.html", "plan.json", "plan.html"
@@ -197,9 +199,22 @@ class RecordFolder:
 
         A killed run may not have recorded them all. So those that a read-only run has found since then count, too.
         """
-        record, checked = self.path / RECORD, self.path / f"{_CHECKED}.json"
-        is_later = _modification_time(checked) > _modification_time(record)
-        return _out_of_service(record) | (_out_of_service(checked) if is_later else {})
+        return {host: since for file in self._latest_files() for host, since in _out_of_service(file).items()}
+
+    def states_of_left_out(self) -> dict[str, ServerState]:
+        """Return the states of the servers in ``left_out``, as far as the records are undamaged."""
+        states: dict[str, ServerState] = {}
+        for file in self._latest_files():
+            out = _out_of_service(file)
+            with contextlib.suppress(*WRONG_FORM):
+                recorded = recorded_states(read_believed(file)[0]) if out else {}
+                states |= {host: recorded[host] for host in out if recorded[host] is not ServerState.IN_SERVICE}
+        return states
+
+    def _latest_files(self) -> list[Path]:
+        record = self.path / RECORD
+        checked = self.path / f"{_CHECKED}.json"
+        return [record, checked] if _modification_time(checked) > _modification_time(record) else [record]
 
     def gates(
         self, update: Any, hosts: Collection[str], *, asked: Sequence[str] | None = None, title: str = ""

@@ -85,10 +85,10 @@ def outlook_lines(verdict: CheckSummary, now: str) -> list[str]:
     """Return for the terminal whether the last preflight checks would let a plan start. now: ISO 8601."""
     at = verdict["at"]
     if verdict["verdict"] is None or not at:
-        return ["Preflight checks: NOT RUN for this update, so apply may refuse it. Run mailops.exchange.preflight."]
+        return ["Preflight checks: NOT RUN for this update, so apply may refuse it."]
     days = _days_since(at, now)
     if days > _CURRENT_DAYS:
-        return [f"Preflight checks: NOT RUN for {days:.0f} days, so apply may refuse. Run mailops.exchange.preflight."]
+        return [f"Preflight checks: NOT RUN for {days:.0f} days, so apply may refuse."]
     head = f"Preflight checks: {verdict_words(verdict)}, checked {date_words(at)}."
     hosts: dict[tuple[str, str], list[str]] = {}
     for row in verdict["closed"]:

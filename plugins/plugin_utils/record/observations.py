@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from ..formats.host import HostFacts
 from ..rolling.data_format import Plan, Step
 from ..rolling.steps import DATABASE_MOVES, MOVES
-from ..updates.server_state import is_held_out
+from ..updates.saved_progress import is_held_out, saved_progress
 from ..updates.task_updates import names as article_names
 from .data_format import ChangeRecord, FoundOutage, Location, Observed, ObservedServer, RecordedOutage, RecordedStep
 from .final_state import lacking
@@ -97,17 +97,17 @@ class Observer:
 
 def _find_outage(facts: HostFacts) -> FoundOutage | None:
     """Return the outage in which an earlier run has left a server, if any."""
-    maintenance = facts.get("maintenance") or {}
+    progress = saved_progress(facts)
     ends_with = []
-    if maintenance.get("offline") or maintenance.get("leaving"):
+    if progress.refuses_mail:
         ends_with.append(BACK)
     if is_held_out(facts["rotation"] or {}):
         ends_with.append(JOIN)
     if not ends_with:
         return None
     return {
-        "since": iso(maintenance.get("since"), "") or None,
-        "partly_returned": bool(maintenance.get("partly_returned")),
+        "since": iso(progress.since, "") or None,
+        "partly_returned": progress.partly_returned,
         "ends_with": ends_with,
     }
 

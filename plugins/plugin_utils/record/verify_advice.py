@@ -18,7 +18,7 @@ _REJECT = "To go without it, add its KB number to mailops_exchange_windows_rejec
 def advice(row: Row, launch: Launch, *, has_steps: bool) -> str:
     """Return what to do. It is empty if the reasons say it. ``has_steps``: whether the plan has steps for the server.
 
-    In AWX it never names the template ``apply``, which has no approval.
+    It names no playbook, because the next step depends on the other servers, too.
     """
     codes = {reason["code"] for reason in row["reasons"]}
     if not row["fails"] or row["out_of_service"]:
@@ -27,10 +27,9 @@ def advice(row: Row, launch: Launch, *, has_steps: bool) -> str:
         # With something to install, that job does not fail on purpose.
         return (
             "The plan job of this workflow has failed, so nothing was approved or installed. Remove the cause that its"
-            " output shows, and launch the workflow again."
+            " output shows."
         )
-    update = "run mailops.exchange.apply" if launch == "terminal" else "launch the workflow"
     if codes & {"offered", "newer"} and row["to_get"] and (row["supported"] or "offered" in codes):
         share = "" if launch == "terminal" else " (or on your share, with an entry in a catalogue file)"
-        return f"Put the update into your package folder{share}, and {update}.{f' {_REJECT}' * ('offered' in codes)}"
-    return f"{update[:1].upper()}{update[1:]}." if has_steps else ""
+        return f"Put the update into your package folder{share}.{f' {_REJECT}' * ('offered' in codes)}"
+    return ""

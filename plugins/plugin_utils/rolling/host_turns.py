@@ -57,7 +57,7 @@ def server_turn(draft: Draft, name: str) -> Turn | None:
 def leftover_turn(draft: Draft, name: str) -> Turn:
     """Return the turn of an updated host on which an interrupted run has left something to do."""
     host = draft.model.hosts[name]
-    reason = "The server is updated; an earlier run was interrupted before it had restored everything."
+    reason = "The server is updated; not everything that an earlier run has changed is restored."
     if not has_left(draft, replace(host, connector=None)):
         reason = "The server is updated; its Active Directory Connector is not."
     steps = planner_of(host.product).left_over(draft, name) + upgrade_connector(draft, name)

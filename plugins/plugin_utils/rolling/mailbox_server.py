@@ -17,7 +17,7 @@ from dataclasses import dataclass, replace
 from ..dag.state import Member
 from ..formats.host import HostFacts
 from ..updates.problems import Problems
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
 from ..updates.updates import Updates
 from . import edge, management_tools
 from .dags import members
@@ -34,8 +34,8 @@ class MaintenanceState:
 
     unfinished: bool = False
     """True if a run has begun the maintenance and has not ended it."""
-    out: bool = False
-    """True if the server is out of service."""
+    offline: bool = False
+    """See ``SavedProgress``. The planner changes this with each step that it simulates."""
     found: Member | None = None
     """The member as it was found, if it was out of service before the run. It is left like that."""
     policy: str | None = None
@@ -44,8 +44,8 @@ class MaintenanceState:
 
 def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems) -> MaintenanceState:
     """Return the state from the observed ``maintenance`` of a server."""
-    state = server_state(facts)
-    return MaintenanceState(state.maintained, state.offline, policy=state.policy)
+    state = saved_progress(facts)
+    return MaintenanceState(state.in_maintenance, state.offline, policy=state.policy)
 
 
 def maintenance_of(host: Host) -> MaintenanceState:
@@ -55,7 +55,7 @@ def maintenance_of(host: Host) -> MaintenanceState:
 
 def begin(draft: Draft, name: str) -> list[Step]:
     """Put the server into maintenance, unless it is already."""
-    if draft.model.hosts[name].tools or maintenance_of(draft.model.hosts[name]).out:
+    if draft.model.hosts[name].tools or maintenance_of(draft.model.hosts[name]).offline:
         return []
     reason = "Its transport queues are drained before the services stop."
     before, after = {"serving": True}, {"serving": False}
@@ -83,7 +83,7 @@ def _begin_maintenance(model: Model, step: Step, updates: Updates) -> None:
     members.begin_maintenance(model, step)
     if member and not now.unfinished:
         now = replace(now, found=member if member.away else None, policy=member.policy)
-    model.change_host(host.name, own=replace(now, unfinished=True, out=True))
+    model.change_host(host.name, own=replace(now, unfinished=True, offline=True))
 
 
 def _end_maintenance(model: Model, step: Step, updates: Updates) -> None:
@@ -95,7 +95,7 @@ def _end_maintenance(model: Model, step: Step, updates: Updates) -> None:
 
 def _check_out(model: Model, step: Step, updates: Updates) -> None:
     host = model.hosts[step["host"]]
-    need(host.tools or maintenance_of(host).out, step, "11: the server is in service")
+    need(host.tools or maintenance_of(host).offline, step, "11: the server is in service")
 
 
 MAILBOX_SERVER = Planner(

@@ -8,32 +8,30 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ..formats.host import HostFacts
+from ..updates.saved_progress import saved_progress
 from ..updates.server_state import server_state
 from .data_format import Plan, Refusal
-from .server_summary import summarise
+from .server_summary import must_return
 
 
 def restoration(plan: Plan, hosts: Mapping[str, HostFacts], why: str) -> Refusal:
     """Return the key ``refusal`` of the plan, in the form of a failed preflight check. Empty if the run can just fail.
 
-    It can if no server is out of service, or only those that the role exchange_recovery restores without a plan.
+    It can if no server is out of service, or only those that return without a plan.
     ``hosts``: the data of each server.
     """
-    states = {host: server_state(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
-    away = [
-        host for host, own in states.items() if hosts[host].get("under_way") or own.maintained or own.out or own.lacking
-    ]
-    summaries = [summarise(hosts[host]) for host in away if states[host].maintained]
-    if sum(each["modern"] and each["without_mail"] for each in summaries) == len(away):
+    progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
+    away = [host for host in progress if hosts[host].get("under_way") or server_state(host, hosts[host]).is_left_by_run]
+    if all(must_return(host, hosts[host]) for host in away):
         return {}
     # A server that is partly updated cannot be put back, nor can a node whose cluster depends on its update.
-    finished = [host for host in away if states[host].installer_started or plan["clusters"].get(host)]
-    held = [host for host in states if host not in finished]
+    must_finish = [host for host in away if progress[host].installer_started or plan["clusters"].get(host)]
+    held = [host for host in progress if host not in must_finish]
     together = [host for wave in plan["waves"][: plan["front_waves"]] for host in wave]
     return {
         "id": "plan",
         "holds": held,
         "holds_in_pool": [host for host in held if host not in together],
-        "puts_back": [host for host in away if host not in finished],
+        "puts_back": [host for host in away if host not in must_finish],
         "msg": f"{why} This run only brings {', '.join(away)} back into service, and runs no hooks.",
     }

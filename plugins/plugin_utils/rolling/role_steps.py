@@ -12,7 +12,7 @@ from typing import Any, TypedDict
 
 from ..formats.host import HostFacts, no_facts
 from ..updates.broken_updates import half_installed_updates
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
 from .data_format import Step, Turn
 from .steps import step_words, task_of
 
@@ -193,10 +193,10 @@ def _in_progress(update: str, facts: HostFacts) -> bool:
     """Return whether Setup runs, has ended unobserved, or has broken off."""
     installation = facts["installations"].get(update) or {}
     phase = installation.get("phase")
-    unobserved = phase in ("finished", "interrupted") and not installation.get("reported") and server_state(facts).out
+    unobserved = phase in ("finished", "interrupted") and not installation.get("reported") and saved_progress(facts).out
     return bool(
         phase in ("armed", "running")
         or unobserved
-        or (half_installed_updates(facts) and server_state(facts).offline)
+        or (half_installed_updates(facts) and saved_progress(facts).offline)
         or ("exchange" in facts and facts["exchange"].get("unfinished_setup"))
     )

@@ -15,7 +15,7 @@ from .places import HOOK, last_hooks
 from .progress import GATES, RESUMED, Hosts, Progress, progress, unique
 from .run_start import saving_host
 from .run_state import ALWAYS, ended_the_play
-from .server_summary import stopped_services
+from .server_summary import must_return, stopped_services
 
 _RESUMES = "remove_databases_note"
 """The step that resumes the automatic failback of a DAG."""
@@ -32,6 +32,8 @@ class End(TypedDict):
     """The follow-up task if no member could resume the automatic failback of the host's DAG."""
     restore: bool
     """The server may be out of service, because a custom task has ended the play."""
+    returns: bool
+    """An earlier run has left the server out of service, and this one has stopped before it got there."""
     dag_files: list[Step]
     """Steps that remove the state file of a finished DAG, also if the run has stopped elsewhere."""
     complete: bool
@@ -91,6 +93,7 @@ def due_at_end(
         "failback_paused": _paused_failback(hosts, seen["held"]),
         # An operator who has been called may start Setup at any moment, as with an installer that is running.
         "restore": hosts.own.is_cut_short and "hook attention" not in hosts.own.custom,
+        "returns": not rehearsal and _was_passed_over(hosts),
         "dag_files": [step for step in failback if (step["step"], step["host"]) == (_RESUMES, name)],
         "complete": complete,
         "version": _expected_version(hosts) if complete and not rehearsal else {},
@@ -106,6 +109,16 @@ def due_at_end(
         "problems": " ".join(filter(None, [*own, refusal])) if own else "",
         "still_open": refusal or _still_open(hosts, seen, waiting, closed=closed, explained=bool(problems)),
     }
+
+
+def _was_passed_over(hosts: Hosts) -> bool:
+    """Return whether the host has to return to service, and neither its update nor its rescue has tried that."""
+    state = hosts.own
+    if hosts.name not in hosts.plan["turns"] or state.status in ("updating", "updated", "failed"):
+        return False
+    if state.has_turn and state.put_back:
+        return False
+    return must_return(hosts.name, hosts.host_facts(hosts.name))
 
 
 class Stop(TypedDict):

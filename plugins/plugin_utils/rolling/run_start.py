@@ -9,7 +9,7 @@ from collections.abc import Collection
 from typing import TypedDict
 
 from ..formats.host import HostFacts
-from ..updates.server_state import is_maintained
+from ..updates.saved_progress import is_in_maintenance
 from .data_format import Plan, Step
 from .progress import Glance, Hosts, is_out_of_pool, progress
 
@@ -54,7 +54,9 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
     plan, name = hosts.plan, hosts.name
     everybody = hosts.glances().values()
     facts, order = hosts.host_facts(name), [host for wave in plan["waves"] for host in wave]
-    under_way = plan["begun"] or any(is_maintained(each) or is_out_of_pool(each.get("rotation")) for each in everybody)
+    under_way = plan["begun"] or any(
+        is_in_maintenance(each) or is_out_of_pool(each.get("rotation")) for each in everybody
+    )
     to_lock = hosts.run.to_lock if plan["changes"] and not rehearsal and (under_way or not closed) else ()
     steps: dict[str, list[Step]] = {each: [] for each in _PREPARATIONS + _SAVINGS}
     for step in plan["prepare"].get(name, ()):

@@ -9,7 +9,8 @@ from collections.abc import Mapping
 from typing import Any, TypedDict
 
 from ..formats.host import DirectoryServer, Exchange, HostFacts, no_exchange
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
+from ..updates.server_state import CAUSES, ServerState, lock_remedy, server_state
 
 
 class Summary(TypedDict):
@@ -17,8 +18,14 @@ class Summary(TypedDict):
 
     modern: bool
     """It has Exchange 2013 or later."""
+    state: str
+    """See ``ServerState``."""
     without_mail: bool
-    """An interrupted run has left it without mail."""
+    """An interrupted run has left it out of service."""
+    must_return: bool
+    """The same, and it can return to service without a plan."""
+    must_finish: bool
+    """It has Exchange 2003 or earlier, and returns only when its interrupted update is finished."""
     cannot_wait: str
     """Why the run does not wait for its maintenance window with this server as it is."""
     stopped_services: list[str]
@@ -30,7 +37,7 @@ class Summary(TypedDict):
     busy: bool
     """An installer is running, or is about to start."""
     restart_pending: bool
-    """See ``ServerState``."""
+    """See ``SavedProgress``."""
     saved_health: Mapping[str, Any]
     """The health check that an interrupted run has saved."""
     database_files: list[str]
@@ -39,40 +46,47 @@ class Summary(TypedDict):
     """A full backup or the Performance Optimizer was due after an earlier service pack."""
 
 
-def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = None) -> Summary:
-    """Return the answers. ``listed``: the servers of the directory."""
-    exchange, state = facts.get("exchange") or no_exchange(), server_state(facts)
-    away = state.offline or state.leaving or state.lacking
-    without_mail = bool(away and (facts.get("at_work") or {}).get("over", True))
+def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = None, host: str = "") -> Summary:
+    """Return the answers. ``listed``: the servers of the directory. ``host``: the server's name in the inventory."""
+    exchange = facts.get("exchange") or no_exchange()
+    state = server_state(host, facts)
     # Exchange does not work until a cumulative update that has broken off is complete.
     phases = ("running", "interrupted", "finished") if exchange.get("unfinished_setup") else ("running",)
     jobs = {key: job for key, job in facts["installations"].items() if job}
     entry = (listed or {}).get(str(exchange["computer_name"]).upper())
     return {
         "modern": is_modern(exchange),
-        "without_mail": without_mail,
-        "cannot_wait": _why_not_wait(facts, without_mail=without_mail),
+        "state": state.value,
+        "without_mail": state.is_left_by_run,
+        "must_return": must_return(host, facts),
+        "must_finish": state.is_left_by_run and not is_modern(exchange),
+        "cannot_wait": _why_not_wait(state, facts),
         "stopped_services": stopped_services(facts),
         "to_finish": [key for key, job in jobs.items() if job["phase"] in (("running",) if "state" in job else phases)],
         "installing": any(job["phase"] == "running" for job in jobs.values()),
         "busy": any(job["phase"] in ("armed", "running") for job in jobs.values()),
-        "restart_pending": state.restart_pending,
+        "restart_pending": saved_progress(facts).restart_pending,
         "saved_health": (facts["unwell"].get("before") if facts["unwell"] else None) or {},
         "database_files": [each["file"] for each in entry.get("databases") or ()] if entry else [],
         "backup_open": bool((facts["backup_due"] or {}).get("noted") or facts["optimizer_by_hand"]),
     }
 
 
-def _why_not_wait(facts: HostFacts, *, without_mail: bool) -> str:
-    if "exchange" not in facts:
-        return f"{facts.get('unreachable', '')} {facts.get('remedy', '')}".strip()
-    if without_mail and not is_modern(facts["exchange"]):
-        return (
-            "An interrupted run has left it without mail. Finish that update first: run mailops.exchange.apply without"
-            " mailops_exchange_start_after, and with mailops_exchange_stop_after in the past, so that nothing else"
-            " starts."
-        )
-    return ""
+def must_return(host: str, facts: HostFacts) -> bool:
+    """Return whether a run that does not update the server has to return it to service."""
+    return "exchange" in facts and is_modern(facts["exchange"]) and server_state(host, facts).is_left_by_run
+
+
+def _why_not_wait(state: ServerState, facts: HostFacts) -> str:
+    if state is ServerState.IN_SERVICE:
+        return ""
+    if state is ServerState.UNREACHABLE:
+        return f"{facts['unreachable']} {facts.get('remedy', '')}".strip()
+    refusal = "The run does not wait for its maintenance window while this server is out of service."
+    lock = facts.get("at_work")
+    if lock and state in (ServerState.BEING_UPDATED, ServerState.HELD):
+        return f"{refusal} {lock['words']}. {lock_remedy(lock)}"
+    return f"{refusal} {CAUSES[state]}."
 
 
 def is_modern(exchange: Exchange) -> bool:

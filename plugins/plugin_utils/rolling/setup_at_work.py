@@ -12,7 +12,7 @@ from __future__ import annotations
 from ..dag.state import Dag
 from ..formats.estate import Estate
 from ..formats.host import no_exchange
-from ..updates.server_state import SETUP_AT_WORK
+from ..updates.saved_progress import SETUP_AT_WORK
 
 
 def set_aside(estate: Estate) -> tuple[Estate, list[str]]:

@@ -2,16 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Decide how a server with Exchange 2013 or later returns to service after a failure or an interruption."""
+"""Decide how a server with Exchange 2013 or later returns to service on any but its planned way."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from enum import StrEnum
 from typing import Any, Self, TypedDict
 
 from ..formats.host import HostFacts, UnfinishedWork
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
 
 
 class WayBack(TypedDict):
@@ -23,6 +24,36 @@ class WayBack(TypedDict):
     """An installer may be at work, so not even the services that were stopped for it are started."""
     restarts: bool
     """It is restarted first."""
+    reports_restart: bool
+    """It needs a restart that is left to the administrator."""
+    waits: bool
+    """The run waits until the server is healthy."""
+    fails_back: bool
+    """Its databases fail back now. In an update they do so when all members are done."""
+    retries: bool
+    """What did not start when it was last returned is tried again."""
+
+
+class Occasion(StrEnum):
+    """Why a server returns."""
+
+    FAILURE = "failure"
+    """Its update has failed in this run, or was skipped."""
+    INTERRUPTION = "interruption"
+    """An earlier run has left it, and this run is refused, has stopped elsewhere, or waits for its window."""
+    LEFT = "left"
+    RESTARTED = "restarted"
+    """These two are the forms of the playbook ``maintenance``."""
+    MAINTENANCE_FAILED = "maintenance_failed"
+
+
+@dataclass(frozen=True)
+class _Needs:
+    """The needs of the server itself: see ``WayBack``."""
+
+    stays: str = ""
+    untouched: bool = False
+    restarts: bool = False
 
 
 @dataclass(frozen=True)
@@ -47,29 +78,49 @@ class Attempt:
         return cls(begun, failed and changed and not over, failed and not changed and not restart_due)
 
 
-def way_back(now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
-    """Return what a server needs. ``now``: with its unfinished work, unless that could not be read.
+def way_back(occasion: Occasion, now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
+    """Return the decisions. ``now``: the server's facts with its unfinished work, unless that could not be read.
 
     ``before``: its facts from the beginning of the run.
     """
-    if "unfinished_work" not in now:
-        why = "it cannot be read, and its installer may still be running. Rerun when it responds." * attempt.may_go_on
-        # A reading that has failed is no proof that the restart has happened.
-        found = server_state(before)
-        installed = attempt.begun and (found.installer_started or not attempt.needs_no_restart)
-        restarts = installed or found.restart_pending
-        return {"stays": why, "untouched": bool(why), "restarts": restarts and not why}
-    work, exchange = now["unfinished_work"], now["exchange"]
-    if attempt.begun and (armed := [key for key, job in now["installations"].items() if job["phase"] == "armed"]):
-        work = {**work, "installing": f"the installer of {', '.join(armed)} may start at any moment. Rerun."}
-    why = why_it_stays(work)
-    # A computer with only the management tools has no maintenance mode.
-    own = attempt.begun and server_state(now).restart_pending and not exchange.get("unfinished_setup")
+    needs = _needs_by_reading(now, attempt) if "unfinished_work" in now else _needs_without_reading(before, attempt)
+    reports_restart = occasion is Occasion.LEFT and needs.restarts
+    by_maintenance = occasion not in (Occasion.FAILURE, Occasion.INTERRUPTION)
+    if by_maintenance:
+        # It makes no restart that nobody has asked for, and has to fail if server_maintenance refuses the server.
+        needs = _Needs()
+    # No other member leaves the DAG after a failure, so the next run checks whether this one has become healthy.
+    is_failed_member = occasion is Occasion.FAILURE and "exchange" in before and bool(before["exchange"]["member"])
     return {
-        "stays": why,
-        "untouched": bool(work["installing"]),
-        "restarts": not why and (work["restart_pending"] or own),
+        "stays": needs.stays,
+        "untouched": needs.untouched,
+        "restarts": needs.restarts,
+        "reports_restart": reports_restart,
+        "waits": not is_failed_member and occasion is not Occasion.MAINTENANCE_FAILED,
+        "fails_back": by_maintenance,
+        "retries": occasion is not Occasion.FAILURE,
     }
+
+
+def _needs_by_reading(now: HostFacts, attempt: Attempt) -> _Needs:
+    work = now["unfinished_work"]
+    armed = [key for key, job in now["installations"].items() if job["phase"] == "armed"]
+    if attempt.begun and armed:
+        return _Needs(stays=f"the installer of {', '.join(armed)} may start at any moment.", untouched=True)
+    if why := why_it_stays(work):
+        return _Needs(stays=why, untouched=bool(work["installing"]))
+    # A computer with only the management tools has no maintenance mode, so only its installer's result counts.
+    installer_asked = attempt.begun and saved_progress(now).restart_pending
+    return _Needs(restarts=work["restart_pending"] or (installer_asked and not now["exchange"].get("unfinished_setup")))
+
+
+def _needs_without_reading(before: HostFacts, attempt: Attempt) -> _Needs:
+    if attempt.may_go_on:
+        return _Needs(stays="it cannot be read, and its installer may still be running.", untouched=True)
+    # A reading that has failed is no proof that the restart has happened.
+    progress = saved_progress(before)
+    has_installed = attempt.begun and (progress.installer_started or not attempt.needs_no_restart)
+    return _Needs(restarts=has_installed or progress.restart_pending)
 
 
 def why_it_stays(work: UnfinishedWork) -> str:

@@ -16,7 +16,7 @@ from ..hosts.errors import Refused
 from ..settings.spec import PREFIX
 from ..settings.values import is_blank
 from ..updates.kinds import kind_of
-from ..updates.server_state import server_state
+from ..updates.saved_progress import saved_progress
 from . import groups, machines
 from .observed_servers import LONGEST, Names, ObservedServers, Written, hours
 from .packages import offers, packages, tools, wrong
@@ -246,7 +246,7 @@ def _not_modelled(seen: ObservedServers) -> Iterator[str]:
         yield f"{group} is in the model without {', '.join(computers)}, which this run does not read."
     for key in (each["id"] for each in seen.updates if kind_of(each).by_tasks):
         yield f"{key}: a lab tool replaces its installer."
-    if begun := [name for name, each in seen.usable_hosts.items() if server_state(each).unit_begun]:
+    if begun := [name for name, each in seen.usable_hosts.items() if saved_progress(each).unit_begun]:
         yield f"An earlier run has left work to finish on {', '.join(begun)}: the model begins without its state files."
     unknown = sorted({number for number in _numbers(seen) if number and number not in LANGUAGES})
     if unknown:

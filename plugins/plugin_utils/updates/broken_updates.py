@@ -19,7 +19,7 @@ def describe_broken_update(broken: BrokenUpdate) -> tuple[str, str]:
     if not broken["half_installed"]:
         return (
             f"{what}, and may have replaced some files.",
-            "Install it again: run mailops.exchange.apply with that security update or a later one.",
+            "The next run with that security update or a later one installs it again.",
         )
     return (
         f"{what}: the server shows its build, but Windows Installer has logged no success.",

@@ -19,7 +19,7 @@ from .not_upgraded import has_no_update_for
 from .paid_updates import OUT_OF_REACH
 from .problems import Problems
 from .procedures import PROCEDURES
-from .server_state import BEGUN, server_state
+from .saved_progress import BEGUN, saved_progress
 from .updates import Updates
 from .waiting_restart import needs_restart_first
 
@@ -80,7 +80,7 @@ def find_needs(name: str, facts: HostFacts, updates: Updates, problems: Problems
         )
         return None
     alone = exchange["role"] == "tools"
-    untouched = "maintenance" in facts and not server_state(facts).maintained
+    untouched = "maintenance" in facts and not saved_progress(facts).in_maintenance
     if exchange.get("unfinished_setup") == "upgrade" and untouched and not alone:
         # A run puts the server into maintenance first and saves that. Without such a state file, the upgrade was not
         # started by a run. A computer with only the management tools needs no maintenance.

@@ -1,129 +1,139 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The state in which an earlier run has left a server. Everything else asks ``server_state`` for it."""
+"""The one state of a server: whether it is in service, and otherwise who or what holds it."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
-from typing import Any, Final
+from enum import StrEnum
+from shlex import quote
 
-from ..formats.cluster import GroupFacts
-from ..formats.host import HostFacts, Rotation
-from .procedures import PROCEDURES
-
-SETUP_AT_WORK: Final = "setup_at_work"
-"""Key of the data of a server on which an installer works, and which reports little else (``words``, ``computer``)."""
-BEGUN = frozenset({"armed", "running", "finished"})
-"""Phases of an installation that an earlier run has started. Its requirements were checked at that time."""
-UNDER_WAY = BEGUN | {"interrupted"}
-"""Phases of an installation that this collection has started."""
-STARTED = UNDER_WAY - {"armed"}
-"""Phases in which the installer itself has started."""
-_WITH_SERVICES = (*(each.observed for each in PROCEDURES.values() if each.observed), "interfering")
-"""Parts of the data of a server in which a run has saved the services that it stopped there."""
+from ..formats.host import HostFacts, OtherRun, UnfinishedWork
+from .saved_progress import SETUP_AT_WORK, saved_progress
 
 
-@dataclass(frozen=True)
-class ServerState:
-    """The state of a server when it was read."""
+class ServerState(StrEnum):
+    """The states. docs/development/design.md shows their transitions."""
 
-    maintained: bool = False
-    """True if a run has begun a maintenance of the server and has not ended it."""
-    offline: bool = False
-    """True if that maintenance has begun completely. Until then, the server only accepts no more mail."""
-    leaving: bool = False
-    """True if a run has begun to end it."""
-    partly_returned: bool = False
-    """True if it serves users again, although that maintenance has not ended. To take it out again is a new outage."""
-    out: bool = False
-    """True if a run keeps the server out of service, or out of its load-balanced set."""
-    since: float | None = None
-    """Beginning of the maintenance (epoch seconds), or None if that is unknown."""
-    policy: str | None = None
-    """Activation policy that a member of an availability group had before the maintenance."""
-    installing: bool = False
-    """True if an installation was started and is not completed.
-
-    One with a reported failure is completed. The next attempt is a new one, with all its requirements.
-    """
-    installer_started: bool = False
-    """True if its installer itself has started, so that the server may be partly updated."""
-    restart_pending: bool = False
-    """True if an installer has asked for a restart, or Windows does while the server is in maintenance mode."""
-    lacking: tuple[str, ...] = ()
-    """Services, databases and virtual servers that are missing since an update, so that users have no mail."""
-    stopped_services: bool = False
-    """True if a run has stopped services and not started them again."""
-    begun: bool = False
-    """True if a run has left anything to finish or to restore on the server, or in its cluster of Exchange 2003.
-
-    False for a server that is in service again (``facts/leftovers.py``), as its next update is a new one.
-    """
-    unit_begun: bool = False
-    """The same, or a run has begun with its availability group. Maybe it has changed nothing on this member."""
+    IN_SERVICE = "in_service"
+    BEING_UPDATED = "being_updated"
+    """Another run has taken it out of service, and counts as alive."""
+    INTERRUPTED = "interrupted"
+    """A run has left it in maintenance mode, or out of its load-balanced pool. Nothing prevents its return."""
+    PARTLY_RETURNED = "partly_returned"
+    """The same, but an administrator has activated ``ServerWideOffline``, so it serves users."""
+    INSTALLER_RUNNING = "installer_running"
+    """A run has left it in maintenance mode, and anybody's installer is at work."""
+    SETUP_BROKEN_OFF = "setup_broken_off"
+    """Setup of a cumulative update has to be resumed before it can return."""
+    HALF_INSTALLED = "half_installed"
+    """A person has to complete a security update before it can return."""
+    NOT_RECOVERED = "not_recovered"
+    """It has left maintenance mode, but services or databases that mail needs have not come back."""
+    ACTIVATION_BLOCKED = "activation_blocked"
+    """A run has ended during its switchovers. It serves clients, but no database can fail over to it."""
+    HELD = "held"
+    """It is in maintenance mode for other work than an update, as after ``maintenance=entered``."""
+    MANUAL_MAINTENANCE = "manual_maintenance"
+    """It is in maintenance mode, wholly or in part, and has no state file of a run."""
+    UNREACHABLE = "unreachable"
 
     @property
-    def unfinished(self) -> bool:
-        """True if a run has to finish what an earlier one has begun on the server itself."""
-        return self.begun and (self.maintained or self.installing)
+    def is_left_by_run(self) -> bool:
+        """True if no person and no living run is responsible for the server, so that the next run has to return it."""
+        return self in _LEFT_BY_RUN
 
 
-def parts_with_services(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    """Return the parts of a server's facts in which a run has saved the services that it stopped there."""
-    return [facts.get(name) or {} for name in _WITH_SERVICES]
+_LEFT_BY_RUN = (
+    ServerState.INTERRUPTED,
+    ServerState.PARTLY_RETURNED,
+    ServerState.INSTALLER_RUNNING,
+    ServerState.SETUP_BROKEN_OFF,
+    ServerState.HALF_INSTALLED,
+    ServerState.NOT_RECOVERED,
+    ServerState.ACTIVATION_BLOCKED,
+)
+
+CAUSES = {
+    ServerState.BEING_UPDATED: "Another run is at work",
+    ServerState.INTERRUPTED: "A run has not finished its work",
+    ServerState.PARTLY_RETURNED: "Maintenance mode has ended only in part",
+    ServerState.INSTALLER_RUNNING: "An installer is running",
+    ServerState.SETUP_BROKEN_OFF: "Setup has broken off",
+    ServerState.HALF_INSTALLED: "A security update is half installed",
+    ServerState.NOT_RECOVERED: "Services or databases have not recovered since the update",
+    ServerState.ACTIVATION_BLOCKED: "A run has left it blocked for the activation of databases",
+    ServerState.HELD: "Maintenance mode was entered for other work than an update",
+    ServerState.MANUAL_MAINTENANCE: "No run has a state file for this maintenance mode, so no run ends it",
+    ServerState.UNREACHABLE: "The connection fails",
+}
+"""Why a server is not in service, in the words of every output."""
 
 
-def is_maintained(facts: Mapping[str, object]) -> bool:
-    """Return ``ServerState.maintained`` alone, for which a part of the facts is enough."""
-    return bool(facts.get("maintenance"))
+def server_state(host: str, facts: HostFacts) -> ServerState:
+    """Return the state of a server from what ``host_info`` or ``server_lock`` has read. ``host``: its name."""
+    if facts.get("unreachable") and not facts.get(SETUP_AT_WORK):
+        return ServerState.UNREACHABLE
+    progress = saved_progress(facts)
+    if not progress.out and facts.get("manual_maintenance"):
+        return ServerState.MANUAL_MAINTENANCE
+    holder = _state_by_lock(host, facts)
+    if not progress.out and not progress.not_recovered:
+        is_blocked = facts["dag_note"] is not None and bool(facts["dag_note"].get("policy"))
+        return ServerState.ACTIVATION_BLOCKED if is_blocked and not holder else ServerState.IN_SERVICE
+    if holder:
+        return holder
+    if not progress.out:
+        return ServerState.NOT_RECOVERED
+    if obstacle := state_by_obstacle(facts.get("unfinished_work")):
+        return obstacle
+    return ServerState.PARTLY_RETURNED if progress.partly_returned else ServerState.INTERRUPTED
 
 
-def server_state(facts: HostFacts) -> ServerState:
-    """Return the state of a server. ``facts``: the data that ``host_info`` returns for it."""
-    maintenance, rows = facts.get("maintenance") or {}, facts["installations"].values()
-    saved = parts_with_services(facts)
-    stopped_services = any(part.get("note") or part.get("optimizer") for part in saved)
-    phases = {row.get("phase") for row in rows if not row.get("reported")}
-    serves, work = bool(facts.get("in_service")), facts.get("unfinished_work")
-    phases = set() if serves else phases
-    begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or facts["note"])
-    partly_returned = bool(maintenance.get("partly_returned"))
-    return ServerState(
-        maintained=is_maintained(facts),
-        offline=bool(maintenance.get("offline")),
-        leaving=bool(maintenance.get("leaving")),
-        out=bool(maintenance.get("offline") or maintenance.get("leaving")) or is_held_out(facts["rotation"] or {}),
-        partly_returned=partly_returned,
-        since=maintenance.get("since"),
-        policy=maintenance.get("policy"),
-        installing=not phases.isdisjoint(UNDER_WAY),
-        installer_started="running" in phases if partly_returned else not phases.isdisjoint(STARTED),
-        restart_pending=any(row.get("restart_pending") for row in rows) or bool(work and work["restart_pending"]),
-        lacking=tuple(_lacking(facts)),
-        stopped_services=stopped_services,
-        begun=begun,
-        unit_begun=begun or bool(facts["dag_note"]),
+def state_by_obstacle(work: UnfinishedWork | None) -> ServerState | None:
+    """Return the state of a server that cannot return to service now, or None if nothing prevents that."""
+    if not work:
+        return None
+    if work["installing"] or work.get("other_installers"):
+        return ServerState.INSTALLER_RUNNING
+    if work.get("half_installed"):
+        return ServerState.HALF_INSTALLED
+    return ServerState.SETUP_BROKEN_OFF if work.get("broken_off") else None
+
+
+def has_no_stand_in(facts: HostFacts) -> bool:
+    """Return whether no other server can have the mailboxes of this one. False if that is unknown."""
+    exchange = facts.get("exchange")
+    if not exchange or exchange["role"] != "mailbox":
+        return False
+    if not exchange["member"]:
+        return True
+    nodes = facts["nodes"] or {}
+    own_name = _short_name(exchange["computer_name"] or "")
+    return bool(nodes) and all(state == "down" for name, state in nodes.items() if _short_name(name) != own_name)
+
+
+def lock_remedy(lock: OtherRun) -> str:
+    """Return what to do about the valid lock of another run."""
+    if lock["out"]:
+        return f"Ask whether the work on {lock['out']} is done. The lock lasts until maintenance=left."
+    return (
+        "Wait until that run has finished. If you know that it is dead, take over: -e "
+        f"mailops_exchange_take_over={quote(lock['run'])}"
     )
 
 
-def _lacking(facts: HostFacts) -> Iterator[str]:
-    unwell, groups = facts["unwell"], facts["cluster"]["groups"] if facts["cluster"] else {}
-    if unwell and unwell.get("no_mail"):
-        yield from (*unwell["services"], *unwell["databases"])
-    if facts["note"] and "exchange" in facts:
-        # An earlier run has left these offline on this node.
-        node = str(facts["exchange"]["computer_name"]).upper()
-        yield from (name for name in offline_virtual_servers(groups) if groups[name]["owner"].upper() == node)
+def _state_by_lock(host: str, facts: HostFacts) -> ServerState | None:
+    lock = facts.get("at_work")
+    if not lock or lock.get("over", True):
+        return None
+    if not lock.get("out"):
+        return ServerState.BEING_UPDATED
+    # The maintenance of one server also locks those that cover for it.
+    computer_name = facts["exchange"]["computer_name"] if "exchange" in facts else None
+    own_names = {_short_name(host), _short_name(computer_name or host)}
+    return ServerState.HELD if _short_name(lock["out"]) in own_names else None
 
 
-def is_held_out(rotation: Rotation) -> bool:
-    """Return whether a run keeps a front-end out of its load-balanced set."""
-    return bool(rotation.get("held")) and rotation["state"] in ("out", "draining")
-
-
-def offline_virtual_servers(groups: Mapping[str, GroupFacts]) -> list[str]:
-    """Return the virtual servers among the groups of a cluster that are completely or partly offline."""
-    states = ("offline", "partially_online")
-    return [name for name, row in sorted(groups.items()) if row.get("virtual_server") and row["state"] in states]
+def _short_name(name: str) -> str:
+    return name.partition(".")[0].upper()

@@ -13,8 +13,8 @@ from typing import Any, Final
 from ..formats.articles import Article, Offer
 from ..formats.host import CheckAnswer, HostFacts, TaskUpdate
 from ..formats.update import Update
+from .saved_progress import saved_progress
 from .security import LOOKED_AT
-from .server_state import server_state
 
 KEY: Final = "update_tasks"
 WINDOWS_UPDATES, PENDING_RESTART = "windows-updates", "pending-restart"
@@ -76,12 +76,12 @@ def left_out_of(row: TaskUpdate) -> list[Offer]:
 
 def is_needed(entry: Update, facts: HostFacts) -> bool:
     """Return whether a server needs an update without a package. ``facts``: its data."""
-    row, server = row_of(facts, str(entry["id"])), server_state(facts)
+    row, server = row_of(facts, str(entry["id"])), saved_progress(facts)
     state, answer = row.get("state"), row.get("answer")
-    if not entry.get("tasks") and server.maintained and server.installing:
+    if not entry.get("tasks") and server.in_maintenance and server.installing:
         # The restart may be that of an installer which is still running. The run restarts the server after it.
         return False
-    if state == BEGUN and server.maintained:
+    if state == BEGUN and server.in_maintenance:
         return True
     if state == FINISHED:
         # A check that says yes every time must not repeat the tasks. One that names articles has found new work.

@@ -26,7 +26,7 @@ from .offered import download_of, exchange_offers
 from .paid_updates import left_without
 from .problems import Problems, not_read
 from .question import Question
-from .server_state import SETUP_AT_WORK, server_state
+from .saved_progress import SETUP_AT_WORK, saved_progress
 from .serviced import SERVICED_CUS, count_later_cus, describe_left_out_cu, is_surely_serviced
 from .task_updates import WINDOWS_UPDATES, articles_of, in_full, left_out_of, names, row_of
 from .windows_builds import describe_old_windows
@@ -117,15 +117,15 @@ def _why_unread(facts: HostFacts | None) -> str:
 
 def _of_earlier_run(facts: HostFacts) -> _Reasons:
     """Yield what an interrupted run has left."""
-    state = server_state(facts)
+    state = saved_progress(facts)
     if facts["exchange"].get("unfinished_setup"):
         yield "unfinished", "Exchange Setup has broken off on it."
     for broken in facts.get("broken_updates", ()):
         yield "unfinished", " ".join(describe_broken_update(broken))
-    if state.maintained:
-        yield "unfinished", "A run has left it in maintenance mode: rerun mailops.exchange.apply."
+    if state.in_maintenance:
+        yield "unfinished", "Its maintenance mode has not ended."
     if state.stopped_services:
-        yield "unfinished", "A run has left services stopped: rerun mailops.exchange.apply."
+        yield "unfinished", "A run has left services stopped."
 
 
 def _of_specified(facts: HostFacts, question: Question) -> _Reasons:

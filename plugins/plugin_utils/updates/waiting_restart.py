@@ -14,7 +14,7 @@ from collections.abc import Iterable
 from ..formats.host import Exchange, HostFacts
 from ..formats.update import Update, unknown_update
 from .levels import WINDOWS
-from .server_state import server_state
+from .saved_progress import saved_progress
 from .task_updates import PENDING_RESTART, WINDOWS_UPDATES
 from .windows_calls import ASKS_FOR_RESTART
 
@@ -36,7 +36,7 @@ def needs_restart_first(facts: HostFacts) -> bool:
     """Return whether a run has to add a restart. An installation that a run has begun has its own."""
     if not facts.get("windows_restart"):
         return False
-    state = server_state(facts)
+    state = saved_progress(facts)
     return not (state.restart_pending or state.installing)
 
 

@@ -46,7 +46,7 @@
     fail_msg: >-
       The current time is outside the maintenance window ({{ exchange_maintenance_start or 'any time' }} to
       {{ [exchange_maintenance_stop or 'any time', exchange_maintenance_window.length] | select | join(', ') }}).
-      Nothing was changed. Rerun in the window, or add
+      Nothing was changed. Wait for the window, or add
       -e mailops_exchange_start_after= -e mailops_exchange_stop_after= to ignore it. maintenance=left works at any time.
   vars:
     exchange_maintenance_window: >-
@@ -76,6 +76,18 @@
     - exchange_maintenance_exchange.member | default(false)
     - exchange_maintenance_shell.servers | length > 0
 
+- name: Read who holds the servers
+  mailops.exchange.server_lock:
+    state: observed
+    maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
+    reach_timeout: 0
+  loop: "{{ ([] if exchange_maintenance_state == 'left' else exchange_maintenance_others) + [inventory_hostname] }}"
+  delegate_to: "{{ item }}"
+  register: exchange_maintenance_seen
+  ignore_errors: true # As below.
+  ignore_unreachable: true
+  when: not ansible_check_mode
+
 - name: Release the locks of this server's maintenance
   mailops.exchange.server_lock:
     state: released
@@ -87,20 +99,6 @@
   ignore_unreachable: true
   when:
     - exchange_maintenance_state == 'left'
-    - not ansible_check_mode
-
-- name: Check for other active runs
-  mailops.exchange.server_lock:
-    state: observed
-    maintenance: "{{ inventory_hostname if exchange_maintenance_state == 'entered' else omit }}"
-    reach_timeout: 0
-  loop: "{{ exchange_maintenance_others + [inventory_hostname] }}"
-  delegate_to: "{{ item }}"
-  register: exchange_maintenance_seen
-  ignore_errors: true # As below.
-  ignore_unreachable: true
-  when:
-    - exchange_maintenance_state != 'left'
     - not ansible_check_mode
 
 - name: Lock the servers
@@ -126,6 +124,13 @@
         msg: "{{ exchange_maintenance_others_at_work | first }} Nothing was changed."
       when: exchange_maintenance_others_at_work | length > 0
 
+    - name: Stop if a run has left another member of the DAG out of service
+      ansible.builtin.fail:
+        msg: >-
+          {{ inventory_hostname }} stays in service, because {{ exchange_maintenance_members_out | join(', ') }} of the same DAG has to
+          return to service first. Nothing was changed.
+      when: exchange_maintenance_members_out | length > 0
+
     - name: Check that another Mailbox server of the site is in service
       ansible.builtin.include_tasks: site.yml
       when: exchange_maintenance_state != 'left' and exchange_maintenance_exchange.role | default('') == 'mailbox'
@@ -145,38 +150,9 @@
         reason: maintenance
       when: exchange_maintenance_state == 'restarted'
 
-    - name: Finish what an interrupted update has left # noqa: ignore-errors
-      when: exchange_maintenance_state == 'left' and not ansible_check_mode
-      ignore_errors: true # Only server_maintenance decides whether the server returns.
-      block:
-        - name: Check whether a restart is pending
-          mailops.exchange.exchange_info:
-            unfinished_work: report
-          register: exchange_maintenance_unfinished
-
-        - name: Report that a restart is pending
-          ansible.builtin.debug:
-            msg: >-
-              {{ inventory_hostname }} needs a restart, which maintenance=left does not make. To make it, run:
-              ansible-playbook mailops.exchange.maintenance --limit {{ inventory_hostname | quote }}
-          vars:
-            follow_up_task: true
-          when: exchange_maintenance_unfinished.unfinished_work.restart_pending | default(false)
-
-        - name: Start antivirus and backup agents, before the server takes mail
-          mailops.exchange.interfering_services:
-            state: restored
-
-    - name: Take the server out of maintenance mode, and wait until it is healthy
-      mailops.exchange.server_maintenance:
-        state: left
+    - name: Return the server to service, and wait until it is healthy
+      ansible.builtin.include_tasks: way_back.yml
       when: exchange_maintenance_state != 'entered'
-
-    - name: Put the server back into its load balancer's pool
-      ansible.builtin.include_tasks: pool.yml
-      vars:
-        exchange_maintenance_wanted: in
-      when: exchange_maintenance_state != 'entered' and exchange_maintenance_in_pool
 
     - name: Run the hooks after maintenance mode
       ansible.builtin.include_tasks: hooks.yml
@@ -197,7 +173,7 @@
       ansible.builtin.debug:
         msg: >-
           {{ inventory_hostname }} {{ {'restarted': 'was restarted, and is back in service', 'left': 'is back in service',
-          'entered': 'stays in maintenance mode until you rerun with maintenance=left'}[exchange_maintenance_state] }}.
+          'entered': 'stays in maintenance mode until maintenance=left'}[exchange_maintenance_state] }}.
       when: not ansible_check_mode
 
     - name: Record that the maintenance succeeded
@@ -215,19 +191,17 @@
     # checked next.
     - name: Stop with the reason
       block:
-        - name: Take the server out of maintenance mode
-          mailops.exchange.server_maintenance:
-            state: left
-            wait: false
+        - name: Return the server to service
+          ansible.builtin.include_tasks: way_back.yml
           when:
             - exchange_maintenance_state != 'left'
             - exchange_maintenance_entered.changed | default(false)
 
-        - name: Put the server back into its load balancer's pool after the failure
+        - name: Put the server back into its load balancer's pool, if it has not entered maintenance mode
           ansible.builtin.include_tasks: pool.yml
           vars:
             exchange_maintenance_wanted: in
-          when: exchange_maintenance_pool_found not in ['', 'out'] and exchange_maintenance_begun
+          when: exchange_maintenance_left_pool and not exchange_maintenance_entered.changed | default(false)
 
       always:
         - name: Report the reason

@@ -16,7 +16,12 @@ exchange_maintenance_estate:
   absent_sets: "{{ (exchange_maintenance_others + [inventory_hostname]) | mailops.exchange.of_hosts(hostvars, 'mailops_exchange_load_balanced') }}"
 exchange_maintenance_taken: "{{ [inventory_hostname] | mailops.exchange.standing_in(exchange_maintenance_estate) }}"
 # Other runs that hold a lock which this one needs: before it locks the servers, and afterwards
-exchange_maintenance_living: "{{ exchange_maintenance_seen | mailops.exchange.other_runs(exchange_maintenance_taken) }}"
+exchange_maintenance_living: >-
+  {{ [] if exchange_maintenance_state == 'left' else exchange_maintenance_seen | mailops.exchange.other_runs(exchange_maintenance_taken) }}
+exchange_maintenance_members_out: >-
+  {{ exchange_maintenance_seen | mailops.exchange.left_by_run(among=exchange_maintenance_estate.dags[exchange_maintenance_own_dags[0]].members)
+  if exchange_maintenance_own_dags and not exchange_maintenance_is_out else [] }}
+exchange_maintenance_is_out: "{{ (exchange_maintenance_seen.results | last).maintenance | default(none) is mapping }}"
 exchange_maintenance_others_at_work: >-
   {{ exchange_maintenance_living or exchange_maintenance_locks | mailops.exchange.other_runs(exchange_maintenance_taken) }}
 
@@ -28,6 +33,7 @@ exchange_maintenance_rotation: "{{ mailops_exchange_rotation | default(none) | m
 exchange_maintenance_in_pool: >-
   {{ exchange_maintenance_pool | length > 0 and exchange_maintenance_rotation != 'none'
   and exchange_maintenance_exchange.role | default('') != 'tools' }}
+exchange_maintenance_left_pool: "{{ exchange_maintenance_pool_found not in ['', 'out'] and exchange_maintenance_begun }}"
 exchange_maintenance_customised: >-
   {{ exchange_maintenance_in_pool or exchange_maintenance_hooks | length > 0 or exchange_maintenance_step_tasks | length > 0 }}
 

@@ -21,7 +21,7 @@
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} is updated, but has not fully recovered. {{ exchange_recovery_lock.msg }}
-          Rerun when that has finished.
+          Wait until that has finished.
       when: (exchange_recovery_lock.other | default(none)) is mapping
 
     - name: Start services and mount databases that did not return after an earlier update
@@ -47,7 +47,7 @@
         quiet: true
         fail_msg: >-
           {{ inventory_hostname }} is updated, but these have not recovered:
-          {{ (exchange_roll_facts.unwell.services + exchange_roll_facts.unwell.databases) | join(', ') }}. Run mailops.exchange.apply to retry.
+          {{ (exchange_roll_facts.unwell.services + exchange_roll_facts.unwell.databases) | join(', ') }}. The next update tries to start them.
 
   rescue:
     - name: Record what went wrong # noqa: var-naming[no-role-prefix]

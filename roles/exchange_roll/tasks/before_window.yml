@@ -9,18 +9,28 @@
   ansible.builtin.import_tasks: facts.yml
   ignore_unreachable: true
 
+- name: Restore mail service after an interrupted run
+  ansible.builtin.include_tasks: run/interrupted_server.yml
+  when: exchange_roll_server.must_return and inventory_hostname in exchange_roll_survey.to_return
+
+- name: Read the server again
+  ansible.builtin.include_tasks: facts.yml
+  when: exchange_roll_server.must_return
+
 # Each server fails by itself, so that the change record has the reason of each.
-- name: Stop if the server cannot be read, or has Exchange 2003 or earlier and no mail
+- name: Stop if only the rest of its update returns the server to service
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }}: An interrupted run has left it without mail, and Exchange 2003 or earlier returns only by finishing
+      that update. So the run does not wait for its maintenance window.
+  vars:
+    stop_cause: must_finish
+  when: exchange_roll_server.must_finish
+
+- name: Stop if the server cannot be read, or is out of service
   ansible.builtin.fail:
     msg: "{{ inventory_hostname }}: {{ exchange_roll_server.cannot_wait }}"
   when: exchange_roll_server.cannot_wait | length > 0
-
-- name: Restore mail service after an interrupted run
-  ansible.builtin.include_role:
-    name: mailops.exchange.exchange_recovery
-    tasks_from: return_to_service
-    rolespec_validate: false
-  when: exchange_roll_server.without_mail
 
 # A failed host would be missing from the later plays, and the plan would refuse harmful custom tasks. Up to Exchange 2003,
 # only the plan shows where those run.

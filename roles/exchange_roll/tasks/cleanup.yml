@@ -2,9 +2,12 @@
 # The first part of the end of a run. A custom task can end a play, so nothing essential follows a hook in this file.
 
 # `meta: end_host` and `meta: end_play` in a custom task run neither `rescue` nor `always`. Only a later play can repair that.
-- name: Return a server to service whose update was cut short
-  ansible.builtin.include_tasks: run/restore.yml
-  when: exchange_roll_due_at_end.restore
+- name: Return a server to service whose update was cut short, in this run or in an earlier one
+  ansible.builtin.include_tasks: "{{ exchange_roll_file }}"
+  loop: ["{{ 'run/restore.yml' if exchange_roll_due_at_end.restore else 'run/passed_over.yml' }}"] # As in main.yml
+  loop_control:
+    loop_var: exchange_roll_file
+  when: exchange_roll_due_at_end.restore or exchange_roll_due_at_end.returns
 
 - name: Check the server, and run the custom tasks at the end
   block:

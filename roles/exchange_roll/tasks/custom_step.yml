@@ -15,6 +15,11 @@
     - exchange_roll_facts.exchange is defined
     - exchange_roll_server.modern and not exchange_roll_check_mode
 
+- name: Check that the server may return to service by other means
+  mailops.exchange.exchange_info:
+    unfinished_work: wait
+  when: exchange_roll_step.step | default('') == 'end_maintenance' and not exchange_roll_check_mode
+
 - name: Run the custom tasks for this step
   ansible.builtin.include_tasks: run/custom_tasks.yml
   vars:

@@ -15,7 +15,9 @@
     exchange_roll_for_preflight: true
 
 - name: Read the domain controllers that --limit excludes
-  ansible.builtin.import_tasks: controllers_elsewhere.yml
+  ansible.builtin.include_tasks: controllers_elsewhere.yml
+  run_once: true
+  when: preflight_controllers_elsewhere | length > 0
 
 - name: Read the Exchange organization
   ansible.builtin.import_tasks: organization.yml
@@ -36,7 +38,7 @@
     organization: "{{ preflight_organization.organization | default(omit) }}"
     organization_problem: "{{ (preflight_organization.organization is defined) | ternary(omit, preflight_organization.msg | default(omit)) }}"
     organization_remedy: "{{ preflight_organization.remedy | default(omit) }}"
-    dags: "{{ exchange_roll_layout.dags | default(omit, true) }}"
+    dags: "{{ exchange_roll_dags | default(omit, true) }}"
     dags_problem: "{{ preflight_dags_told.msg | default(omit) }}"
     dags_remedy: "{{ preflight_dags_told.remedy | default(omit) }}"
     statements: "{{ preflight_statements }}"
@@ -49,6 +51,7 @@
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
     may_wait: "{{ preflight_waits | default(false) }}"
+    before_window: "{{ exchange_roll_before_window | default(false) }}"
     refuse: false
   register: preflight_judged
   run_once: true

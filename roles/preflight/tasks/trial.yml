@@ -16,4 +16,5 @@
   ignore_unreachable: true
   when:
     - preflight_setup_trial
+    - not exchange_roll_before_window | default(false)
     - exchange_roll_facts.exchange is defined

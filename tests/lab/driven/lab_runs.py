@@ -28,6 +28,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import ru
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import WATCH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.data_format import read_record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_step import Situation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.lab.driven.actions import Actions, Killed
 from ansible_collections.mailops.exchange.tests.lab.driven.conductor import Conductor, variables_of
@@ -125,6 +126,8 @@ class Ended:
     """Task files in which Ansible has run a task."""
     earlier: list[dict[str, Any]] = field(default_factory=list)
     """The records of imported playbooks that further plays have followed."""
+    situation: Situation | None = None
+    """What its next step depends on."""
 
     @property
     def outcome(self) -> str:
@@ -250,6 +253,7 @@ class Bench:
         assert_plan_order(record)
         ended = Ended(record, recorder.last_plan, self.world.journal.entries[begun:], killed, executor.said)
         ended.earlier = [each.record.to_dict() for each in recorder._finished]
+        ended.situation = recorder._record.situation(record)
         if isinstance(executor, InProcess):
             ended.status, ended.files = executor.status, executor.files
         return ended

@@ -128,7 +128,10 @@ def test_a_registry_that_does_not_show_maintenance_mode_keeps_no_restart_back(tm
         assert (lab.run().status, restarted) == (0, ["ex2"])
 
 
-@pytest.mark.parametrize(("playbook", "reason"), [("apply", "interrupted update"), ("maintenance", "maintenance")])
+@pytest.mark.parametrize(
+    ("playbook", "reason"),
+    [("apply", "An interrupted run has left it out of service."), ("maintenance", "maintenance")],
+)
 def test_a_restart_outside_of_a_plan_is_on_the_terminal_and_in_the_record(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], playbook: str, reason: str
 ) -> None:

@@ -74,7 +74,7 @@ def test_maintenance_does_not_return_half_a_cumulative_update(tmp_path: Path, st
         # Rule 8 knows no restart that an operator asks for.
         assert [rule for rule in broken_rules(lab) if not rule.startswith("8:")] == []
         assert (is_out(lab), run.status) == (True, 2)
-        assert "mailops.exchange.apply" in report(run) and CMDLET in report(run)
+        assert "mailops.exchange.apply" in run.record["next_step"] and CMDLET in report(run)
         run = lab.run()
         assert (run.status, is_out(lab)) == (0, False), report(run)
 

@@ -84,7 +84,7 @@ def test_a_folder_that_others_can_write_to_is_refused_with_a_remedy(lab: Lab, pl
         found.read_text(found.own(r"roll\services.json"))
     assert place in told.value.message
     with session(lab) as at_the_console:
-        line = told.value.remedy.rpartition("then rerun: ")[2]
+        line = told.value.remedy.rpartition("on the server: ")[2]
         assert at_the_console.run(line, changes=True).exit_code == 0
     with session(lab) as again:
         assert again.read_text(again.own(r"roll\services.json")) is None
@@ -134,7 +134,7 @@ def test_one_of_another_account_is_refused_until_a_person_gives_it_to_the_group(
     closed_by(lab, place, "exsetup")
     with session(lab) as found, pytest.raises(Refused, match="it is owned by") as told:
         found.read_text(found.own(r"roll\services.json"))
-    line = told.value.remedy.partition("then rerun: ")[2].partition(". If not")[0]
+    line = told.value.remedy.partition("on the server: ")[2].partition(". If not")[0]
     with session(lab) as at_the_console:
         assert at_the_console.run(line, changes=True).exit_code == 0
     with session(lab) as again:

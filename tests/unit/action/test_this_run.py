@@ -93,11 +93,9 @@ def test_another_run_is_described_with_user_control_node_and_time() -> None:
 
 
 @pytest.mark.parametrize(
-    ("launched", "template", "dead"), [("relaunch", 9, True), ("relaunch", 8, False), ("manual", 9, False)]
+    ("launched", "template", "dead"), [("relaunch", 9, True), ("relaunch", 8, False), ("manual", 9, True)]
 )
-def test_a_relaunched_job_takes_the_place_of_the_one_that_was_cancelled(
-    launched: str, template: int, dead: bool
-) -> None:
+def test_a_later_job_takes_the_place_of_the_one_that_was_cancelled(launched: str, template: int, dead: bool) -> None:
     awx = {"awx_job_id": 52, "awx_job_template_id": 9, "awx_job_template_name": "Exchange apply"}
     first = this_run(folder(1), awx)
     claim = Lock(**{**asdict(first), "run": "a", "process": "", "alive": 1000.0})

@@ -273,7 +273,7 @@ def test_a_session_ended_by_the_server_is_reported(site: Site, monkeypatch: pyte
         with pytest.raises(ConnectionLost, match="error 995") as ended:
             opened.change("Set-ServerComponentState", Identity="ex2", **DRAIN)
     site.organization.servers["ex2"].components.clear()
-    assert "rerun" in ended.value.remedy
+    assert "next run" in ended.value.remedy
 
 
 def interrupted(fates: dict[int, str]) -> Calls:

@@ -113,7 +113,7 @@ def test_an_operator_can_report_a_failure_on_the_server(session: LabSession, pat
     ) as caught:
         wait_for_operator(session, CALL, FOLDER, lambda: None, Limit(session, 3600))
     assert 120 <= session.clock.now() - begun < 180
-    assert "then rerun" in caught.value.remedy
+    assert caught.value.remedy == "Fix the cause."
     assert left(session) == []
 
 

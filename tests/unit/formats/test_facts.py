@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.filter.run import FilterModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import with_complete_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import no_facts, read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import WrongForm
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
 
 WRONG = {"exchange": {"hotfixes": "KB1"}}
@@ -36,7 +36,7 @@ def test_a_host_without_facts_counts_as_not_read(given):
 
 def test_an_empty_part_does_not_become_unfinished_work():
     facts = read_host_facts({"note": {}, "dag_note": {}, "unwell": {}, "cluster": {}, "maintenance": {}}, "facts")
-    assert not server_state(facts).unit_begun
+    assert not saved_progress(facts).unit_begun
     assert (facts["unwell"], facts["cluster"], facts["maintenance"]) == (None, None, None)
 
 

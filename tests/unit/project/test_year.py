@@ -17,7 +17,7 @@ OUT = Truth({}, {"ex2": ["its node is paused"]}, ["ex2"], set())
 DOWN = Truth({}, {"ex2": ["it is down"]}, [], {"ex2"})
 PENDING = Truth({}, {}, ["post"], set())
 PATCHED = 'exchange_patch_verdict{host="ex1",verdict="patched"} 1'
-RERUN = "Fix the problems above, then rerun:\n  ansible-playbook --vault-password-file x mailops.exchange.preflight\n"
+RERUN = "Fix the problems, then rerun:\n  ansible-playbook --vault-password-file x mailops.exchange.preflight\n"
 
 
 @pytest.mark.parametrize("night", range(20810, 20830))
@@ -63,7 +63,6 @@ def test_whatever_is_left_after_a_calm_month_breaks_a_rule(truth, differences):
 def test_the_operator_takes_the_arguments_from_the_mail():
     text = f"    do: Read them\n    (https://support.microsoft.com/help/5999903), and confirm it.\n\n{RERUN}"
     assert on_call.read(text) == on_call.Advice([("confirm", "5999903")], "preflight")
-    assert on_call.read(f"mailops.exchange.apply returns it to service.\n{RERUN}").playbook == "apply"
 
 
 @pytest.mark.parametrize("text", ["FAILED: it has not worked", f"    do: Make it work.\n\n{RERUN}"])

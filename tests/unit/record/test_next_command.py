@@ -7,10 +7,31 @@ from __future__ import annotations
 
 import shlex
 import subprocess
+from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_command import heading, next_command
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.command_line import command_for
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_step import (
+    Cause,
+    NextStep,
+    Situation,
+    next_step,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import ServerState
+
+INTERRUPTED = {"ex2": ServerState.INTERRUPTED}
+
+
+def step_after(typed: list[str], cause: Cause = Cause.SUCCESS, **more: Any) -> NextStep | None:
+    playbook = [word for word in typed if word.startswith("mailops.")][-1].rpartition(".")[2]
+    check_mode = playbook not in ("apply", "maintenance") or not {"--check", "-kC"}.isdisjoint(typed)
+    return next_step(Situation(playbook, cause, check_mode=check_mode, **more))
+
+
+def next_command(typed: list[str], cause: Cause = Cause.SUCCESS, **more: Any) -> str:
+    step = step_after(typed, cause, **more)
+    return command_for(step, typed) if step else ""
 
 
 @pytest.mark.parametrize(
@@ -37,7 +58,7 @@ def test_the_next_command_follows_from_the_typed_command(typed: str, follows: st
 
 def test_a_statement_is_quoted_as_a_person_writes_it() -> None:
     typed = ["ansible-playbook", "mailops.exchange.plan", "-e", "stated='A. Rossi: release_notes'"]
-    assert next_command(typed, changes=False).endswith(""" -e "stated='A. Rossi: release_notes'\"""")
+    assert next_command(typed, plan_has_steps=False).endswith(""" -e "stated='A. Rossi: release_notes'\"""")
 
 
 @pytest.mark.parametrize(
@@ -55,7 +76,7 @@ def test_the_update_gets_the_statements_that_it_lacks(typed: list[str], stated: 
     for playbook, well in (("apply", True), ("apply", False), ("preflight", False)):
         command = ["ansible-playbook", f"mailops.exchange.{playbook}", "-k"]
         check = ["--check"] if well else []
-        assert next_command([*command, *check, *typed], well=well, to_state=gates) == (
+        assert next_command([*command, *check, *typed], Cause.SUCCESS if well else Cause.PROBLEM, to_confirm=gates) == (
             f'ansible-playbook mailops.exchange.{playbook} -k -e "{stated}"'
         )
 
@@ -76,7 +97,7 @@ def test_the_shell_takes_every_word_as_it_was_typed() -> None:
         "it's \\ \"!",
     ]
     typed = ["/usr/bin/ansible-playbook", "mailops.exchange.plan", *words]
-    shown = "ansible-playbook() { printf '%s\\0' \"$@\"; }\n" + next_command(typed, well=False)
+    shown = "ansible-playbook() { printf '%s\\0' \"$@\"; }\n" + next_command(typed, Cause.PROBLEM)
     done = subprocess.run(["bash", "-c", shown], capture_output=True, text=True, check=True)
     assert done.stdout.split("\0")[:-1] == typed[1:]
 
@@ -90,35 +111,44 @@ def line(words: str) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    ("more", "follows"), [({}, "preflight"), ({"changes": False}, "verify"), ({"waiting": True}, "apply")]
+    ("more", "follows"), [({}, "preflight"), ({"plan_has_steps": False}, "verify"), ({"states": INTERRUPTED}, "apply")]
 )
 def test_a_plan_without_passed_checks_is_not_rehearsed(more: dict[str, bool], follows: str) -> None:
-    assert next_command(line("plan -k"), ready=False, **more) == shlex.join(line(f"{follows} -k"))
+    assert next_command(line("plan -k"), checks_have_passed=False, **more) == shlex.join(line(f"{follows} -k"))
 
 
 def test_after_a_failure_the_same_comes_again_and_without_a_change_there_is_nothing_to_apply() -> None:
-    assert next_command(line("apply -k --check"), well=False) == shlex.join(line("apply -k --check"))
-    assert next_command(line("plan -k"), changes=False) == shlex.join(line("verify -k"))
+    assert next_command(line("apply -k --check"), Cause.PROBLEM) == shlex.join(line("apply -k --check"))
+    assert next_command(line("plan -k"), plan_has_steps=False) == shlex.join(line("verify -k"))
     for typed, well in (("plan -k", True), ("verify -k", False), ("preflight -k", False)):
-        assert next_command(line(typed), well=well, changes=False, waiting=True) == shlex.join(line("apply -k"))
-    assert next_command(line("apply -k"), well=False, waiting=True) == shlex.join(line("apply -k"))
+        assert next_command(
+            line(typed), Cause.SUCCESS if well else Cause.PROBLEM, plan_has_steps=False, states=INTERRUPTED
+        ) == shlex.join(line("apply -k"))
+    assert next_command(line("apply -k"), Cause.PROBLEM, states=INTERRUPTED) == shlex.join(line("apply -k"))
     assert "secret" not in next_command(line("plan -e my_password=secret"))
 
 
-def test_a_failed_verify_is_followed_by_the_plan() -> None:
-    assert next_command(line("verify -k"), well=False) == shlex.join(line("plan -k"))
+def test_a_verify_that_finds_a_missing_update_is_followed_by_apply() -> None:
+    assert next_command(line("verify -k"), Cause.NOT_PATCHED) == shlex.join(line("apply -k"))
 
 
 def test_the_heading_says_when_the_command_is_due() -> None:
-    doctor, verify = line("doctor -k"), line("verify -k")
-    assert heading(doctor, next_command(doctor), again=False) == "Next"
-    assert heading(doctor, next_command(doctor, well=False), again=True).endswith("then rerun")
-    assert heading(verify, next_command(verify), again=False).startswith("For the next update")
-    assert "release_notes" in heading(line("apply --check"), "", again=False, to_state=["release_notes"])
+    assert step_after(line("doctor -k")).heading == "Next"
+    assert step_after(line("doctor -k"), Cause.PROBLEM).heading.endswith("then rerun")
+    assert step_after(line("verify -k")).heading.startswith("For the next update")
+    assert "release_notes" in step_after(line("apply --check"), to_confirm=["release_notes"]).heading
+
+
+def test_a_users_own_playbook_is_replaced_only_for_a_server_that_is_out() -> None:
+    typed = ["ansible-playbook", "-k", "before.yml", "site.yml"]
+    routine = next_step(Situation("apply", Cause.SUCCESS))
+    assert command_for(routine, typed, typed[2:]) == ""
+    leave = next_step(Situation("", Cause.SUCCESS, {"ex2": ServerState.HELD}))
+    assert command_for(leave, typed, typed[2:]) == shlex.join(line("-k maintenance --limit ex2 -e maintenance=left"))
 
 
 def test_a_refused_limit_is_not_repeated() -> None:
     """An interrupted run has left another server out of service, which has to be finished first."""
     typed = line("apply -k --limit ex1 --check")
-    assert next_command(typed, well=False, left_out=True) == shlex.join(line("apply -k --check"))
-    assert next_command(line("verify -lex1"), waiting=True, left_out=True) == shlex.join(line("apply"))
+    assert next_command(typed, Cause.PROBLEM, states=INTERRUPTED, excluded=["ex2"]) == shlex.join(line("apply -k"))
+    assert next_command(line("verify -lex1"), states=INTERRUPTED, excluded=["ex2"]) == shlex.join(line("apply"))

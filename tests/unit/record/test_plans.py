@@ -187,6 +187,7 @@ def test_plan_ends_with_its_page_and_with_what_the_checks_allow(
     monkeypatch.setattr(WATCH, "active", False)
     command = Command(tmp_path)
     monkeypatch.setattr(command.callback, "get_option", {"directory": str(tmp_path), "next_command": True}.get)
+    command.callback._record.invocation.playbook = "plan"
     command.task("n1", plan=plan, schedule=make_schedule(plan, {}), check_mode=True)
     command.callback.v2_playbook_on_stats(SimpleNamespace(failures={}, dark={}, processed={}))
     assert f"Plan: {tmp_path / 'plan.html'}" in " ".join(" ".join(command.said).split())

@@ -292,7 +292,7 @@ def test_a_run_that_ends_early_says_which_step_is_missing() -> None:
     record = rolled(two_nodes(), steps=7)
     found = ended(record)
     assert "the first is start_cluster_service N2 on n2." in found["problems"][0]["what"]
-    assert "resumes where it stopped" in found["problems"][0]["remedy"]
+    assert found["next_step"].endswith("rerun the same command.")
 
 
 def test_the_same_plan_reported_twice_is_one_plan() -> None:

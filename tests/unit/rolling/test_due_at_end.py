@@ -64,6 +64,7 @@ ERROR = {"failed": True}
 NEVER_BY_ITSELF = {"dag1": {"host": "ex2", "by": "ex2", "steps": [{**RESUME["ex1"], "before": {}}]}}
 VERSION = {"service_pack": 0, "hotfixes": [], "build": "predicted"}
 STOPPED = {"facts": {"ex1": {"exchange": {"services": {"MSExchangeIS": {"start_type": "auto", "state": "stopped"}}}}}}
+INTERRUPTED = {"facts": {"ex1": {"exchange": {"build": "15.2.2562.17"}, "maintenance": {"offline": True}}}}
 LISTED = {"plan": {"in_directory": {"ex1": {"name": "EX1", "service_pack": 2, "version": 2}}}}
 #: Key -> case -> the arguments of ``due``, and the value of that key. Hosts are done unless a case names their state.
 CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
@@ -100,6 +101,17 @@ CASES: dict[str, dict[str, tuple[dict[str, Any], Any]]] = {
         "its restoration was cut short": ({"ex1": in_hook("on_failure", FAILED)}, True),
         "an operator was called": ({"ex1": in_hook("attention", UPDATING)}, False),
         "another server was cut short": ({"ex2": UPDATING}, False),
+    },
+    "returns": {
+        "it is in service": ({"ex1": READY}, False),
+        "the run has not got to it": ({"ex1": READY, **INTERRUPTED}, True),
+        "it was skipped": ({"ex1": {**READY, "status": "skipped"}, **INTERRUPTED}, True),
+        "it was skipped and returned": (
+            {"ex1": {**READY, "status": "skipped", "put_back": True}, **INTERRUPTED},
+            False,
+        ),
+        "its rescue has tried that": ({"ex1": FAILED, **INTERRUPTED}, False),
+        "check mode": ({"ex1": READY, **INTERRUPTED, **CHECK_MODE}, False),
     },
     "dag_files": {
         "another member has failed back": ({"ex1": UPDATED}, [RESUME["ex1"]]),

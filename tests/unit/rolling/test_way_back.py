@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.filter.run import summary
+from ansible_collections.mailops.exchange.plugins.filter.server_state import decide_way_back
 
 UNREAD = {"failed": True, "msg": "The host is not reachable."}
 DUE = {"unfinished_work": {"installing": "", "restart_pending": True}}
@@ -56,10 +57,25 @@ CASES: dict[str, tuple[Any, Any, Any, str, bool, bool]] = {
 @pytest.mark.parametrize("case", CASES)
 def test_the_way_back(case: str) -> None:
     now, before, installed, word, untouched, restarts = CASES[case]
-    way = summary(now, before=before, installed=installed)
+    way = decide_way_back(now, "failure", before=before, installed=installed)
     assert (bool(way["stays"]), word in way["stays"]) == (bool(word), True)
     assert (way["untouched"], way["restarts"]) == (untouched, restarts)
 
 
 def test_a_refused_second_update_does_not_drop_the_restart_of_the_first() -> None:
     assert summary(UNREAD, before={}, installed=REFUSED, restart_due=True)["restarts"]
+
+
+@pytest.mark.parametrize(
+    ("occasion", "decided"),
+    [
+        ("failure", {"restarts"}),
+        ("interruption", {"restarts", "waits", "retries"}),
+        ("left", {"reports_restart", "waits", "retries", "fails_back"}),
+        ("restarted", {"waits", "retries", "fails_back"}),
+        ("maintenance_failed", {"retries", "fails_back"}),
+    ],
+)
+def test_what_the_occasion_decides_for_a_member_that_needs_a_restart(occasion: str, decided: set[str]) -> None:
+    way = decide_way_back(read(restart=True), occasion, before={"exchange": {"member": True}})
+    assert {name for name, value in way.items() if value} == decided

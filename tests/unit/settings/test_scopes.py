@@ -95,7 +95,7 @@ def test_values_are_compared_by_their_meaning_under_any_name() -> None:
 READ_ONCE = {
     # It gets these of each server in host_options.
     "preflight": [
-        *re.findall(r"setting\('(\w+)'\)", (ROLES / "preflight/tasks/look.yml").read_text(encoding="utf-8")),
+        *re.findall(r"setting\('(\w+)'\)", (ROLES / "preflight/tasks/own_options.yml").read_text(encoding="utf-8")),
         *("verify_package", "setup_password", "connector_method", "connector_command"),
     ],
     # That of the server which is asked comes first.

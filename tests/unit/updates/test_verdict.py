@@ -205,17 +205,17 @@ def test_whatever_fails_verify_shows_in_a_verdict(other, checks, verdicts):
 @pytest.mark.parametrize(
     ("offer", "launch", "words"),
     [
-        (CU, "terminal", "Run mailops.exchange.apply."),
-        (CU, "awx", "Launch the workflow."),
+        (CU, "terminal", ""),
+        (CU, "awx", ""),
         (CU, "awx_without_plan", "The plan job of this workflow has failed"),
-        (SU, "terminal", "package folder, and run mailops.exchange.apply."),
-        (SU, "awx_without_plan", "with an entry in a catalogue file), and launch the workflow."),
+        (SU, "terminal", "package folder."),
+        (SU, "awx_without_plan", "with an entry in a catalogue file)."),
     ],
 )
-def test_in_awx_nothing_advises_the_template_without_approval(offer, launch, words):
+def test_the_advice_for_a_server_names_no_playbook(offer, launch, words):
     (row,) = rows_of({"ex1": se(offer)}, [NEWEST, WINDOWS])
     text = advice(row, launch, has_steps=offer is CU)
-    assert words in text and ("apply" in text) == (launch == "terminal")
+    assert (words in text, bool(text), "apply" in text) == (True, bool(words), False)
 
 
 @pytest.mark.parametrize(("path", "codes"), [("packages/su.msp", ["specified"]), (None, ["specified", "offered"])])

@@ -34,13 +34,15 @@ _WMI, _STARTED = "Winmgmt", "started.txt"
 class SetupAtWork(Refused):
     """WMI does not respond because of an installer that an earlier run has started, and this session only reads."""
 
-    def __init__(self, title: str, computer: str, state: str) -> None:
+    def __init__(self, title: str, computer: str, state: str, *, is_running: bool = True) -> None:
         """Create the error. ``title``: the update that is being installed. ``state``: what its installer does."""
         super().__init__(
             f"the installer for {title}, started by an earlier run, {state}",
-            remedy="if that run was interrupted, run mailops.exchange.apply: it waits for the installer and resumes",
+            remedy="the server can be read when WMI runs again",
         )
-        self.title, self.computer = title, computer
+        self.title = title
+        self.computer = computer
+        self.is_running = is_running
 
 
 def wait_for_wmi_recovery(session: Session) -> bool:
@@ -65,10 +67,9 @@ def wait_for_wmi_recovery(session: Session) -> bool:
     if session.read_only and running:
         raise SetupAtWork(_title(running[0]), computer_name(session), "is running")
     if session.read_only and ended:
-        state = "has ended and left WMI stopped"
-        if running_installers.find_installers(session):
-            state = "has ended, and another installer is running"
-        raise SetupAtWork(_title(ended[0]), computer_name(session), state)
+        is_running = bool(running_installers.find_installers(session))
+        state = "has ended, and another installer is running" if is_running else "has ended and left WMI stopped"
+        raise SetupAtWork(_title(ended[0]), computer_name(session), state, is_running=is_running)
     for name in running:
         session.progress("Setup from an earlier run is still running on the server: waiting for it to finish")
         _wait(session, jobs[name], name)

@@ -13,6 +13,7 @@ from typing import NotRequired, TypedDict
 
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import end_maintenance_commands
+from ...formats.host import Exchange
 from ...hosts.errors import HostError
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import EDGE
@@ -65,3 +66,12 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> ServiceSta
     except HostError as error:
         status["problem"] = f"Exchange could not be queried: {error.message}"
     return status
+
+
+def how_to_end_maintenance(host: str, exchange: Exchange) -> str:
+    """Return the follow-up task for a maintenance mode that no run has begun."""
+    if exchange["role"] == EDGE:
+        commands = [f"sc.exe continue {edge.SERVICE}"]
+    else:
+        commands = end_maintenance_commands(exchange["computer_name"] or host, member=bool(exchange["member"]))
+    return f"{host}: Ask who is working on it. If it was left in maintenance mode by mistake: {'; '.join(commands)}."

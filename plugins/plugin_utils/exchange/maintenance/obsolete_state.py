@@ -169,8 +169,8 @@ def _end_of_requests(keys: Mapping[str, Key], state_file: SavedMaintenance) -> f
     return float(max([since or 0, *(at for unused, at in requests)]))
 
 
-def is_offline(session: Session) -> bool:
-    """Return whether the registry shows the server in maintenance mode, by whomever. False if it does not tell."""
+def has_maintenance_request(session: Session) -> bool:
+    """Return whether anybody has taken the server offline as the requester Maintenance. False if that is unknown."""
     with suppress(Refused, Unreadable):
         (key,) = session.registry_keys([OFFLINE_KEY])
         request = key.value(REQUESTER)

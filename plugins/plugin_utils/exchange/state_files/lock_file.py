@@ -51,8 +51,6 @@ class Run:
     """Process, by which its control node can tell whether the run is still alive."""
     template: str = ""
     """Job template of AWX from which the job was launched."""
-    again: str = ""
-    """The same for a relaunched job."""
 
     @property
     def whence(self) -> str:

@@ -16,7 +16,7 @@ from ...dag.names import short
 from ...dag.state import HEALTHY, Dag, Member
 from ...formats.estate import Estate
 from ...updates.procedures import PROCEDURES
-from ...updates.server_state import STARTED
+from ...updates.saved_progress import STARTED
 from ...updates.updates import Updates
 from ..data_format import Step
 from ..model import Host, Model

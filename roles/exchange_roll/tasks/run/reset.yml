@@ -30,6 +30,8 @@
     exchange_roll_directory_info: {}
     exchange_roll_layout: {}
     exchange_roll_elsewhere: {}
+    exchange_roll_excluded: {}
+    exchange_roll_way: {}
     exchange_roll_saved_plan: {}
     exchange_roll_shell_servers: []
     exchange_roll_gates: []

@@ -26,6 +26,7 @@ class Host:
 
     host = "n1"
     earlier = None
+    is_legacy = True
 
     def __init__(self, size: int | None = None) -> None:
         self.size, self.files, self.made = size, dict[str, str](), set[str]()

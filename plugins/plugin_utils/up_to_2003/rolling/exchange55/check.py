@@ -18,7 +18,7 @@ from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Ho
 from ....updates.kinds import kind_of
 from ....updates.levels import words_of
 from ....updates.problems import Problems
-from ....updates.server_state import BEGUN
+from ....updates.saved_progress import BEGUN
 from ....updates.updates import Updates
 from .rules import HALF_WAY, hotfix_missing, pack_missing
 from .state import PRODUCT

@@ -1,0 +1,73 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Filters: how a server returns to service, and the states of the servers that --limit excludes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from typing import Any
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.names import short
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import DagFacts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate, with_complete_facts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import (
+    HostFacts,
+    read_host_facts,
+    read_hosts,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling import excluded_servers
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.way_back import (
+    Attempt,
+    Occasion,
+    WayBack,
+    way_back,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import server_state
+
+
+def decide_way_back(
+    now: object,
+    occasion: str,
+    before: object = None,
+    installed: Mapping[str, Any] | None = None,
+    *,
+    restart_due: bool = False,
+) -> WayBack:
+    """See ``rolling.way_back``. ``installed``: the result of this run's last installation on the server."""
+    attempt = Attempt.of(installed or {}, restart_due=restart_due)
+    return way_back(Occasion(occasion), read_host_facts(now, "now"), read_host_facts(before or {}, "before"), attempt)
+
+
+def excluded_to_read(estate: Estate, *, before_window: bool = False) -> list[str]:
+    """See ``excluded_servers.servers_to_read``."""
+    return excluded_servers.servers_to_read(with_complete_facts(estate), before_window=before_window)
+
+
+def with_excluded(dags: Mapping[str, DagFacts], loop: Mapping[str, Any]) -> Mapping[str, DagFacts]:
+    """See ``excluded_servers.mark_members``. ``loop``: the result of ``server_lock`` in a loop over servers."""
+    excluded = _facts_by_host(loop)
+    return excluded_servers.mark_members(dags, excluded) if excluded else dags
+
+
+def left_by_run(loop: Mapping[str, Any], among: Collection[str] | None = None) -> list[str]:
+    """Return the servers of such a loop that a run has left out of service. ``among``: only these computers."""
+    hosts = [host for host, facts in _facts_by_host(loop).items() if server_state(host, facts).is_left_by_run]
+    return [host for host in hosts if among is None or short(host) in among]
+
+
+def _facts_by_host(loop: Mapping[str, Any]) -> dict[str, HostFacts]:
+    return read_hosts({each["item"]: each["found"] for each in loop.get("results") or () if "found" in each}, "locks")
+
+
+class FilterModule:
+    """Filters of this file, for Ansible."""
+
+    def filters(self) -> dict[str, Callable[..., Any]]:
+        """Return the filters by name."""
+        return {
+            "excluded_to_read": excluded_to_read,
+            "left_by_run": left_by_run,
+            "way_back": decide_way_back,
+            "with_excluded": with_excluded,
+        }

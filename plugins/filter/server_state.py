@@ -1,0 +1,1 @@
+__internal/server_state.py

@@ -1,0 +1,130 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The progress of runs on a server, which decides the remaining steps. ``server_state`` says who holds the server."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from ..formats.cluster import GroupFacts
+from ..formats.host import HostFacts, Rotation
+from .procedures import PROCEDURES
+
+SETUP_AT_WORK: Final = "setup_at_work"
+"""Key of the data of a server on which an installer works, and which reports little else (``words``, ``computer``)."""
+BEGUN = frozenset({"armed", "running", "finished"})
+"""Phases of an installation that an earlier run has started. Its requirements were checked at that time."""
+UNDER_WAY = BEGUN | {"interrupted"}
+"""Phases of an installation that this collection has started."""
+STARTED = UNDER_WAY - {"armed"}
+"""Phases in which the installer itself has started."""
+_WITH_SERVICES = (*(each.observed for each in PROCEDURES.values() if each.observed), "interfering")
+"""Parts of the data of a server in which a run has saved the services that it stopped there."""
+
+
+@dataclass(frozen=True)
+class SavedProgress:
+    """The work that runs have begun on a server, and have not finished."""
+
+    in_maintenance: bool = False
+    """True if a run has begun a maintenance of the server and has not ended it."""
+    offline: bool = False
+    """True if that maintenance has begun completely. Until then, the server only accepts no more mail."""
+    refuses_mail: bool = False
+    """True if that maintenance keeps it from accepting mail, whether or not it is offline, too."""
+    partly_returned: bool = False
+    """True if it serves users again, although that maintenance has not ended. To take it out again is a new outage."""
+    out: bool = False
+    """True if a run keeps the server out of service, or out of its load-balanced set."""
+    since: float | None = None
+    """Beginning of the maintenance (epoch seconds), or None if that is unknown."""
+    policy: str | None = None
+    """Activation policy that a member of an availability group had before the maintenance."""
+    installing: bool = False
+    """True if an installation was started and is not completed.
+
+    One with a reported failure is completed. The next attempt is a new one, with all its requirements.
+    """
+    installer_started: bool = False
+    """True if its installer itself has started, so that the server may be partly updated."""
+    restart_pending: bool = False
+    """True if an installer has asked for a restart, or Windows does while the server is in maintenance mode."""
+    not_recovered: tuple[str, ...] = ()
+    """Services, databases and virtual servers that are missing since an update, so that users have no mail."""
+    stopped_services: bool = False
+    """True if a run has stopped services and not started them again."""
+    begun: bool = False
+    """True if a run has left anything to finish or to restore on the server, or in its cluster of Exchange 2003.
+
+    False for a server that is in service again (``facts/leftovers.py``), as its next update is a new one.
+    """
+    unit_begun: bool = False
+    """The same, or a run has begun with its availability group. Maybe it has changed nothing on this member."""
+
+    @property
+    def unfinished(self) -> bool:
+        """True if a run has to finish what an earlier one has begun on the server itself."""
+        return self.begun and (self.in_maintenance or self.installing)
+
+
+def parts_with_services(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return the parts of a server's facts in which a run has saved the services that it stopped there."""
+    return [facts.get(name) or {} for name in _WITH_SERVICES]
+
+
+def is_in_maintenance(facts: Mapping[str, object]) -> bool:
+    """Return ``SavedProgress.in_maintenance`` alone, for which a part of the facts is enough."""
+    return bool(facts.get("maintenance"))
+
+
+def saved_progress(facts: HostFacts) -> SavedProgress:
+    """Return the progress on a server. ``facts``: the data that ``host_info`` returns for it."""
+    maintenance, rows = facts.get("maintenance") or {}, facts["installations"].values()
+    saved = parts_with_services(facts)
+    stopped_services = any(part.get("note") or part.get("optimizer") for part in saved)
+    phases = {row.get("phase") for row in rows if not row.get("reported")}
+    serves, work = bool(facts.get("in_service")), facts.get("unfinished_work")
+    phases = set() if serves else phases
+    begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or facts["note"])
+    partly_returned = bool(maintenance.get("partly_returned"))
+    refuses_mail = bool(maintenance.get("offline") or maintenance.get("leaving"))
+    return SavedProgress(
+        in_maintenance=is_in_maintenance(facts),
+        offline=bool(maintenance.get("offline")),
+        refuses_mail=refuses_mail,
+        out=refuses_mail or is_held_out(facts["rotation"] or {}),
+        partly_returned=partly_returned,
+        since=maintenance.get("since"),
+        policy=maintenance.get("policy"),
+        installing=not phases.isdisjoint(UNDER_WAY),
+        installer_started="running" in phases if partly_returned else not phases.isdisjoint(STARTED),
+        restart_pending=any(row.get("restart_pending") for row in rows) or bool(work and work["restart_pending"]),
+        not_recovered=tuple(_not_recovered(facts)),
+        stopped_services=stopped_services,
+        begun=begun,
+        unit_begun=begun or bool(facts["dag_note"]),
+    )
+
+
+def _not_recovered(facts: HostFacts) -> Iterator[str]:
+    unwell, groups = facts["unwell"], facts["cluster"]["groups"] if facts["cluster"] else {}
+    if unwell and unwell.get("no_mail"):
+        yield from (*unwell["services"], *unwell["databases"])
+    if facts["note"] and "exchange" in facts:
+        # An earlier run has left these offline on this node.
+        node = str(facts["exchange"]["computer_name"]).upper()
+        yield from (name for name in offline_virtual_servers(groups) if groups[name]["owner"].upper() == node)
+
+
+def is_held_out(rotation: Rotation) -> bool:
+    """Return whether a run keeps a front-end out of its load-balanced set."""
+    return bool(rotation.get("held")) and rotation["state"] in ("out", "draining")
+
+
+def offline_virtual_servers(groups: Mapping[str, GroupFacts]) -> list[str]:
+    """Return the virtual servers among the groups of a cluster that are completely or partly offline."""
+    states = ("offline", "partially_online")
+    return [name for name, row in sorted(groups.items()) if row.get("virtual_server") and row["state"] in states]

@@ -1,0 +1,57 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Returns a server to service that an earlier run has left, although this run does not update it: it is refused, has stopped
+# elsewhere, or has yet to wait for its maintenance window. Health checks, hooks and failback follow with the update.
+
+- name: Lock the server
+  mailops.exchange.server_lock:
+  register: exchange_roll_return_lock
+
+- name: Return the server to service
+  # The maintenance of another server may have locked this one, too. That is no living run.
+  when: >-
+    exchange_roll_return_lock.other is not mapping
+    or (exchange_roll_return_lock.other.out | length > 0 and exchange_roll_return_lock.other.run == exchange_roll_facts.at_work.run | default(''))
+  vars:
+    exchange_roll_in_turn: true
+  block:
+    - name: Wait for the installer that is running, or resume an interrupted Setup
+      mailops.exchange.update_install:
+        update: "{{ item }}"
+        verify: "{{ exchange_roll_verify_package }}"
+      loop: "{{ exchange_roll_server.to_finish }}"
+      register: exchange_roll_ignored
+      ignore_errors: true # After a rollback the server can return to service, too.
+
+    - name: Wait for any other installation
+      mailops.exchange.exchange_info:
+        unfinished_work: wait
+        timeout: "{{ 0 if exchange_roll_server.to_finish else mailops_exchange_install_timeout | default(none) | mailops.exchange.setting('install_timeout') }}"
+      failed_when: false # The way back reports what is left.
+
+    - name: Take the way back
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: run/way_back
+        rolespec_validate: false
+      vars:
+        exchange_roll_return:
+          occasion: interruption
+          tell_only: [databases, copies]
+          joins_pool: "{{ exchange_roll_rotation.state | default('in') in ['out', 'draining'] }}"
+          # Only a plan shows that custom tasks are approved.
+          custom_steps: >-
+            {{ exchange_roll_step_tasks | length > 0 and exchange_roll_planned.differences is undefined
+            and (exchange_roll_current | length > 0 or exchange_roll_approved_plan in [omit, '', none]) }}
+
+  always:
+    - name: Release the lock
+      mailops.exchange.server_lock:
+        state: released
+      register: exchange_roll_ignored
+      ignore_errors: true # The lock expires after a while.
+      ignore_unreachable: true
+      when: inventory_hostname not in exchange_roll_run.locked

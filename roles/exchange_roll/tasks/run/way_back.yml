@@ -1,0 +1,123 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# The one way back into service for a server with Exchange 2013 or later, apart from the steps of its plan: after a failure,
+# after an interruption, and in the playbook maintenance. The including task sets exchange_roll_return:
+#   occasion      see rolling/way_back.py
+#   tell_only     what does not fail the return: databases, copies
+#   joins_pool    whether the server goes back into its load balancer's pool; pool_role and pool_tasks may say how
+#   custom_steps  whether the site's replacements of the steps run
+
+- name: Check whether an installer is still running, has broken off, or has left a restart
+  mailops.exchange.exchange_info:
+    updates: "{{ exchange_roll_updates if exchange_roll_returns_from_update else omit }}"
+    unfinished_work: report
+  register: exchange_roll_unfinished
+  ignore_errors: true # A server that does not respond is returned to service, too.
+  ignore_unreachable: true
+
+- name: Decide how the server returns
+  ansible.builtin.set_fact:
+    exchange_roll_way: >-
+      {{ exchange_roll_unfinished | mailops.exchange.way_back(exchange_roll_return.occasion, before=exchange_roll_facts | default({}),
+      installed=exchange_roll_installed | default({}), restart_due=exchange_roll_state.restart_due) }}
+
+- name: Report why the server stays in maintenance mode
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }} stays in maintenance mode: {{ exchange_roll_way.stays }}"
+  vars:
+    follow_up_task: true
+  when: exchange_roll_way.stays | length > 0
+
+- name: Report that a restart is pending
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }} needs a restart, which maintenance=left does not make. {{ exchange_roll_restart_later }}"
+  vars:
+    follow_up_task: true
+  when: exchange_roll_way.reports_restart
+
+# Without it the server would run on files that are only partly replaced. That is still better than no mail.
+- name: Make the restart that Windows or an installer has asked for
+  when: exchange_roll_way.restarts
+  block:
+    - name: Restart the server (host_restart)
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: "{{ 'custom_step' if 'restart_host' in exchange_roll_return_custom else 'steps/restart_host' }}"
+        rolespec_validate: false
+      vars:
+        exchange_roll_steps:
+          - "{{ exchange_roll_return_step | combine({'step': 'restart_host', 'before': {'restart_pending': true}}) }}"
+
+  rescue:
+    - name: Report that the restart is still pending
+      ansible.builtin.debug:
+        msg: >-
+          {{ inventory_hostname }} needs a restart after its update, which could not be made. {{ exchange_roll_failure }}
+          {{ exchange_roll_restart_later }}
+      vars:
+        follow_up_task: true
+        replaces_failure: true
+
+- name: Restore what was stopped
+  when: not exchange_roll_way.untouched
+  block:
+    - name: Run the site's own step start_services
+      ansible.builtin.include_tasks: run/way_back_step.yml
+      vars:
+        exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'start_services'}) }}"]
+      when: exchange_roll_return.custom_steps
+
+    - name: Start antivirus and backup agents, before the server takes mail
+      mailops.exchange.interfering_services: &start_agents
+        state: restored
+        step: "{{ exchange_roll_return_step | combine({'step': 'start_services'}) if exchange_roll_returns_from_update else omit }}"
+      register: exchange_roll_agents
+      ignore_errors: true # They may need Exchange's services. The last task tries it again.
+
+    - name: Return the server to service
+      when: exchange_roll_way.stays | length == 0
+      block:
+        - name: Run the site's own step end_maintenance
+          ansible.builtin.include_tasks: run/way_back_step.yml
+          vars:
+            exchange_roll_steps: ["{{ exchange_roll_return_step | combine({'step': 'end_maintenance'}) }}"]
+          when: exchange_roll_return.custom_steps and not exchange_roll_tools_only
+
+        # On a computer with only the management tools, this starts the services that the installer has left stopped.
+        - name: Take the server out of maintenance mode
+          mailops.exchange.server_maintenance:
+            state: left
+            wait: "{{ exchange_roll_way.waits }}"
+            databases: "{{ exchange_roll_way.fails_back }}"
+            retry: "{{ exchange_roll_way.retries }}"
+            tell_only: "{{ exchange_roll_return.tell_only }}"
+            step: >-
+              {{ exchange_roll_return_step | combine({'step': 'end_maintenance'})
+              if exchange_roll_returns_from_update and not exchange_roll_tools_only else omit }}
+
+        - name: Put the server back into its load balancer's pool
+          when: exchange_roll_return.joins_pool
+          vars:
+            exchange_roll_steps:
+              - >-
+                {{ exchange_roll_return_step
+                | combine({'step': 'join_rotation', 'object': exchange_roll_load_balanced, 'before': {'rotation': 'out'}}) }}
+          block:
+            - name: Run the site's own step join_rotation
+              ansible.builtin.include_tasks: run/way_back_step.yml
+              when: exchange_roll_return.custom_steps
+
+            - name: Put the server back into its load balancer's pool
+              ansible.builtin.include_role:
+                name: "mailops.exchange.{{ exchange_roll_return.pool_role | default('exchange_roll') }}"
+                tasks_from: "{{ exchange_roll_return.pool_tasks | default('steps/join_rotation') }}"
+                rolespec_validate: false
+              when: not exchange_roll_way.join_rotation | default(false)
+
+  always:
+    - name: Start the agents that need Exchange's services
+      mailops.exchange.interfering_services: *start_agents
+      when: exchange_roll_agents is failed

@@ -1,0 +1,30 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Runs the site's replacement of a step on the way back, if it has one. Its failure must not keep the server out of service.
+
+- name: Run the custom tasks for this step
+  block:
+    - name: Run the custom tasks for this step
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: custom_step
+        rolespec_validate: false
+      when: exchange_roll_step.step in exchange_roll_return_custom
+
+    - name: Record that the custom tasks have taken this step
+      ansible.builtin.set_fact:
+        exchange_roll_way: "{{ exchange_roll_way | combine({exchange_roll_step.step: true}) }}"
+      when: exchange_roll_step.step in exchange_roll_return_custom
+
+  rescue:
+    - name: Report that the custom tasks have failed
+      ansible.builtin.debug:
+        msg: >-
+          {{ inventory_hostname }}: Your tasks for the step {{ exchange_roll_step.step }} have failed, so the run has used the original
+          step. Complete their work. {{ exchange_roll_failure }}
+      vars:
+        follow_up_task: true
+        replaces_failure: true

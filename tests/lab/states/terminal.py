@@ -1,0 +1,88 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An operator at a terminal, who types commands, and does what their last lines say. They know nothing else."""
+
+from __future__ import annotations
+
+import argparse
+import re
+import shlex
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+
+from ansible.parsing.splitter import parse_kv
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.command_line import command_for
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_step import next_step
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import type_commands, wait
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import install_by_hand
+
+TOMORROW = time.strftime("%Y-%m-%d %H:%M", time.localtime(time.time() + 86400))
+BEFORE_WINDOW = f"""-e "mailops_exchange_start_after='{TOMORROW}'\""""
+AFTER_WINDOW = """-e "mailops_exchange_stop_after='2000-01-01 00:00'\""""
+
+_OPTIONS = argparse.ArgumentParser()
+_OPTIONS.add_argument("playbook")
+_OPTIONS.add_argument("--limit")
+_OPTIONS.add_argument("--check", action="store_true")
+_OPTIONS.add_argument("-e", action="append", default=[])
+
+
+@dataclass
+class Screen:
+    """The end of a command."""
+
+    run: Ended
+    last_lines: str
+    heading: str
+    command: str
+    """With ``heading``: the next step, without the words that all commands begin with. Empty for a routine one."""
+    waited: bool
+    """The run began to wait for its window, and the operator has cancelled it."""
+
+
+def cancel_the_wait(lab: Bench, kill: Callable[[], None]) -> None:
+    if any("waits until then" in line for line in lab.said):
+        kill()
+
+
+def type_command(lab: Bench, typed: str) -> Screen:
+    """Run a command such as ``verify --limit ex1``."""
+    words = shlex.split(f"ansible-playbook mailops.exchange.{typed}")
+    options = _OPTIONS.parse_args(words[1:])
+
+    run = lab.run(
+        options.playbook.rpartition(".")[2],
+        check=options.check,
+        limit=options.limit.split(",") if options.limit else None,
+        extra={name: value for each in options.e for name, value in parse_kv(each).items()},
+        between=partial(cancel_the_wait, lab),
+    )
+    screen = Screen(run, "\n".join(summary(run.record, "record.html")), "", "", waited=run.killed)
+    step = next_step(run.situation)
+    if step and not step.is_routine:
+        screen.heading = step.heading
+        screen.command = command_for(step, words).removeprefix("ansible-playbook mailops.exchange.")
+    print(f"$ {typed}{screen.last_lines}{screen.heading}: {screen.command}\n$")
+    return screen
+
+
+def do_handwork(lab: Bench, screen: Screen) -> None:
+    """Do what the heading of the next step asks of a person."""
+    if screen.heading.startswith("Run the update's package on ex2"):
+        install_by_hand(lab)
+        lab.settle()
+    elif screen.heading.startswith("Wait until the other run"):
+        wait(lab, 5 * 3600)
+    elif named := re.match(r"Ask who is working on (\w+)", screen.heading):
+        commands = re.search(rf"Set-ServerComponentState {named[1].upper()}[\w ;-]*", screen.last_lines)[0]
+        type_commands(lab, named[1], commands.split("; "))
+        wait(lab, 600)
+    elif re.match(r"Bring .*ex2.* up", screen.heading):
+        with lab.world.clock.lock:
+            lab.world.hosts["ex2"].boot()
+        lab.settle()

@@ -1,0 +1,112 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every state against every command. Whoever does what the last lines say gets the server back."""
+
+from __future__ import annotations
+
+import re
+from itertools import product
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import ServerState
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server, unavailable, wait
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import broken_rules
+from ansible_collections.mailops.exchange.tests.lab.states.arrangements import PLACES, STATES, server_in
+from ansible_collections.mailops.exchange.tests.lab.states.terminal import (
+    AFTER_WINDOW,
+    BEFORE_WINDOW,
+    Screen,
+    do_handwork,
+    type_command,
+)
+
+COMMANDS = {
+    "preflight": "preflight",
+    "plan": "plan",
+    "verify": "verify",
+    "apply": "apply",
+    "before window": f"apply {BEFORE_WINDOW}",
+    "after window": f"apply {AFTER_WINDOW}",
+    "limit": "apply --limit '!ex2'",
+    "refused": f"apply -e approved_plan={'a' * 64}",
+    "restarted": "maintenance --limit ex2",
+    "entered": "maintenance --limit ex2 -e maintenance=entered",
+    "left": "maintenance --limit ex2 -e maintenance=left",
+}
+#: Each state once, for `make failures`
+SAMPLE = (
+    ("in_service", "standalone", "before window"),
+    ("being_updated", "standalone", "before window"),
+    ("interrupted", "partner down", "verify"),
+    ("partly_returned", "member", "refused"),
+    ("installer_running", "standalone", "left"),
+    ("setup_broken_off", "standalone", "refused"),
+    ("half_installed", "member", "before window"),
+    ("not_recovered", "standalone", "refused"),
+    ("activation_blocked", "member", "before window"),
+    ("held", "member", "verify"),
+    ("manual_maintenance", "member", "plan"),
+    ("unreachable", "standalone", "preflight"),
+)
+#: A member whose store has not recovered is unhealthy, but its databases are active elsewhere.
+IMPOSSIBLE = (("activation_blocked", "standalone"), ("not_recovered", "member"), ("not_recovered", "partner down"))
+CASES = [
+    pytest.param(*case, id="-".join(case).replace(" ", "_"), marks=[pytest.mark.failures] if case in SAMPLE else [])
+    for case in product(STATES, PLACES, COMMANDS)
+    if case[:2] not in IMPOSSIBLE
+]
+MOST_STEPS = 3
+
+
+def lacks(lab: Bench) -> list[str]:
+    """Return what is out of service on ex2."""
+    if not lab.world.hosts["ex2"].up:
+        return ["ex2: down"]
+    return [each for each in unavailable(lab) if each.startswith("ex2: ")]
+
+
+def assert_true(lab: Bench, screen: Screen, *, has_read_ex2: bool) -> None:
+    """Compare the last lines with the lab."""
+    alarms = " ".join(re.findall(r"(?:NO MAIL|OUT OF SERVICE|UNREACHABLE): [^.]*", screen.last_lines))
+    is_out = not lab.world.hosts["ex2"].up or server(lab, "ex2").offline
+    if is_out and has_read_ex2:
+        assert "ex2" in alarms
+    if not lacks(lab):
+        assert "ex2" not in alarms
+    assert not (screen.waited and is_out), "the run waits while a server is out of service"
+    assert not re.search(r"shown above|mailops\.exchange\.(apply|plan|verify)|[Rr]erun", screen.last_lines)
+    assert ("Problems:" in screen.last_lines) == (screen.run.status != 0)
+
+
+def test_every_state_is_arranged_and_sampled() -> None:
+    assert set(STATES) == {case[0] for case in SAMPLE} == set(ServerState)
+
+
+@pytest.mark.parametrize(("state", "place", "command"), CASES)
+def test_the_advice_brings_the_server_back(tmp_path: Path, state: str, place: str, command: str) -> None:
+    with server_in(state, place, tmp_path) as lab:
+        broken_before = broken_rules(lab)
+        screen = type_command(lab, COMMANDS[command])
+        assert_true(lab, screen, has_read_ex2=command != "limit")
+        if command in ("preflight", "plan", "verify"):
+            assert screen.run.record["server_states"]["ex2"] == state
+        if command == "limit" and state in ("unreachable", "not_recovered"):
+            # Of an excluded server, a run reads at most the lock and the maintenance mode.
+            screen = type_command(lab, "verify")
+        for _step in range(MOST_STEPS):
+            if lacks(lab):
+                wait(lab, 600)
+            if not lacks(lab):
+                break
+            assert screen.command, lacks(lab)
+            do_handwork(lab, screen)
+            screen = type_command(lab, screen.command)
+            assert_true(lab, screen, has_read_ex2=command != "limit")
+        assert lacks(lab) == []
+        # Rule 8 knows no restart that an operator asks for.
+        broken = [rule for rule in broken_rules(lab) if not (rule.startswith("8:") and command == "restarted")]
+        assert broken == broken_before

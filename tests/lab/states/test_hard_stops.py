@@ -1,0 +1,216 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A second event after an interruption: the server still comes back, and each screen has one true next step."""
+
+from __future__ import annotations
+
+from functools import partial
+from pathlib import Path
+
+import pytest
+import yaml
+
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import (
+    PLACE,
+    after,
+    kill,
+    organization,
+    server,
+    unavailable,
+    wait,
+)
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
+    PAIR,
+    SERVER,
+    SINGLE,
+    SU,
+    broken_rules,
+    estate,
+    interrupt,
+    is_out,
+    report,
+    watch_restarts,
+)
+from ansible_collections.mailops.exchange.tests.lab.states.arrangements import server_in
+from ansible_collections.mailops.exchange.tests.lab.states.terminal import (
+    BEFORE_WINDOW,
+    TOMORROW,
+    cancel_the_wait,
+    do_handwork,
+    type_command,
+)
+
+LEAVE = "maintenance --limit ex2 -e maintenance=left"
+FAILS = {"ansible.builtin.fail": {"msg": "Not tonight."}}
+
+
+def write_tasks(folder: Path, name: str, *tasks: dict) -> str:
+    path = folder / f"{name}.yml"
+    path.write_text(yaml.safe_dump(list(tasks)))
+    return str(path)
+
+
+def replaced_steps(folder: Path) -> dict[str, dict[str, str]]:
+    """Return the setting with steps that say their name, and then include the original."""
+    files = {}
+    for step in ("restart_host", "end_maintenance"):
+        original = {"name": "mailops.exchange.exchange_roll", "tasks_from": f"steps/{step}"}
+        says = {"ansible.builtin.debug": {"msg": f"own {step}"}}
+        files[step] = write_tasks(folder, step, says, {"ansible.builtin.include_role": original})
+    return {"mailops_exchange_step_tasks": files}
+
+
+def still_out(lab: Bench) -> list[str]:
+    lab.settle()
+    return unavailable(lab)
+
+
+def own_steps(lab: Bench) -> list[str]:
+    return [line.removeprefix("ex2: own ") for line in lab.said if line.startswith("ex2: own ")]
+
+
+def test_nothing_resumes_where_nothing_has_begun(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    with server_in("in_service", "member", tmp_path) as lab:
+        restart = f"maintenance --limit ex2 {BEFORE_WINDOW}"
+        too_small = "-e mailops_exchange_disk_space=99999999"
+        for typed, advised in (("verify", "apply"), (restart, restart), (f"preflight {too_small}",) * 2):
+            screen = type_command(lab, typed)
+            assert (screen.command, "resumes" in screen.last_lines) == (advised, False)
+        capsys.readouterr()
+        assert type_command(lab, f"apply {too_small} {BEFORE_WINDOW}").waited
+        assert "disk_space" in " ".join(capsys.readouterr().out.split()).partition("THE UPDATE WILL NOT START")[2]
+
+
+def test_a_server_that_has_been_held_for_days(tmp_path: Path) -> None:
+    with server_in("held", "member", tmp_path) as lab:
+        wait(lab, 9 * 86400)
+        for typed in ("apply", f"apply {BEFORE_WINDOW}", "verify", "plan"):
+            screen = type_command(lab, typed)
+            assert screen.command.replace(f"{BEFORE_WINDOW} ", "") == LEAVE
+            assert (screen.waited, is_out(lab), screen.run.plan.get("resumes", False)) == (False, True, False)
+
+
+@pytest.mark.failures
+def test_a_limit_that_omits_the_interrupted_member(tmp_path: Path) -> None:
+    with server_in("interrupted", "member", tmp_path) as lab:
+        for typed in ("verify", "apply", "maintenance", f"apply {BEFORE_WINDOW}"):
+            screen = type_command(lab, f"{typed} --limit ex1")
+            assert (screen.command.removesuffix(f" {BEFORE_WINDOW}"), screen.waited) == ("apply", False)
+            assert "OUT OF SERVICE: ex2" in screen.last_lines
+            assert "Set-ServerComponentState" not in screen.last_lines
+        assert type_command(lab, screen.command).waited
+        assert (still_out(lab), lab.world.hosts["ex2"].pending_restart, broken_rules(lab)) == ([], False, [])
+
+
+def test_a_mistyped_setting_comes_first(tmp_path: Path) -> None:
+    with server_in("interrupted", "standalone", tmp_path) as lab:
+        screen = type_command(lab, "apply -e mailops_exchange_canery=true")
+        assert (screen.heading, "canery" in screen.last_lines) == ("Fix the problems, then rerun", True)
+
+
+@pytest.mark.parametrize("typed", ["apply", "plan"])
+def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
+    written = {"update": SU, "hosts": {"ex2": SERVER, "ex3": {**SERVER, "build": "15.2.2562.99"}}}
+    with estate(written, tmp_path) as here:
+        lab = here.bench
+        after(lab, "installer_started", 30)
+        assert lab.run(limit=["ex2"]).killed
+        wait(lab, 1800)
+        screen = type_command(lab, typed)
+        if typed == "plan":
+            screen = type_command(lab, screen.command)
+        assert (still_out(lab), lab.world.hosts["ex2"].pending_restart) == ([], False)
+        assert ("version_path" in screen.last_lines, "OUT OF SERVICE" in screen.last_lines) == (True, False)
+
+
+@pytest.mark.parametrize("options", ["", "--limit '!ex1'", "--limit '!ex1' -e mailops_exchange_dead_members=EX1"])
+def test_the_last_member_returns_without_its_restart(tmp_path: Path, options: str) -> None:
+    with server_in("interrupted", "partner down", tmp_path) as lab:
+        restarted = watch_restarts(lab)
+        screen = type_command(lab, f"apply {options}")
+        wait(lab, 600)
+        organization(lab).refresh()
+        assert [(each.server, each.mounted) for each in organization(lab).databases] == [("EX2", True)] * 2
+        assert (restarted, "ex2 needs a restart" in " ".join(screen.run.record["due"])) == ([], True)
+
+
+@pytest.mark.parametrize("name", ["ex2", "ex1"], ids=["first", "last"])
+def test_a_member_that_has_lost_its_state_file_and_its_component_states(tmp_path: Path, name: str) -> None:
+    """As after a snapshot was restored. Only its cluster and Active Directory still show the maintenance."""
+    with estate(PAIR, tmp_path) as here:
+        lab = here.bench
+        host = lab.world.hosts[name]
+        lab.world.observers.append(
+            lambda kind, facts: kill(lab) if kind == "shutdown" and facts["host"] is host else None
+        )
+        assert lab.run().killed
+        lab.settle()
+        host.files.remove_dir(PLACE, tree=True)
+        for component in ("ServerWideOffline", "HubTransport", "HighAvailability"):
+            server(lab, name).ask(component, "Maintenance", "Active")
+        for typed in ("verify", "apply"):
+            screen = type_command(lab, typed)
+            assert f"OUT OF SERVICE: {name}" in screen.last_lines
+            assert name.upper() not in {database.server for database in organization(lab).databases}
+        do_handwork(lab, screen)
+        assert (type_command(lab, screen.command).run.status, still_out(lab)) == (0, [])
+
+
+@pytest.mark.failures
+def test_a_run_that_stops_before_the_first_wave(tmp_path: Path) -> None:
+    with server_in("interrupted", "standalone", tmp_path) as lab:
+        run = lab.run(extra={"mailops_exchange_hooks": {"before_run": write_tasks(tmp_path, "hook", FAILS)}})
+        assert (run.status, still_out(lab), lab.world.hosts["ex2"].pending_restart) == (2, [], False)
+
+
+def test_a_directory_that_cannot_be_read(tmp_path: Path) -> None:
+    with server_in("interrupted", "standalone", tmp_path) as lab:
+        directory = lab._inventory["all"]["children"]["exchange_servers"]["vars"]["mailops_exchange_directory"]
+        run = lab.run(extra={"mailops_exchange_directory": {**directory, "password": "wrong"}})
+        assert (run.status, still_out(lab), "ex3" in {step[0] for step in run.steps}) == (2, [], False), report(run)
+
+
+@pytest.mark.parametrize(
+    ("playbook", "extra", "expected"),
+    [
+        pytest.param(
+            "apply",
+            {"mailops_exchange_start_after": TOMORROW},
+            ["restart_host", "end_maintenance"],
+            marks=pytest.mark.failures,
+        ),
+        ("maintenance", {"maintenance": "left"}, ["end_maintenance"]),
+        ("apply", {"approved_plan": "a" * 64}, []),
+    ],
+    ids=["before window", "left", "not approved"],
+)
+def test_the_way_back_takes_the_sites_steps(tmp_path: Path, playbook: str, extra: dict, expected: list[str]) -> None:
+    with estate(SINGLE, tmp_path) as here:
+        lab = here.bench
+        interrupt(lab)
+        run = lab.run(
+            playbook, limit=["ex2"], extra=extra | replaced_steps(tmp_path), between=partial(cancel_the_wait, lab)
+        )
+        assert (own_steps(lab), still_out(lab), "Your tasks" in report(run)) == (expected, [], False)
+
+
+def test_a_sites_step_that_fails_keeps_no_server_out(tmp_path: Path) -> None:
+    steps = {"end_maintenance": write_tasks(tmp_path, "step", FAILS)}
+    with estate(SINGLE, tmp_path) as here:
+        run = here.bench.run(extra={"mailops_exchange_step_tasks": steps})
+        assert (run.status, still_out(here.bench)) == (2, [])
+        assert "Not tonight" in run.record["problems"][0]["what"]
+        assert "has used the original step" in " ".join(run.record["due"])
+
+
+def test_the_released_task_file_still_returns_a_server(tmp_path: Path) -> None:
+    tasks = [
+        {"ansible.builtin.import_role": {"name": f"mailops.exchange.{role}", "tasks_from": name}}
+        for role, name in (("exchange_roll", "facts"), ("exchange_recovery", "return_to_service"))
+    ]
+    with estate(SINGLE, tmp_path) as here:
+        interrupt(here.bench)
+        here.play(yaml.safe_dump([{"hosts": "ex2", "gather_facts": False, "tasks": tasks}])).succeeded()
+        assert still_out(here.bench) == []
