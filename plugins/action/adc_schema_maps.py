@@ -121,7 +121,7 @@ def _read_export(path: Path) -> tuple[tuple[str, schema_maps.Maps], bool]:
         content, ours = atomic_files.read(path)
         return schema_maps.parse_export(decode(content), str(path)), ours
     except OSError as error:
-        raise Refused(f"{path} cannot be read: {error}", remedy="Move the file away, and rerun") from error
+        raise Refused(f"{path} cannot be read: {error}", remedy="Move the file away") from error
 
 
 def _restores_maps(back: Path, policy: str, maps: schema_maps.Maps) -> bool:

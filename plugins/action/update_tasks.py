@@ -30,7 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_upda
 
 ROUNDS = 6
 """How often the tasks of an update run on a server at most."""
-_FIX = "Fix the cause, and rerun: the tasks run again on this server."
+_FIX = "Fix the cause. The next run repeats the tasks on this server."
 
 
 class ActionModule(UpdateAction, HostAction):
@@ -147,7 +147,7 @@ def _begin(session: Session, update: Update, step: Step) -> dict[str, Any]:
 
 def _check_progress(update: Update, after: Mapping[str, Any], new: list[Article]) -> None:
     """Raise Refused if the tasks would run again without end. ``new``: what a site's tasks have just installed."""
-    remedy = "Look for the cause in the server's Windows Update history or your tool's log. Then rerun"
+    remedy = "Look for the cause in the server's Windows Update history or your tool's log."
     if new and all(each in after["articles"] for each in new):
         raise Refused(f"{', '.join(names(new))} was installed twice: Windows may have rolled it back", remedy=remedy)
     if after["round"] >= ROUNDS:

@@ -63,7 +63,7 @@ class ActionModule(HostAction):
         if options["timed_out"]:
             calls.fail(
                 f"Windows Update has not finished within {duration(options['timeout'])}",
-                "Check the server's Windows Update page, and rerun. If it is only slow, raise "
+                "Check the server's Windows Update page. If it is only slow, raise "
                 "mailops_exchange_install_timeout. While Windows installs, the server stays in maintenance mode.",
             )
             if installs:

@@ -130,7 +130,7 @@ def check_other_run(other: OtherRun | None) -> Finding | None:
     """Return a warning about another run that is working on the host, or None. ``other``: from ``other_run``."""
     if other is None or other["over"]:
         return None
-    remedy = "That run may explain other findings. Rerun the doctor when it has finished."
+    remedy = "That run may explain other findings. Wait until it has finished."
     return Finding("other_runs", _TITLES["other_runs"], "warning", other["words"], remedy)
 
 

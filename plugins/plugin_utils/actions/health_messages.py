@@ -89,6 +89,6 @@ def remedies(wrong: Mapping[str, Mapping[str, str]], name: str, stops: Collectio
         return f"On {name}: {'; '.join(told)}."
     settings = " and ".join(f"mailops_exchange_{aspect}_failure: continue" for aspect in stopping)
     return (
-        f"The update itself is installed. On {name}: {'; '.join(told)}. Then rerun to continue with the next "
-        f"server. To continue despite this failure, set {settings}."
+        f"The update itself is installed. On {name}: {'; '.join(told)}. "
+        f"To continue despite this failure, set {settings}."
     )

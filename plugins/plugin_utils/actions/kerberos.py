@@ -26,7 +26,7 @@ from .folders import folders
 from .own_connection import WINRM
 
 ONE_ALONE = (
-    "{} lists only one domain controller, so Kerberos fails while that one is down. To add the others, rerun "
+    "{} lists only one domain controller, so Kerberos fails while that one is down. To add the others, run "
     "`ansible-playbook mailops.exchange.begin` in its folder."
 )
 

@@ -35,7 +35,7 @@ from ..hosts.winrm.kerberos_errors import is_wrong_password
 _TEMPORARY = str(vars(constants)["DEFAULT_LOCAL_TMP"])
 _WRONG = 1326
 """Error code of Windows for a wrong name or password."""
-_CORRECT = "correct mailops_exchange_setup_user or mailops_exchange_setup_password, and rerun"
+_CORRECT = "correct mailops_exchange_setup_user or mailops_exchange_setup_password"
 _KEY = (
     token_bytes(32)
     if (os.environ.get("PYTHONHASHSEED") or "random") != "random"

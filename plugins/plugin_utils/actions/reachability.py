@@ -33,7 +33,7 @@ LATELY = 4 * 3600.0
 _PAUSE = 2.0
 _SLOW = 5.0
 """Seconds. A first attempt that took longer before it failed is not repeated."""
-_STARTING = "a server that is still starting also refuses a correct password: in that case, rerun in a minute"
+_STARTING = "a server that is still starting also refuses a correct password: in that case, wait a minute"
 _FOLDER = "changed-hosts"
 
 

@@ -226,7 +226,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
         error.remedy = "check user and password, and that the account is not locked out"
     elif code == COMMAND_GONE:
         error.remedy = (
-            "rerun, which first checks what was done: the server closed the session, as it does when IIS or the "
+            "the next run first checks what was done: the server closed the session, as it does when IIS or the "
             "application pool MSExchangePowerShellAppPool restarts"
         )
     elif isinstance(error, ConnectionLost):

@@ -123,7 +123,7 @@ class LocalShell(Runner):
             if is_new or begun:
                 raise ConnectionLost(
                     f"the Exchange Management Shell on {self.server} ended while it was running {cmdlet}",
-                    remedy="rerun, which first checks what was done",
+                    remedy="the next run first checks what was done",
                 )
             self.say("opening a new shell, because the last one ended")
 
@@ -144,7 +144,7 @@ class LocalShell(Runner):
         except CommandFailed as error:
             raise ScriptNotWritten(
                 f"the script for the Exchange Management Shell cannot be written on {self.server}: {error.message}",
-                remedy=f"free some space on the drive of {session.place}, then rerun",
+                remedy=f"free some space on the drive of {session.place}",
             ) from None
         # With -File, application control refuses a script that it allows otherwise [V: PowerShell's issue 20508].
         command = f"& {task.path(SCRIPT.name)} -Folder {task.folder}{' -SnapIn' if self._snap_in else ''}"
@@ -202,16 +202,14 @@ class LocalShell(Runner):
             # For a text that is incomplete or no XML, the library raises exceptions of many types.
             raise ConnectionLost(
                 f"a result from {self.server} cannot be read: {type(error).__name__}",
-                remedy="check the current state, then rerun",
+                remedy="check the current state",
             ) from None
         return content
 
     def _outcome(self, cmdlet: str, result: Mapping[str, Any]) -> Outcome:
         errors, warnings = result["Errors"], [str(each) for each in result["Warnings"]]
         if lost := next((each for each in errors if each["Reason"] == _SESSION_LOST), None):
-            raise ConnectionLost(
-                f"{cmdlet} on {self.server}: {_text(lost)}", remedy="check the current state, then rerun"
-            )
+            raise ConnectionLost(f"{cmdlet} on {self.server}: {_text(lost)}", remedy="check the current state")
         return Outcome(result["Objects"], warnings, [_record(each) for each in errors], True, result["Failed"])
 
     def leave(self) -> None:

@@ -99,7 +99,7 @@ class RemoteShell(Runner):
             if time.monotonic() - started > self.limit:
                 raise WaitTimeout(
                     f"{cmdlet} on {self.server} did not finish within {duration(self.limit)}",
-                    remedy="check the server's load and the current state before you rerun",
+                    remedy="check the server's load and the current state",
                 )
 
     def leave(self) -> None:

@@ -262,7 +262,7 @@ class PoolConnection:
 
     def incomplete(self, what: str) -> ConnectionLost:
         """Return the error for a response that has arrived only in part."""
-        return ConnectionLost(f"{self.server} responded, but {what}", remedy="check the current state, then rerun")
+        return ConnectionLost(f"{self.server} responded, but {what}", remedy="check the current state")
 
     def leave(self) -> None:
         """Leave the pool, which is deleted when the server answers again. Nothing is sent."""

@@ -83,10 +83,10 @@ def pending_restart(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"a restart is pending ({join_names(list(pending))}){_waiting(view, host)}",
-                f"Restart the server, and rerun. A run with mailops_exchange_update: {PENDING_RESTART} does that in "
+                f"Restart the server. A run with mailops_exchange_update: {PENDING_RESTART} does that in "
                 "maintenance mode. If a restart is still pending after that, repair the program that asks for it."
                 if view.is_modern(host)
-                else "Restart the server when downtime is acceptable (in a cluster, move its groups first), and rerun.",
+                else "Restart the server when downtime is acceptable (in a cluster, move its groups first).",
             )
 
 
@@ -137,7 +137,7 @@ def setup_running(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"{join_names(busy)} is running",
-                "Wait until it has finished, and rerun. If it seems to hang, ask who started it: killing Setup "
+                "Wait until it has finished. If it seems to hang, ask who started it: killing Setup "
                 "leaves a partial installation.",
             )
 
@@ -153,13 +153,13 @@ def backup_running(view: View) -> Iterator[Finding]:
         databases = _backed_up_now(view, host)
         if databases:
             result = WARNING if view.under_way(host) else failure
-            remedy = "Wait until the backup has completed, and rerun. Get-MailboxDatabase -Status shows it"
+            remedy = "Wait until the backup has completed. Get-MailboxDatabase -Status shows it"
             yield Finding(
                 host, result, f"a backup of {join_names(databases)} is running", f"{remedy} (BackupInProgress)."
             )
         elif busy or groups:
             what = join_names(busy) if busy else f"a backup of {join_names([name or 'the store' for name in groups])}"
-            yield Finding(host, failure, f"{what} is running", "Wait until the backup has completed, and rerun.")
+            yield Finding(host, failure, f"{what} is running", "Wait until the backup has completed.")
         elif processes is None:
             yield unread(view, host, "processes", "the processes could not be read")
         elif running(processes, [_SERVER_BACKUP]):
@@ -204,7 +204,7 @@ def interfering_services(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"running, but not as a service that could be stopped: {what}",
-                "Ask the user to close it, and rerun. A session that was left open can be signed out.",
+                "Ask the user to close it. A session that was left open can be signed out.",
             )
         elif held or stopped:
             said = [f"stopped during the update, restarted afterwards: {join_names(stopped)}"] if stopped else []

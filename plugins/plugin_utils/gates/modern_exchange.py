@@ -199,7 +199,7 @@ def certificates(view: View) -> Iterator[Finding]:
         if ending:
             remedy = "Renew it, and assign the new one to the same services (Enable-ExchangeCertificate)."
             if view.changes_exchange(host):
-                yield Finding(host, FAILED, "; ".join(ending), f"{remedy} Then rerun.")
+                yield Finding(host, FAILED, "; ".join(ending), remedy)
             else:
                 yield Finding(host, WARNING, "; ".join(ending), f"{remedy} {NOT_THIS_UPDATE}")
         if soon:
@@ -295,7 +295,7 @@ def _lost_certificates(view: View, host: str) -> Iterator[Finding]:
                 FAILED,
                 f"IIS' {end} ({join_names(sorted(lost))}) is bound to a certificate that was deleted or has no private"
                 " key; it fails after the next restart",
-                f"Bind another one in IIS Manager ({site}, Bindings), and rerun.",
+                f"Bind another one in IIS Manager ({site}, Bindings).",
             )
 
 

@@ -32,7 +32,7 @@ _PATCHES_BACK = (
 )
 _DATABASE_BACK = (
     "Assign each a database in the Exchange Management Shell: Set-Mailbox NAME -Database DATABASE, with -Arbitration "
-    "for a SystemMailbox and the like, or -PublicFolder for a public folder mailbox. Do not delete it. Then rerun."
+    "for a SystemMailbox and the like, or -PublicFolder for a public folder mailbox. Do not delete it."
 )
 _DATABASES = "Check in the Exchange Management Shell: Get-Mailbox -Arbitration | Format-List Name, Database"
 _WITHOUT_POLICY = (
@@ -102,7 +102,7 @@ def installer_packages(view: View) -> Iterator[Finding]:
             remedies = [_PACKAGES_BACK] if packages else []
             remedies += [_PATCHES_BACK] if seen["lost_patches"] else []
             said = f"the Windows Installer cache lacks the package of {join_names(lost)}"
-            yield Finding(host, FAILED, said, f"{' '.join(remedies)} Then rerun.")
+            yield Finding(host, FAILED, said, " ".join(remedies))
         else:
             yield Finding(host, PASSED, "the packages of the installed version are cached")
 
@@ -122,7 +122,7 @@ def open_files(view: View) -> Iterator[Finding]:
             yield Finding(host, INFORMATION, f"{join_names(busy)} is running, as is the Setup that this run resumes")
         else:
             remedies = dict.fromkeys(table[image.lower()] for image in busy)
-            yield Finding(host, FAILED, f"{join_names(busy)} runs", f"{' '.join(remedies)} Then rerun.")
+            yield Finding(host, FAILED, f"{join_names(busy)} runs", " ".join(remedies))
 
 
 def coexistence(view: View) -> Iterator[Finding]:
@@ -210,7 +210,7 @@ def without_role(view: View, host: str) -> Finding | None:
         FAILED,
         f"{view.tried_account} is not in the Organization Management role group, which Setup requires for a "
         "cumulative update",
-        f"Add {view.tried_account} to Organization Management, at least during the update, and rerun.",
+        f"Add {view.tried_account} to Organization Management, at least during the update.",
         certain=True,
     )
 

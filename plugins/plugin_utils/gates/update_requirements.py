@@ -73,7 +73,7 @@ def windows_level(view: View) -> Iterator[Finding]:
                 host,
                 FAILED,
                 f"Windows {system['name']} has {have}; {key} requires service pack {least}",
-                f"Install Windows service pack {least} on the server, and rerun. If the release notes of {key} allow "
+                f"Install Windows service pack {least} on the server. If the release notes of {key} allow "
                 f"the installed one, confirm it: {_STATE}.",
             )
         elif asked:

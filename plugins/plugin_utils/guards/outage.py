@@ -33,7 +33,7 @@ SERVICES = (CLUSTER_SERVICE, REPLICATION)
 """With ``KEYS``: what the guard reads, for callers that prefetch it."""
 _QUORUM_TIMEOUT = 300.0
 """Seconds for a Cluster service that an installer has just started, or for another member that is restarting."""
-_QUORUM_REMEDY = "Check the cluster with Get-ClusterNode, bring the other members and the witness back, then rerun."
+_QUORUM_REMEDY = "Check the cluster with Get-ClusterNode, and bring the other members and the witness back."
 
 T = TypeVar("T")
 
@@ -139,7 +139,7 @@ class OutageGuard:
     def _serves_users(self, proof: str) -> Refused:
         return Refused(
             f"{self.session.host} needs {self.need}, but serves users: {proof}",
-            remedy="Rerun in a maintenance window. The run then drains the server first",
+            remedy="In a maintenance window, the next run drains the server first",
             rule="in-service",
         )
 

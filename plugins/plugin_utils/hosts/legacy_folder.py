@@ -94,7 +94,7 @@ class LegacyFolder:
             raise Refused(
                 f"{path} of {self._session.host} is from an earlier release, and {self._doubts[doubted[-1]]}",
                 remedy=f"{what}. If it is correct, allow only administrators to modify {ROOT} and its contents (in the "
-                "folder's properties on the server), and rerun. Otherwise, delete it",
+                "folder's properties on the server). Otherwise, delete it",
             )
 
     def _changeable(self, path: str) -> list[str]:

@@ -107,7 +107,7 @@ def secure_folder_advice(path: str) -> str:
     """
     return (
         "Check its contents and who created it. State files of an interrupted run are in its roll folder, and valid "
-        f'ones can be copied back later. Rename it at a command prompt on the server, then rerun: ren "{path}" '
+        f'ones can be copied back later. Rename it at a command prompt on the server: ren "{path}" '
         f"{NAME}-before"
     )
 
@@ -122,7 +122,7 @@ def _explain_refusal(path: str, rights: Rights) -> str:
         return secure_folder_advice(path)
     return (
         f"If {rights.owner} is an administrator, make Administrators the folder's owner at a command prompt on the "
-        f'server, then rerun: takeown /f "{path}" /a. If not: {secure_folder_advice(path)}'
+        f'server: takeown /f "{path}" /a. If not: {secure_folder_advice(path)}'
     )
 
 

@@ -14,13 +14,13 @@ def too_few_forks(plan: Plan, forks: int) -> str:
         if pool["wave"] is not None and (size := len(pool["hosts"])) > forks:
             return (
                 f"The {size} members of the pool {name} are updated at the same time, but Ansible works on {forks}"
-                f" hosts at a time. Rerun with --forks {size} or more."
+                f" hosts at a time. Add --forks {size} or more."
             )
     at_once = plan["options"].get("sites_at_once", 1) != 1 or any("at_once" in turn for turn in plan["turns"].values())
     if at_once and (size := max(map(len, plan["waves"]), default=0)) > forks:
         return (
             f"{size} servers are updated at the same time, but Ansible works on {forks} hosts at a time, so some would"
-            f" wait in maintenance mode. Rerun with --forks {size} or more, or update fewer at once"
+            f" wait in maintenance mode. Add --forks {size} or more, or update fewer at once"
             " (mailops_exchange_members_at_once, mailops_exchange_sites_at_once)."
         )
     return ""

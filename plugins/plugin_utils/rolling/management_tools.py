@@ -68,6 +68,6 @@ def due(draft: Draft, host: Host) -> list[str]:
     if not (host.tools and alone and prepared):
         return []
     return [
-        f"{host.name}: rerun CleanupActiveDirectoryEMT.ps1 if you ran it after removing the last Exchange "
+        f"{host.name}: repeat CleanupActiveDirectoryEMT.ps1 if you ran it after removing the last Exchange "
         "server. Preparing Active Directory has recreated some of its objects."
     ]

@@ -160,15 +160,15 @@ def _problems(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:
     """Return why a host fails."""
     state, ended = hosts.state(host), _ended_plays(hosts, host, hooks)
     if state.status == "updating" and not ended:
-        ended = [f"The update of {host} was cut short, because the play was ended. Rerun to continue."]
+        ended = [f"The update of {host} was cut short, because the play was ended."]
     return [*ended, *state.problems]
 
 
 def _why_no_failback(hosts: Hosts, waits: Sequence[str], *, closed: bool) -> str:
     if waits:
-        return f"The failback is postponed. Not done: {', '.join(waits)}. Fix what failed, then rerun to continue."
+        return f"The failback is postponed. Not done: {', '.join(waits)}. Fix what failed."
     if closed:
-        return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}. Rerun to continue."
+        return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}."
     return ""
 
 
@@ -183,7 +183,7 @@ def _paused_failback(hosts: Hosts, dag: str) -> str:
     if every is None or any(each and not (each.get("failed") or each.get("skipped")) for each in results):
         return ""
     return (
-        f"{dag}: The automatic failback could not be resumed, so the databases stay where they are until a rerun. To"
+        f"{dag}: The automatic failback could not be resumed, so the databases stay put until the next run. To"
         f" resume it now, run: {failback_command(dag, every)}"
     )
 
@@ -192,7 +192,7 @@ def _describe(waiting: Sequence[str], unhealthy: Sequence[str]) -> str:
     not_done = [host for host in waiting if host not in unhealthy]
     lists = {"Not done yet": not_done, "Updated, but unhealthy": unhealthy}
     told = "".join(f" {words}: {', '.join(some)}." for words, some in lists.items() if some)
-    return f"The state files stay on the servers, so that a rerun can continue.{told}"
+    return f"The state files stay on the servers, so that the next run can continue.{told}"
 
 
 def _own_steps(hosts: Hosts) -> list[Step]:
@@ -254,8 +254,8 @@ def _still_open(hosts: Hosts, seen: Progress, waiting: Sequence[str], *, closed:
     if seen["left"] or (closed and seen["open_finish"]):
         return (
             f"The maintenance window ended at {hosts.run.stop_after}, and the update is not complete. Remaining:"
-            f" {', '.join(unique(seen['left'], seen['open_finish']))}. Rerun in the next window to continue."
+            f" {', '.join(unique(seen['left'], seen['open_finish']))}."
         )
     if waiting and not explained:
-        return f"The run is not complete. Not done: {', '.join(waiting)}. Rerun to continue."
+        return f"The run is not complete. Not done: {', '.join(waiting)}."
     return ""

@@ -30,6 +30,6 @@ def describe_broken_update(broken: BrokenUpdate) -> tuple[str, str]:
 def manual_repair_advice(folder: str) -> str:
     """Return how to finish a half-installed security update. ``folder``: that of its job."""
     return (
-        "Run the update's package on the server, from an elevated command prompt, until it succeeds, and rerun. If it "
+        "Run the update's package on the server, from an elevated command prompt, until it succeeds. If it "
         f"has succeeded, but the Application log no longer shows that, delete the folder {folder}."
     )

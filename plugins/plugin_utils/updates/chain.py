@@ -176,8 +176,7 @@ def _phases(name: str, facts: HostFacts, updates: Updates, problems: Problems) -
                 name,
                 f"The installer of {key} was interrupted: the host went down, or the process was killed.",
                 f"Read the end of {log} and check whether the host's Exchange services start. Run the update's setup "
-                f"manually until it succeeds, delete the folder {folder} on the host, and rerun: the run resumes "
-                "from what it finds.",
+                f"manually until it succeeds, and delete the folder {folder} on the host.",
             )
     return phases
 
@@ -390,5 +389,5 @@ def _missing(entry: Update, wanted: Update) -> tuple[str, str]:
     return (
         f"{what}{title} is missing on the host; {entry['id']} needs it there first.",
         f"Specify its package (package.path of {wanted['id']} in a catalogue file): then this run installs it before "
-        f"{entry['id']}. Or install it yourself{restart}; then rerun.",
+        f"{entry['id']}. Or install it yourself{restart}.",
     )

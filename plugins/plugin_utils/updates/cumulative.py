@@ -107,14 +107,14 @@ def broken_off(doing: str) -> tuple[str, str]:
     if doing == "by hand":
         return (
             "An Exchange upgrade that no run started was interrupted on the server: Exchange is down.",
-            "Run the same Setup.exe with /Mode:Upgrade manually on the server until it completes, then rerun. If it "
+            "Run the same Setup.exe with /Mode:Upgrade manually on the server until it completes. If it "
             "reports a disabled service, first restore the start types of the Exchange services (automatic, for "
             "those that were) and move the folder C:\\ExchangeSetupLogs away.",
         )
     if doing == "install":
         return (
             "An Exchange installation was interrupted on the server. Only the Setup wizard can resume it.",
-            "Run Setup.exe from the same installation media manually on the server until it completes, then rerun.",
+            "Run Setup.exe from the same installation media manually on the server until it completes.",
         )
     return (
         "Setup of a cumulative update was interrupted on the server: Exchange is down until it completes.",

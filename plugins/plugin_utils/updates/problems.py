@@ -18,10 +18,10 @@ def not_read(facts: HostFacts | None) -> tuple[str, str]:
     """
     reason = facts.get("unreachable") if facts else None
     if not reason:
-        return "an earlier task failed for it", "Follow the message of that task, and rerun."
+        return "an earlier task failed for it", "Follow the message of that task."
     # Ansible puts these words before the message of the connection.
     said = str(reason if isinstance(reason, str) else "it returned nothing").removeprefix("Task failed: ")
-    again = "Fix this and rerun, or remove the host from this run."
+    again = "Fix this, or remove the host from this run."
     return said, (facts and facts.get("remedy")) or again
 
 

@@ -104,7 +104,7 @@ def failed_check(entry: Update, row: TaskUpdate) -> tuple[str, str] | None:
         return None
     what = f"It is unknown whether the server needs {entry['id']}"
     if answer.get("problem"):
-        return f"{what}: {str(answer['problem']).rstrip('.')}.", answer.get("remedy") or "Remove the cause, and rerun."
+        return f"{what}: {str(answer['problem']).rstrip('.')}.", answer.get("remedy") or "Remove the cause."
     return (
         f"{what}: {row.get('check')} has not set update_tasks_needed to true or false.",
         "Set it there with ansible.builtin.set_fact, for every server.",

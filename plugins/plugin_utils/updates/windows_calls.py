@@ -29,7 +29,7 @@ ASKS_FOR_RESTART = "Windows Update has asked for it"
 _NOTHING = "^$"
 """A search selects nothing, because win_updates accepts the license terms of what it selects [V, its source]."""
 _NOT_SELECTED = "Windows Update offers it, but win_updates has not selected it by its title"
-_HISTORY = "Look for the cause in the server's Windows Update history, and rerun."
+_HISTORY = "Look for the cause in the server's Windows Update history."
 _NO_TASK = "Failed to start new win_updates task with Task Scheduler"
 """Message of win_updates [V, its source]. With become it needs no scheduled task [V, its documentation]."""
 
@@ -121,7 +121,7 @@ class Calls:
             return RETRY
         remedy = remedy_for_start(reason) or (
             "Check the connection: mailops.exchange.doctor also finds a proxy on the control node that is in the way."
-            " Check the server's update source and its Windows Update service. Then rerun."
+            " Check the server's update source and its Windows Update service."
         )
         return self.fail(f"Windows Update has failed {self.failures} times in a row: {reason}", remedy)
 
@@ -131,7 +131,7 @@ class Calls:
         for setting, text in selection.unmatched_entries(self.offers):
             if setting == REJECT and Entry(text).pattern is None:
                 what = f"{text!r} in {setting} is no KB number, title or regular expression"
-                return self.fail(what, "Correct it, and rerun. A part of a title needs no * around it.")
+                return self.fail(what, "Correct it. A part of a title needs no * around it.")
         if self.goal == SEARCHED:
             return END
         done, failed = self._count(result)

@@ -18,7 +18,7 @@
   ansible.builtin.debug:
     msg: >-
       {{ exchange55_cluster_own.node.installing | join(', ') }} is running on {{ inventory_hostname }}, so the Exchange cluster group is left as it
-      is. Check the host, and rerun when the installer has ended.
+      is. Check the host, and wait until the installer has ended.
   when: exchange55_cluster_own.node.installing | length > 0
 
 - name: Start the Cluster service again

@@ -14,7 +14,7 @@
 - name: Stop if another server has failed
   ansible.builtin.fail:
     msg: >-
-      {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_progress.lost | join(', ') }}. Fix that, then rerun to continue.
+      {{ inventory_hostname }} is not updated in this run, because of {{ exchange_roll_progress.lost | join(', ') }}.
   when:
     - exchange_roll_one.first is defined and exchange_roll_turn.install and not exchange_roll_under_way
     - exchange_roll_current.waves[exchange_roll_turn.wave] | length > 1
@@ -30,7 +30,7 @@
   ansible.builtin.fail:
     msg: >-
       {{ exchange_roll_one.install_update.object }} was not started on {{ inventory_hostname }}, because of
-      {{ exchange_roll_progress.set_failing | join(', ') }}. Fix that, then rerun to continue.
+      {{ exchange_roll_progress.set_failing | join(', ') }}.
   when:
     - exchange_roll_one.install_update is defined and exchange_roll_turn.mates | length > 1 and not exchange_roll_under_way
     - exchange_roll_progress.set_failing | length > 0

@@ -99,7 +99,7 @@ class Mistake(Exception):
 class CatalogueError(Exception):
     """A mistake in a catalogue: in which file and line, at which key, and what is expected there."""
 
-    remedy = "Correct the file, and rerun."
+    remedy = "Correct the file."
 
     def __init__(self, file: str, key: str, expected: str, line: int | None = None) -> None:
         where = file if line is None else f"{file}, line {line}"

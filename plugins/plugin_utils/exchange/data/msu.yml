@@ -22,7 +22,7 @@ exit_codes:
     success: false
   2147943458:   # V: 0x80070422, ERROR_SERVICE_DISABLED
     meaning: the Windows Update service (wuauserv) or Windows Modules Installer (TrustedInstaller) is disabled
-    remedy: Set its start type to manual, and rerun.
+    remedy: Set its start type to manual.
     success: false
   # 0x800f0838, CBS_E_MISSING_PREREQUISITE_BASELINES. V: the code, several public scripts that install such packages;
   # checkpoints, Microsoft's "Checkpoint cumulative updates and Microsoft Update Catalog usage"; the number, rbalsleyMSFT/FFU#163.
@@ -30,7 +30,7 @@ exit_codes:
     meaning: it builds on a checkpoint cumulative update, which this server lacks
     remedy: >-
       The Microsoft Update Catalog offers the checkpoint's .msu with this update (for Windows Server 2025 at least KB5043080).
-      Install that one first, and rerun. Or specify windows-updates in mailops_exchange_update, which installs both.
+      Install that one first. Or specify windows-updates in mailops_exchange_update, which installs both.
     success: false
   2147942405: {meaning: access denied, success: false}
   1618: {meaning: another installation is running, success: false, again: true}

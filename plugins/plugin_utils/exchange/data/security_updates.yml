@@ -35,25 +35,24 @@ every:
     1:
       meaning: its account lacks full administrator rights, so nothing was started
       success: false
-      remedy: Add mailops_exchange_setup_user to the server's local Administrators group, and rerun.
+      remedy: Add mailops_exchange_setup_user to the server's local Administrators group.
     1602: {meaning: it was canceled, success: false}
     1603:
       meaning: it failed and was rolled back, often because a service did not stop in time
       success: false
       # V: Microsoft's support page on failed updates
       remedy: >-
-        Check the end of the log for the service or file that blocked it; pause antivirus and backup agents on the server,
-        and rerun.
+        Check the end of the log for the service or file that blocked it; pause antivirus and backup agents on the server.
     1612:
       meaning: 'the package of the installed Exchange is missing in C:\Windows\Installer'
       success: false
       # V: microsoft/CSS-Exchange
-      remedy: Restore it with Microsoft's FixInstallerCache.ps1 and the media of the installed cumulative update, and rerun.
+      remedy: Restore it with Microsoft's FixInstallerCache.ps1 and the media of the installed cumulative update.
     1618:
       meaning: another installation is running
       success: false
       again: true
-      remedy: Find it in the Application log (source MsiInstaller), and rerun when it has finished.
+      remedy: Find it in the Application log (source MsiInstaller), and wait until it has finished.
     1635: {meaning: the package cannot be opened, success: false}
     1636: {meaning: the package is not a valid update, success: false}
     1638: {meaning: another version is already installed, success: false}

@@ -232,7 +232,7 @@ hybrid_tenant:
   remedy: >-
     In Exchange Online PowerShell, run Get-OrganizationConfig | Export-Clixml -Path tenant.xml. Copy the file to the server that
     prepares Active Directory, and specify its path there as tenant_configuration, next to the update's choices in your
-    catalogue file. Then rerun. If it is specified already, export the file again.
+    catalogue file. If it is specified already, export the file again.
   source: "V: the sentence and the export, logs, which also have it where Setup fails for another reason"
 
 services_disabled:

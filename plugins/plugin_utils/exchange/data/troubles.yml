@@ -25,7 +25,7 @@ version_mismatch:
     Error c1037b44: the version on this computer does not match the version on the server. The virtual server is on, or its
     upgrade was run from, a node that does not have its version of Exchange.
   remedy: >-
-    Rerun. The upgrade needs the virtual server on an updated node, its System Attendant offline, only IP Address, Network
+    The next run tries it again. The upgrade needs the virtual server on an updated node, its System Attendant offline, only IP Address, Network
     Name and Physical Disk online in its group, and the Distributed Transaction Coordinator online.
     Open Cluster Administrator on that node itself, not on another computer.
   source: "V: KB 328839; the event's text beside the code: R"
@@ -39,7 +39,7 @@ resource_upgrade_failed:
     updated node, because the Cluster service account lacks rights.
   remedy: >-
     Make the Cluster service account an Exchange Full Administrator and a member of the local administrators of every node.
-    Then rerun to move the virtual server to the updated node again.
+    The next run moves the virtual server to the updated node again.
   source: "V: KB 887722"
 
 evicted_node:
@@ -52,7 +52,7 @@ evicted_node:
     the menu entry "Upgrade Exchange Virtual Server" is missing there, too. (Where the node has another version of
     Exchange than the virtual server, that is the cause instead.)
   remedy: >-
-    Run Exchange setup with Reinstall on this node. The node then needs its service pack again: rerun if it is one of the
+    Run Exchange setup with Reinstall on this node. The node then needs its service pack again: the next run installs it if it is one of the
     run's updates; otherwise install it first.
   source: "V: KB 328839; that the registration is each node's own: V for Exchange 2007 (timmcmic, 2009-06-09)"
 
@@ -100,7 +100,7 @@ missing_upgrade_entry:
     The virtual server was not upgraded in time. If that was tried, and the menu entry "Upgrade Exchange Virtual
     Server" is not there, the node was evicted from the cluster and added again.
   remedy: >-
-    Rerun when an operator is available to choose the entry: the instructions are shown again. If the entry is missing,
+    An operator has to choose the entry: the next run shows the instructions again. If the entry is missing,
     run Exchange setup with Reinstall on the node first; the node then needs its service pack again.
   source: "V: KB 328839"
 
@@ -112,8 +112,7 @@ attendant_restarted:
     The System Attendant was started while the service pack was being installed: any running server monitor does that, even
     one that watches none of its services.
   remedy: >-
-    Close every server monitor that watches this server, in the Administrator program (admin.exe) of every computer, then
-    rerun.
+    Close every server monitor that watches this server, in the Administrator program (admin.exe) of every computer.
   source: "V: Q177221"
 
 performance_library_in_use:
@@ -131,8 +130,8 @@ performance_library_in_use:
     A performance library is held by something that reads Exchange's counters: Performance Monitor (also one on another
     computer that watches this server), SNMP, or a monitoring agent.
   remedy: >-
-    Close Performance Monitor everywhere and stop whatever reads the counters (mailops_exchange_interfering_services), then
-    rerun. If it is still in use, rename mdbperf, msefperf, mtaperf, perfdsa, gwperf, imsperf, mseperf and eseperf (.dll) in
+    Close Performance Monitor everywhere and stop whatever reads the counters (mailops_exchange_interfering_services).
+    If it is still in use, rename mdbperf, msefperf, mtaperf, perfdsa, gwperf, imsperf, mseperf and eseperf (.dll) in
     Exchsrvr\bin to .old first.
   source: "V: Q320097, Q246337, Q167635"
 

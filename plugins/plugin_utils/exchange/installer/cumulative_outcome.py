@@ -19,9 +19,9 @@ from .outcome import Outcome, exit_code_text
 from .setup_log import PATH, SetupRun, read_setup_log
 from .setup_troubles import explain, other_way
 
-_AGAIN = "Then rerun: Setup resumes where it failed."
+_AGAIN = "In the next run, Setup resumes where it failed."
 _WAY_ON = {
-    "prerequisites": "Setup has changed nothing. Fix the cause, then rerun.",
+    "prerequisites": "Setup has changed nothing. Fix the cause.",
     "broken_off": f"Exchange does not work until Setup has completed. {_AGAIN}",
 }
 _MENDED = "The next run restores the start types of the services, and starts one of them, before it starts Setup."
@@ -62,11 +62,11 @@ def _of_log(update: Update, run: SetupRun | None, exit_code: int | None, *, serv
     if run is None:
         ended = f" and ended with exit code {exit_code_text(exit_code)}" if exit_code else ""
         what = f"Setup wrote nothing to {PATH}{ended}"
-        remedy = "Check that the setup account can read the installation media (package.path), then rerun."
+        remedy = "Check that the setup account can read the installation media (package.path)."
         return [_problem(what, remedy)]
     if run.version and parts(run.version)[:3] != parts(update["result"]["build"])[:3]:
         what = f"Setup version {run.version} ran instead of Setup for {update['title']}"
-        return [_problem(what, "Set package.path to Setup.exe on the new installation media, then rerun.")]
+        return [_problem(what, "Set package.path to Setup.exe on the new installation media.")]
     if run.result == "succeeded":
         return []
     told = [

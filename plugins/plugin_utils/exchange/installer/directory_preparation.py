@@ -132,7 +132,7 @@ def _by_job(
         if busy:
             raise Refused(
                 f"{_WHAT} was not started: {', '.join(busy)} is running on {session.host}",
-                remedy="Wait until it finishes, then rerun.",
+                remedy="Wait until it finishes.",
             )
         # Only one copy is made, which the update's own setup uses, too.
         folder = session.own(str(update["id"]) if files else FOLDER)
@@ -151,7 +151,7 @@ def _by_job(
         return once.problems(state) or [
             {
                 "what": f"Setup wrote nothing to {PATH}",
-                "remedy": "Check that the setup account can read the installation media (package.path), then rerun.",
+                "remedy": "Check that the setup account can read the installation media (package.path).",
             }
         ]
     troubles = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": PATH}]
@@ -168,7 +168,7 @@ def _wait_until_ended(once: SetupJob, state: JobState, limit: Limit) -> JobState
     try:
         return once.wait(state, limit, SetupProgress(once.session).poll)
     except WaitTimeout as error:
-        error.remedy = f"Setup was not stopped. See {PATH} on the server, or rerun to keep waiting."
+        error.remedy = f"Setup was not stopped. See {PATH} on the server. The next run keeps waiting."
         raise
 
 
@@ -195,7 +195,7 @@ def _by_person(
         trouble=(f"Setup logs its steps and errors to {PATH} on that computer.",),
         given={"command": due.commands(source or "")[0]},
         after="stops without changing any server",
-        remedy="Have it prepared, then rerun.",
+        remedy="Have it prepared.",
     )
 
     def is_prepared() -> bool | None:
@@ -227,6 +227,6 @@ def _wait_for_all(session: Session, update: Update, read_directory: ReadDirector
         raise CommandFailed(
             f"Active Directory is prepared for {update['title']}, but this has not replicated to every domain "
             f"controller: {names}",
-            remedy="Check replication (repadmin /showrepl), then rerun to keep waiting. If Exchange does not use that "
+            remedy="Check replication (repadmin /showrepl). The next run keeps waiting. If Exchange does not use that "
             "domain controller, list the ones it uses in mailops_exchange_directory_controllers.",
         ) from error

@@ -402,7 +402,7 @@ def _still_running(session: Session, installer: Installer) -> str:
     except GONE as error:
         return (
             f"It is unknown whether the installer is still running: {error.message.rstrip('.')}. Bring "
-            f"{session.host} back online, then rerun to resume."
+            f"{session.host} back online."
             + (f" The installer log is {installer.log_to_read}." if installer.log_to_read else "")
         )
     except HostError:
@@ -410,7 +410,7 @@ def _still_running(session: Session, installer: Installer) -> str:
         seen = "its job is still running, so do not restart the server"
     return (
         f"The installer was not stopped ({seen}). It may be waiting at a hidden dialog box. Check its log "
-        f"({installer.log_to_read or 'unknown'}) and the server, or rerun to keep waiting."
+        f"({installer.log_to_read or 'unknown'}) and the server. The next run keeps waiting."
     )
 
 

@@ -91,7 +91,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
     if busy:
         raise Refused(
             f"{installer.key} was not installed: {', '.join(busy)} is running on this host",
-            remedy="Wait until it finishes, then rerun.",
+            remedy="Wait until it finishes.",
         )
 
 

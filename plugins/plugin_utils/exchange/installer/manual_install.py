@@ -118,5 +118,5 @@ def _call(session: Session, installer: Installer, before: Exchange, package: str
         ),
         given={"package": str(place)} if place else {},
         after="restarts the services that it stopped for Setup, and stops",
-        remedy=f"Run Setup for {installer.title} manually on the server, then rerun.",
+        remedy=f"Run Setup for {installer.title} manually on the server.",
     )

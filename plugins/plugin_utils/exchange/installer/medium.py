@@ -146,7 +146,7 @@ def prove_again(session: Session, update: Update, path: str, folder: str) -> Non
         raise CommandFailed(
             f"programs in {copy} on {session.host} have changed since the installation media for {update['title']} "
             "was copied there",
-            remedy="Find out who changed them. Then rerun to copy the media again.",
+            remedy="Find out who changed them. The next run copies the media again.",
         )
 
 
@@ -230,7 +230,7 @@ def changed_since_plan(what: str) -> Refused:
     """Return the error for something that is no longer as the plan of the run has it."""
     return Refused(
         f"{what} has changed since the plan was made, so it is not used",
-        remedy="Find out who changed it. Undo the change and rerun, or make a new plan.",
+        remedy="Find out who changed it. Undo the change, or make a new plan.",
     )
 
 

@@ -97,7 +97,7 @@ def check(session: Session, folder: str, there: Hashes, wanted: Hashes, origin: 
         names = ", ".join(wrong[:_SHOWN]) + (f" and {len(wrong) - _SHOWN} more" if len(wrong) > _SHOWN else "")
         raise CommandFailed(
             f"the copy of the installation media {origin} on {session.host} differs from the original: {names}",
-            remedy="Rerun to copy it again. If that does not help, check whether the server's disk is full or damaged, "
+            remedy="If the next copy differs, too, check whether the server's disk is full or damaged, "
             "and whether another program is using that folder.",
         )
 

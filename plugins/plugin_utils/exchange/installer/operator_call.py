@@ -189,7 +189,7 @@ def wait_for_operator(
                 raise CommandFailed(
                     f"{call.computer} has not responded for {duration(away)} while waiting for an operator to "
                     f"{call.task}",
-                    remedy="Check its console and bring it back online, then rerun to resume.",
+                    remedy="Check its console and bring it back online.",
                 ) from error
             raise
         except tolerate:
@@ -273,7 +273,7 @@ def _raise_if_reported_failed(session: Session, desk: OperatorTerminal, call: Ca
     raise CommandFailed(
         f"the operator at {call.computer} could not {call.task}{f': {text}' if text else ', and gave no reason'}",
         output=text,
-        remedy="Fix the cause, then rerun to resume.",
+        remedy="Fix the cause.",
     )
 
 

@@ -105,7 +105,7 @@ def judge(
             problems.append(
                 _problem(
                     f"the installer ended with exit code {exit_code_text(exit_code)}: {meaning['meaning']}",
-                    meaning.get("remedy", "Fix the cause and rerun.") + f" The installer log is {path or 'unknown'}.",
+                    meaning.get("remedy", "Fix the cause.") + f" The installer log is {path or 'unknown'}.",
                 )
             )
         elif meaning["restart"]:
@@ -121,7 +121,7 @@ def judge(
         problems.append(
             _problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
-                "Read the installer log, fix the cause and rerun.",
+                "Read the installer log, and fix the cause.",
             )
         )
     elif meaning is not None and not meaning["success"] and (not is_msu(update) or has_update(update, after)):
@@ -129,7 +129,7 @@ def judge(
         problems.append(
             _problem(
                 f"the host shows {_expected_level(update)} although the exit code means failure",
-                "Read the installer log, and rerun the update until it finishes without errors.",
+                "Read the installer log. The update has to be installed again, without errors.",
             )
         )
     return Outcome(success=not problems, restart_required=restart and reached, problems=problems)
@@ -184,8 +184,7 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
         for name in files_in_use(update, lines)
     ]
     problems += [
-        _problem(f"the installer log says: {text}", "Fix the cause and rerun.")
-        for text in dict.fromkeys([*open_errors, *finals])
+        _problem(f"the installer log says: {text}", "Fix the cause.") for text in dict.fromkeys([*open_errors, *finals])
     ]
     return problems
 
@@ -196,7 +195,7 @@ def _remedy_of(name: str, product: str) -> str:
     if trouble is not None:
         return f"{trouble['explanation']} {trouble['remedy']}"
     return (
-        "Stop the service or program that holds it (antivirus, backup agent, monitoring), then rerun the update "
+        "Stop the service or program that holds it (antivirus, backup agent, monitoring). The update is repeated "
         "until no file is in use."
     )
 

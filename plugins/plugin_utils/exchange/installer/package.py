@@ -319,8 +319,7 @@ def _verify(session: Session, update: Update, path: str, expected: int | None) -
         if wanted is not None and size != wanted:
             raise CommandFailed(
                 f"{path} has {size} bytes instead of {wanted}",
-                remedy="Rerun. If the error persists, check whether the server's disk is full, or correct "
-                "package.size.",
+                remedy="If the next copy fails, too, check whether the server's disk is full, or correct package.size.",
             )
     return _check_hash(session, update, path) if package["verify"] == "sha256" else None
 

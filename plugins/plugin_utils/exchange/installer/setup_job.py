@@ -31,7 +31,7 @@ REPORTED_FILE = "reported.txt"
 IDLE = ("none", "prepared", "armed")
 """Phases of a job that has not been started."""
 ENDED = ("finished", "interrupted")
-AGAIN = "Check the server, fix the cause and rerun."
+AGAIN = "Check the server, and fix the cause."
 
 
 class Limit:

@@ -35,8 +35,7 @@ ansible.windows 3.7.0, plugins/action/win_updates.py; Microsoft does not documen
 can stay for hours after its work [V, rgl/packer-plugin-windows-update#22, #91 and #147]."""
 INSTALLING = f"Windows is still installing updates ({_IN_PROGRESS} is {_AT_WORK} in {SERVICING_KEY})"
 WHAT_ENDS_IT = (
-    "Rerun when it has finished. If the server's Windows Update page shows no progress for hours, restart the server,"
-    " and rerun."
+    "Wait until it has finished. If the server's Windows Update page shows no progress for hours, restart the server."
 )
 
 

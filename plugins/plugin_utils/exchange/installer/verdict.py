@@ -52,13 +52,13 @@ def verdict(
     if not cut:
         return outcome
     if installer.begins_again_on(after):
-        remedy = "Check the System log for the cause. Then rerun to install the same package again."
+        remedy = "Check the System log for the cause. The next run installs the same package again."
     elif installer.kind.one_of_many:
         remedy = manual_repair_advice(installer.folder)
     else:
         remedy = (
             "Read the installer log and the System log. Run the update manually until it finishes without errors, "
-            f"delete the folder {installer.folder} on the server, and rerun."
+            f"delete the folder {installer.folder} on the server."
         )
     problem = {"what": f"the installation was interrupted {cut}", "remedy": remedy}
     # All other problems follow from the interruption, and end with it.

@@ -87,7 +87,7 @@ def _wait(session: Session, job: Job, name: str) -> None:
     except WaitTimeout as error:
         error.remedy = (
             "The installer was not stopped. It may be waiting at a hidden dialog box. Do not restart the server "
-            "while it is running. Rerun to keep waiting, or end the installer first, and the rerun starts it again."
+            "while it is running. The next run keeps waiting. If you end the installer, that run starts it again."
         )
         error.details["goes_on"] = True
         raise

@@ -52,7 +52,7 @@ def back_up_files(session: Session, update: str, build: str) -> None:
         raise CommandFailed(
             f"the Exchange configuration files cannot be backed up to {folder}, and Setup would overwrite them",
             remedy="Check the free space on the drive, or manually copy Exchange's Bin folder and all other files you "
-            "have customized there. Then rerun.",
+            "have customized there.",
         )
     _write(session, update, build, told=False)
 

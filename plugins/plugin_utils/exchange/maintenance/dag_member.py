@@ -262,7 +262,7 @@ class Membership:
             raise Refused(
                 f"{self.name} in {self.group} cannot enter maintenance mode now: {', '.join(lost)} has gone down "
                 "since the check",
-                remedy=f"find out what is wrong with {lost[0]}, and rerun when it is back",
+                remedy=f"find out what is wrong with {lost[0]}, and bring it back",
                 rule="one-away",
             )
         return self._cluster.nodes() if lost else nodes
@@ -425,7 +425,7 @@ class Membership:
         raise CommandFailed(
             "; ".join([*ill, *lost]),
             remedy=f"run Test-ReplicationHealth {quote(self.name)} and Get-MailboxDatabaseCopyStatus -Server "
-            f"{quote(self.name)}; {''.join(f'{line}; ' for line in lines)}rerun only when these copies are "
+            f"{quote(self.name)}; {''.join(f'{line}; ' for line in lines)}continue only when these copies are "
             "healthy, because no other member can be updated until then",
         )
 

@@ -250,7 +250,7 @@ def move_refused_error(error: CmdletFailed, what: str, database: str, to: str) -
     if _SUPPRESSED in error.reason:
         return CommandFailed(
             f"{what}: it was moved too often recently, so Exchange is suppressing moves for a while",
-            remedy=f"rerun in an hour, or move it now with Move-ActiveMailboxDatabase {quote(database)} "
+            remedy=f"wait an hour, or move it now with Move-ActiveMailboxDatabase {quote(database)} "
             f"-ActivateOnServer {quote(to)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
         )
     return CommandFailed(

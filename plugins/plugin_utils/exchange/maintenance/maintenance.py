@@ -187,7 +187,7 @@ class Maintenance(MaintenanceBase):
         if self.name > min(leaving):
             raise Refused(
                 f"{others} {are} in maintenance mode, or entering it right now; {self.name} stays in service",
-                remedy=f"find out who is working on {others}, and rerun when they have finished",
+                remedy=f"find out who is working on {others}, and wait until they have finished",
                 rule="one-away",
             )
         self.session.progress(f"{others} {are} in maintenance mode, or also entering it; waiting a moment")

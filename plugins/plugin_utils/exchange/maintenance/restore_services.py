@@ -38,7 +38,7 @@ def put_back_each(
         raise CommandFailed(
             "; ".join(error.message for error in problems),
             exit_code=getattr(problems[0], "exit_code", None),
-            remedy=f"Check the server's event logs, start the service, and rerun. {place}",
+            remedy=f"Check the server's event logs, and start the service. {place}",
             note=dict(state_file),
         )
 

@@ -62,7 +62,7 @@ def wait_for_installers(
     raise Refused(
         f"{installers} is running on {session.host}. Until it has ended, the server is not restarted, no service is "
         "started, and maintenance mode neither begins nor ends",
-        remedy="Wait until it has finished, and rerun. If it seems to hang, ask who started it: it may be waiting at a "
+        remedy="Wait until it has finished. If it seems to hang, ask who started it: it may be waiting at a "
         "dialog box, and killing it leaves a partial installation",
     )
 

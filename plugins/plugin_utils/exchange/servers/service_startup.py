@@ -30,7 +30,7 @@ SOURCES = ("MSExchangeIS Mailbox Store", "MSExchangeIS Public Store", "MSExchang
 STORE = "MSExchangeIS"
 _SLACK = 300.0
 LEAVE_IT = (
-    "This is normal while the service is starting and its databases show disk activity. Let it finish, then rerun. "
+    "This is normal while the service is starting and its databases show disk activity. Let it finish. "
     "To wait longer, raise mailops_exchange_database_timeout."
 )
 

@@ -141,7 +141,7 @@ class LockLost(HostError):
         who = current.plain()["words"] if current else "that run has since ended"
         super().__init__(
             f"another run took over {host}, because this one sent no heartbeat for too long: {who}",
-            remedy="wait until that run has finished, then rerun to complete the rest",
+            remedy="wait until that run has finished",
             taken_over=True,
         )
 

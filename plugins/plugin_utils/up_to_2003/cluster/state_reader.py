@@ -174,7 +174,7 @@ def _answers(what: str, output: Output) -> str:
     if explain_code(output).kind == "retry":
         raise NotAnswering(
             f"the Cluster service is running but not responding: {explain_code(output).meaning}",
-            remedy="Wait until the node has joined its cluster, then rerun.",
+            remedy="Wait until the node has joined its cluster.",
             exit_code=output.exit_code,
         )
     raise failure(what, output)

@@ -50,7 +50,7 @@ def server_monitors(view: View) -> Iterator[Finding]:
                 FAILED,
                 f"a monitor could start its services during the update: {'; '.join(watching)}",
                 "Close all server monitors and Performance Monitor, including on admin workstations. Monitoring "
-                "another server, or a maintenance notification (admin /t), is not enough (Q177221). Then rerun.",
+                "another server, or a maintenance notification (admin /t), is not enough (Q177221).",
             )
     if not failing:
         words = "the computer that was read" if len(running) == 1 else f"the {len(running)} computers that were read"

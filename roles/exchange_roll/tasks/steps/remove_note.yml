@@ -21,6 +21,6 @@
     quiet: true
     fail_msg: >-
       {{ exchange_roll_lost | map(attribute='item.host') | join(', ') }} is unreachable, so its state file with the saved group owners was not
-      removed. Rerun when it responds. {{ exchange_roll_lost | map(attribute='msg') | join(' ') }}
+      removed. The next run removes it. {{ exchange_roll_lost | map(attribute='msg') | join(' ') }}
   vars:
     exchange_roll_lost: "{{ exchange_roll_forgotten.results | selectattr('unreachable', 'defined') | selectattr('unreachable') | list }}"

@@ -90,7 +90,7 @@ def parse_export(text: str, path: str) -> tuple[str, Maps]:
         }
         return str(content["policy"]), maps
     except (ValueError, TypeError, KeyError, AttributeError, binascii.Error) as error:
-        raise Refused(f"{path} is not a schema map export", remedy="Move the file elsewhere, then rerun.") from error
+        raise Refused(f"{path} is not a schema map export", remedy="Move the file elsewhere.") from error
 
 
 def ldif(policy: str, maps: Maps) -> str:

@@ -165,7 +165,7 @@ class _Work:
         if state.phase in IDLE and (busy := running_on(self.session, [*CONFLICTING, *self.update["processes"]])):
             raise Refused(
                 f"{self.table['title']} Setup was not started: {', '.join(busy)} is running on {self.session.host}",
-                remedy="Wait for it to finish, then rerun.",
+                remedy="Wait for it to finish.",
             )
         return state
 
@@ -198,7 +198,7 @@ class _Work:
             steps=(f"Log on to {session.host} as a local administrator.", f"Run {setup}."),
             given={"program": setup},
             after=f"leaves {title} as it is, and stops",
-            remedy=f"Run {setup} on the host manually, then rerun (or set mailops_exchange_addons: leave).",
+            remedy=f"Run {setup} on the host manually (or set mailops_exchange_addons: leave).",
         )
         build = int(self.update["result"]["build"])
 
@@ -237,7 +237,7 @@ class _Work:
             if session.file_size(place) != session.file_size(origin):
                 raise CommandFailed(
                     f"{place} was not copied completely on {session.host}",
-                    remedy="Check whether the disk is full, then rerun.",
+                    remedy="Check whether the disk is full.",
                 )
 
     # ---- the job --------------------------------------------------------------------------------------

@@ -191,7 +191,7 @@ def _begin(
     if _is_running(session):
         raise Refused(
             f"the Performance Optimizer was not started: it is already running on {session.host}",
-            remedy="Wait for it to finish, then rerun.",
+            remedy="Wait for it to finish.",
         )
     table = facts()
     running = services55.to_stop(session)
@@ -234,7 +234,7 @@ def _conclude(once: SetupJob, state: JobState, service_timeout: float) -> Optimi
     session = once.session
     state_file = read_optimizer_state(session) or _UNKNOWN
     log = read_log(once.job.log_lines(["Set ", *facts()["optimizer"]["failure"]]), facts()["optimizer"]["failure"])
-    again = "Check the host and its Perfopt.log, fix the cause, then rerun."
+    again = "Check the host and its Perfopt.log, and fix the cause."
     # Its exit codes are not documented. That only 0 means success is [U].
     problems = once.problems(state, remedy=again)
     problems += [{"what": f"its log says: {line}", "remedy": again} for line in log.failures]
@@ -290,7 +290,7 @@ def _hang_remedy(session: Session) -> str:
     return (
         f"It was left running: {image} may be waiting for input in a hidden window (with Key Management Server it"
         f" hangs, Q263718).{said} Check that all Exchange services are running, end {image} on the host (kill.exe or"
-        " Task Manager), then rerun. This runs the Performance Optimizer again."
+        " Task Manager). This runs the Performance Optimizer again."
     )
 
 

@@ -114,7 +114,7 @@ def stop(session: Session, timeout: float) -> ServiceChanges:
             error,
             lambda: restore(session, timeout),
             "was stopped",
-            "Check the host's event logs, then rerun.",
+            "Check the host's event logs.",
         ) from error
     return {
         "changed": True,
@@ -212,7 +212,7 @@ def _stop_core(session: Session) -> None:
             exit_code=last.exit_code if last else None,
             output=last.text if last else "",
             remedy="Check the host's System event log, and whether a server monitor restarts the System Attendant"
-            " (Q177221); close every server monitor, then rerun.",
+            " (Q177221); close every server monitor.",
         )
 
 
@@ -239,7 +239,7 @@ def _wait_for_installers(session: Session, timeout: float) -> None:
     except WaitTimeout as error:
         error.remedy = (
             "Exchange services are not started while an installer is running. Check whether it is waiting for input in"
-            " a hidden window; let it finish or end it, then rerun."
+            " a hidden window; let it finish or end it."
         )
         raise
 

@@ -61,7 +61,7 @@ def parse_export(text: str, place: str) -> Values:
     if not is_values(values):
         raise Unreadable(
             f"{place} does not contain the registry values saved before the Performance Optimizer",
-            remedy="Move the file elsewhere, then rerun",
+            remedy="Move the file elsewhere",
         )
     return dict(values)
 

@@ -106,7 +106,7 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
     if service.state not in ("running", "stopped"):
         raise Refused(
             f"{update['id']} is not installed: the Cluster service of {here} is {service.state}",
-            remedy="Wait until its state is stable, then rerun.",
+            remedy="Wait until its state is stable.",
         )
     own = read_cluster(session).to_dict() if service.state == "running" else None
     reasons = obstacles(update, here, own, peers)
@@ -167,7 +167,7 @@ def _against_service_pack(
     if entry["state"] != "online" or (idle := _not_in(view, group, ("online",))):
         what = f"{group} is {_words(entry['state'])}" if entry["state"] != "online" else ", ".join(idle)
         online = Expected(f"{group} is online", "cluster_group")
-        reasons.append(Unmet(what, f"Bring {group} online on its current node, then rerun.", online))
+        reasons.append(Unmet(what, f"Bring {group} online on its current node.", online))
     active = told.get(entry["owner"].casefold())
     if (
         not mine

@@ -144,7 +144,7 @@ def _check(session: Session, update: Update, connector: Connector, *, stated: bo
     if busy:
         raise Refused(
             f"Active Directory Connector Setup was not started: {', '.join(busy)} is running on {session.host}",
-            remedy="Wait for it to finish, then rerun.",
+            remedy="Wait for it to finish.",
         )
 
 
@@ -264,7 +264,7 @@ def _by_operator(
         steps=steps,
         given={"folder": folder} if unpacked else {},
         after="leaves the connector as it is, and stops",
-        remedy=f"Run the connector's Setup from {update['title']} on the host manually, then rerun.",
+        remedy=f"Run the connector's Setup from {update['title']} on the host manually.",
     )
 
     def is_upgraded() -> bool | None:
@@ -314,7 +314,7 @@ def _service_runs(session: Session, timeout: float) -> list[dict[str, str]]:
         session.wait(runs, what=f"the service {name} to run", timeout=timeout, tolerate=GONE)
     except WaitTimeout:
         what = f"the service {name} was running before the connector's Setup, but is not running now"
-        return [{"what": what, "remedy": "Check the host's event logs, start the service, then rerun."}]
+        return [{"what": what, "remedy": "Check the host's event logs, and start the service."}]
     return []
 
 

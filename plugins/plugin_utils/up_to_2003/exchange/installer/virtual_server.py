@@ -205,7 +205,7 @@ def verify(
         wanted = f"online on {owner or 'one of its nodes'}"
         elsewhere = CommandFailed(
             f"{name} is {current.state} on {current.owner}, but must be {wanted}",
-            remedy="Check the event logs of the group's node, then rerun.",
+            remedy="Check the event logs of the group's node.",
         )
         is_node = owner is None or state.find_node(owner) is not None
         if not (is_node and session.caller.assumes(Expected(f"{name} is {wanted}", "cluster_group"))):
@@ -321,14 +321,14 @@ def _by_command(
         raise CommandFailed(
             f"the upgrade of {network_name} was interrupted",
             output=output[-2000:],
-            remedy="Check the node, then rerun.",
+            remedy="Check the node.",
         )
     if state.exit_code != 0 or recognise(Signs(text=output)):
         raise CommandFailed(
             f"the upgrade of {network_name} failed with {_code(state.exit_code)}",
             exit_code=state.exit_code,
             output=output[-2000:],
-            remedy="Check the command's output, then rerun. If Cluster Administrator does not show the entry"
+            remedy="Check the command's output. If Cluster Administrator does not show the entry"
             ' "Upgrade Exchange Virtual Server" on this node either, the node was evicted from the cluster and added'
             f" again: {_REINSTALL}",
         )
@@ -348,9 +348,9 @@ def _explain(
     if isinstance(error, WaitTimeout) and not by_hand:
         error.remedy = "Check what the command did, and whether another domain controller shows the upgrade."
     if isinstance(error, CommandFailed) and by_hand:
-        again = "rerun: the playbook moves the virtual server to an updated node again and prompts there"
+        again = "the next run moves the virtual server to an updated node again and prompts there"
         if session.caller.is_custom:
-            again = "fix the cause, then rerun"
+            again = "fix the cause"
         error.remedy = f"If the menu entry was missing, {_REINSTALL} Otherwise {again}."
     lines = [getattr(error, "output", "")]
     # A host that is lost cannot explain anything, and its loss has already been reported.
@@ -423,5 +423,5 @@ def _call(group: str, network_name: str, node: str, update: Update, caller: Call
             f" another computer, or {group} was moved. Retry on {node} itself; if that fails too, report it.",
         ),
         after=f"brings {network_name} back online on a node that supports its version, and stops",
-        remedy="Rerun when an operator is available. The run resumes here.",
+        remedy="Have an operator available. The next run resumes here.",
     )

@@ -135,7 +135,7 @@ def _make(session: Connected, link: Link, place: str) -> bool:
         if not _rights(link, link.files.protect(place, descriptor())).is_closed:
             raise Refused(
                 f"{place} on {session.host} cannot be restricted to administrators, so nothing is written there",
-                remedy="Check the properties of the server's Windows folder for what sets its permissions, then rerun",
+                remedy="Check the properties of the server's Windows folder for what sets its permissions",
             )
         if open_till_now and link.files.list(place):
             # It was empty just now: an earlier run made it, or this one on a host that ignores the rights in that call.

@@ -122,7 +122,7 @@ def _check_same(name: str, views: Mapping[str, ClusterFacts], problems: Problems
         problems.add(
             name,
             f"The nodes of the cluster {name} disagree on who owns which group.",
-            "Wait until no group is moving, then rerun.",
+            "Wait until no group is moving.",
             "group-state",
         )
 
@@ -157,7 +157,7 @@ def _read_nodes(
                 host,
                 f"The node {node} is in transition: it is {state}, and its Cluster service "
                 f"{'is running' if running else 'is not running'}.",
-                "Wait until the node is up, or check its System log if it does not come up. Then rerun.",
+                "Wait until the node is up, or check its System log if it does not come up.",
                 "one-away",
             )
         elif state == "down":
@@ -167,7 +167,7 @@ def _read_nodes(
                 problems.add(
                     host,
                     f"The node {node} is down, and no run of this update has stopped its Cluster service.",
-                    "Find out why the Cluster service is not running, start it (net start clussvc), then rerun.",
+                    "Find out why the Cluster service is not running, and start it (net start clussvc).",
                     "one-away",
                 )
     if len(down) > 1:
@@ -176,7 +176,7 @@ def _read_nodes(
             problems.add(
                 nodes[node],
                 f"More than one node of the cluster {name} is down: {', '.join(down)}.",
-                f"Start the Cluster service on {node} (net start clussvc), then rerun.",
+                f"Start the Cluster service on {node} (net start clussvc).",
                 "one-away",
             )
     return frozenset(nodes) - frozenset(down)
@@ -191,7 +191,7 @@ def _read_state_file(
         problems.add(
             name,
             f"The state files on {', '.join(state_files)} list different group owners.",
-            "Delete the incorrect files (mailops\\roll\\owners.json in the Windows folder), then rerun.",
+            "Delete the incorrect files (mailops\\roll\\owners.json in the Windows folder).",
         )
     first = next(iter(state_files.values()), None)
     return read_as(SavedOwners, first, f"The state file of {name}") if first else None
@@ -286,8 +286,8 @@ def _with_version(
         problems.add(
             f"{cluster}/{group.name}",
             f"{where} is still an Exchange {entry['product']} virtual server.",
-            f"First upgrade it to the version of its nodes{'' if _itself(product) else BY_MENU}, bring it online, and "
-            "rerun. Do not install a service pack or hotfix before that.",
+            f"First upgrade it to the version of its nodes{'' if _itself(product) else BY_MENU}, and bring it online. "
+            "Do not install a service pack or hotfix before that.",
             "newer-node",
         )
         return versioned
@@ -337,7 +337,7 @@ def _check_state(
         problems.add(
             where,
             f"The group {group.name} is still coming online or going offline.{slow}",
-            "Wait until it is online, or check the cluster if it stays pending. Then rerun.",
+            "Wait until it is online, or check the cluster if it stays pending.",
             "group-state",
         )
     elif group.state not in GROUP_STATES | {PARKED, MIXED} or group.state == "unknown":
@@ -345,7 +345,7 @@ def _check_state(
             where,
             f"The state of the group {group.name} is unknown ({group.state}): cluster.exe reports a state that is "
             "not recognized.",
-            f'Check it manually (cluster group "{group.name}"): it may be pending or failed. Rerun when it is online.',
+            f'Check it manually (cluster group "{group.name}"): it may be pending or failed. It has to be online.',
             "group-state",
         )
     elif group.virtual_server and group.state == "partially_online":
@@ -354,7 +354,7 @@ def _check_state(
             f"The virtual server {group.name} is only partly online: not all of its IP Address, Network Name and "
             "Physical Disk resources are.",
             f'Bring it online (cluster group "{group.name}" /on)'
-            f"{'' if itself else ', or just these resources if it is waiting for its upgrade'}, then rerun.",
+            f"{'' if itself else ', or just these resources if it is waiting for its upgrade'}.",
             "group-state",
         )
     elif group.virtual_server and group.state == OFFLINE:

@@ -41,7 +41,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
     upgrades = draft.target(cluster.name) is not None
     for group in cluster.virtual_servers:
         host, where = draft.model.host_of(cluster.name, group.owner), f"{cluster.name}/{group.name}"
-        online = f'Bring it online (cluster group "{group.name}" /on), then rerun.'
+        online = f'Bring it online (cluster group "{group.name}" /on).'
         if group.left_offline:
             names = ", ".join(group.left_offline)
             draft.notices.append(
@@ -66,7 +66,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             problems.add(
                 host.name,
                 f"{group.owner} needs a restart, its Cluster service is running, and {group.name} is not online there.",
-                f"Stop the Cluster service on {group.owner}, restart the host, then rerun.",
+                f"Stop the Cluster service on {group.owner}, restart the host.",
                 "group-state",
             )
     for group in cluster.groups.values():
@@ -78,7 +78,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
                 f"{cluster.name}/{group.name}",
                 f"The group {group.name} cannot leave {group.owner}: its possible owners are "
                 f"{', '.join(group.possible) or 'none'}.",
-                f"Add another node to the possible owners of every resource of {group.name}, then rerun.",
+                f"Add another node to the possible owners of every resource of {group.name}.",
                 "possible-owner",
             )
 
@@ -190,7 +190,7 @@ def _no_way(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
         f"No possible owner of the group {group.name} can take it over from {node} at that point; besides {node} its "
         f"possible owners are {', '.join(goals) or 'none'}."
     )
-    where, remedy = f"{name}/{group.name}", f"{remedy}, then rerun."
+    where, remedy = f"{name}/{group.name}", f"{remedy}."
     return NoPlan(f"No plan can be made. {where}: {what}", remedy, [problem(where, what, remedy, "possible-owner")])
 
 

@@ -101,7 +101,7 @@ def _check_chains(draft: Draft, cluster: Cluster, problems: Problems) -> None:
                 f"The node {host.node} has a pending restart from an installer. No update of Exchange "
                 "5.5 requires one, and restarting the active node would move the group.",
                 "Make sure that the node does not own the Exchange group, or take the group offline; restart the node, "
-                "bring the group online, then rerun.",
+                "bring the group online.",
                 "stays-on-node",
             )
 
@@ -118,7 +118,7 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
                 f"{node} has {words_of(host.level.service_pack)}: {node} was updated first, or the "
                 "group was moved since. Databases opened by a newer Exchange build do not start on an older one.",
                 f"Look for MSExchangeIS Private events 1197 and 1005 on {group.owner}. Then move the group to "
-                f'{node} manually (cluster group "{group.name}" /moveto:{node}), bring it online there, and rerun. '
+                f'{node} manually (cluster group "{group.name}" /moveto:{node}), bring it online there. '
                 f"The run continues with {group.owner}.",
                 "newer-node",
             )
@@ -127,7 +127,7 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
                 host.name,
                 f"An installer is running on {node}, which does not own the group {group.name}; it must run on "
                 f"{group.owner} first.",
-                "Wait for it to finish, check its log, then rerun.",
+                "Wait for it to finish, and check its log.",
                 "newer-node",
             )
 
@@ -141,21 +141,20 @@ def _hotfix_runs(host: Host, updates: Updates) -> bool:
 def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problems) -> None:
     """Refuse a group in an unsuitable state, unless a run of this update has brought it into that state."""
     where, owner = f"{cluster.name}/{group.name}", draft.model.host_of(cluster.name, group.owner)
-    again = f'Bring it online (cluster group "{group.name}" /on), then rerun.'
+    again = f'Bring it online (cluster group "{group.name}" /on).'
     if group.owner not in group.possible:
         problems.add(
             where,
             f"{group.owner} owns the group {group.name}, but is not a possible owner of all its resources "
             f"({', '.join(group.possible) or 'none'}).",
-            f"Add {group.owner} to the possible owners of every resource of {group.name}, then rerun.",
+            f"Add {group.owner} to the possible owners of every resource of {group.name}.",
             "possible-owner",
         )
     if group.owner not in cluster.up:
         problems.add(
             where,
             f"{group.owner} owns the group {group.name}, and its Cluster service is not running.",
-            f"Start the Cluster service on {group.owner} (net start clussvc), check that the group is online, and "
-            "rerun.",
+            f"Start the Cluster service on {group.owner} (net start clussvc), and check that the group is online.",
             "one-away",
         )
     packs, fixes = (each(draft.model, cluster, draft.updates) for each in (pack_missing, hotfix_missing))
@@ -164,7 +163,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
         problems.add(
             where,
             f"The hotfix is installed where the disks of {group.name} are, and {', '.join(strange)} cannot own it.",
-            f"Add {', '.join(strange)} to the possible owners of every resource of {group.name}, then rerun.",
+            f"Add {', '.join(strange)} to the possible owners of every resource of {group.name}.",
             "possible-owner",
         )
     if fixes and cluster.up != frozenset(cluster.hosts):
@@ -172,7 +171,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             where,
             f"The group {group.name} must move to every node for the hotfix, but "
             f"{', '.join(sorted(frozenset(cluster.hosts) - cluster.up))} is down; a hotfix run never stops it.",
-            "Find out why the Cluster service is not running, start it (net start clussvc), then rerun.",
+            "Find out why the Cluster service is not running, and start it (net start clussvc).",
             "one-away",
         )
     if group.state == ONLINE or _setup_at_work(owner, group, draft.updates):
@@ -181,7 +180,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
         problems.add(
             where,
             f"The group {group.name} is still coming online or going offline.",
-            "Wait until it is online, or check the cluster if it stays pending. Then rerun.",
+            "Wait until it is online, or check the cluster if it stays pending.",
             "group-state",
         )
     elif packs or not cluster.saved:
@@ -193,7 +192,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
         problems.add(
             where,
             f"The group {group.name} is completely offline; its disks are needed for the hotfix.",
-            "Bring its IP Address, Network Name and Physical Disk resources online (cluster res NAME /on), and rerun.",
+            "Bring its IP Address, Network Name and Physical Disk resources online (cluster res NAME /on).",
             "group-state",
         )
 
@@ -212,14 +211,14 @@ def _check_state(where: str, group: Group, owner: Host | None, updates: Updates,
             f"The group {group.name} has failed on {group.owner}.",
             f"Check the Application and System logs of {group.owner}: events 1197 and 1005 of MSExchangeIS Private "
             "mean that a newer Exchange build has opened its databases, so it must run on the updated node. Bring "
-            f'the group online there (cluster group "{group.name}" /on), then rerun.',
+            f'the group online there (cluster group "{group.name}" /on).',
             "group-state",
         )
     elif group.state == "pending" and (owner is None or not _setup_at_work(owner, group, updates)):
         problems.add(
             where,
             f"The group {group.name} is still coming online or going offline.",
-            "Wait until it is online, or check the cluster if it stays pending. Then rerun.",
+            "Wait until it is online, or check the cluster if it stays pending.",
             "group-state",
         )
     elif group.state not in (ONLINE, OFFLINE, PARKED, MIXED, "pending", "partially_online"):
@@ -234,6 +233,6 @@ def _check_state(where: str, group: Group, owner: Host | None, updates: Updates,
             where,
             f"The group {group.name} is only partly online: not all of its IP Address, Network Name and Physical "
             "Disk resources are.",
-            f'Bring it online (cluster group "{group.name}" /on), then rerun.',
+            f'Bring it online (cluster group "{group.name}" /on).',
             "group-state",
         )

@@ -56,7 +56,7 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
             problems.add(
                 name,
                 "The state of the Exchange 5.5 services on the host is unknown.",
-                "Find out why the host's services cannot be listed, then rerun.",
+                "Find out why the host's services cannot be listed.",
                 "seen",
             )
         return State55()
@@ -70,8 +70,7 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
         problems.add(
             name,
             f"The Performance Optimizer's state file on the host has the unknown value {optimizer!r}.",
-            "Check mailops\\roll in the host's Windows folder, delete the state file once the optimizer has run,"
-            " then rerun.",
+            "Check mailops\\roll in the host's Windows folder, and delete the state file once the optimizer has run.",
         )
     state_file = seen.get("note")
     return State55(
