@@ -151,6 +151,9 @@ def test_the_playbook_as_a_user_runs_it(tmp_path):
     with guide.service(documents) as (address, _requests):
         command = ["ansible-playbook", "mailops.exchange.catalogue", "-e", f"catalogue_source={address}"]
         environment = {**os.environ, "no_proxy": "*", "PWD": str(tmp_path)}
+        environment["ANSIBLE_CALLBACKS_ENABLED"] = "mailops.exchange.change_record"
+        environment["MAILOPS_EXCHANGE_RECORD_DIR"] = str(tmp_path / "record")
         done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, input="")
     assert done.returncode == 0 and "Exchange SE RTM: 15.2.2562.64 (KB5999905)" in done.stdout, done
     assert "https://support.microsoft.com/help/5999905" in (tmp_path / "microsoft-builds.yml").read_text()
+    assert not (tmp_path / "record").exists(), "the record of the last update would be replaced"
