@@ -177,6 +177,8 @@ def _paused_failback(hosts: Hosts, dag: str) -> str:
     if not hosts.fact(hosts.name, RESUMED).get("failed"):
         return ""
     results = [hosts.fact(host, RESUMED) for host, own in hosts.plan["members"].items() if own == dag]
+    # A member that has saved no interval has resumed nothing.
+    results = [each for each in results if (each.get("before") or {}).get("moves_home_every", True)]
     steps = hosts.plan["finish"][dag]["steps"]
     intervals = (step["before"].get("moves_home_every") for step in steps if step["step"] == _RESUMES)
     every = next(filter(None, intervals), None)

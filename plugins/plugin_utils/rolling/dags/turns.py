@@ -113,7 +113,10 @@ def save_places(draft: Draft, name: str) -> list[Step]:
         return []
     stood = draft.model.original_places[host.dag]
     after = {"databases": dict(sorted(stood["databases"].items())), "moves_home_every": stood["moves_home_every"]}
-    return [draft.on_host("note_databases", name, "prepare", why, {"databases": None}, after, host.dag)]
+    draft.layout_steps[name] = draft.on_host(
+        "note_databases", name, "prepare", why, {"databases": None}, after, host.dag
+    )
+    return [draft.layout_steps[name]]
 
 
 def dag_turns(draft: Draft, name: str) -> list[Turn]:
@@ -198,6 +201,9 @@ def _pause_failback(draft: Draft, name: str, turns: Sequence[Turn], short_of_roo
         return
     for turn, saved in with_layout:
         turn["paused_failback"] = interval
+        if step := draft.layout_steps.get(turn["host"]):
+            # So any member can resume it, also if the one that has paused it is down.
+            step["after"] = {**step["after"], "moves_home_every": interval}
         draft.model.change_host(turn["host"], state_file={**saved, "moves_home_every": interval})
     draft.notices.append(
         f"The automatic failback of {name} is paused during the run: it could bring {_join_names(short_of_room)} to "
