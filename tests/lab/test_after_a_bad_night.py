@@ -97,7 +97,8 @@ def test_a_plan_next_to_a_running_update_names_that_run(tmp_path: Path) -> None:
         lab.processes.another_system()
         run = lab.run("plan")
         assert "is working there" in run.plan["setup_at_work"][0]
-        assert "wait for that run" in last_lines(run) and "mailops.exchange.apply" not in last_lines(run)
+        assert run.record["next_step"].startswith("Wait until the other run")
+        assert "is working there" in last_lines(run) and "mailops.exchange.apply" not in last_lines(run)
 
 
 def test_the_task_of_a_local_shell_is_deleted_after_a_crash(tmp_path: Path) -> None:

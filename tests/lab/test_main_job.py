@@ -101,7 +101,7 @@ def test_from_an_empty_folder_to_an_updated_dag(tmp_path: Path, installed: Path)
         status, said = play("verify")
         assert status == 2 and f"Its package is {folder / 'packages' / FILE}." in said, said
         assert "Download from Microsoft" not in said
-        assert "mailops.exchange.plan" in printed["verify"][-1], said
+        assert "mailops.exchange.apply" in printed["verify"][-1], said
 
         status, said = play("apply", "-e", "stated='A. Rossi: release_notes backup_system_state'")
         assert status == 0, said

@@ -132,10 +132,7 @@ def test_no_member_is_restarted_if_that_costs_the_quorum(tmp_path: Path, extra: 
         started = lab.world.hosts["bergen"].boot_time
         run = lab.run(extra=extra)
         assert (run.status, lab.world.hosts["bergen"].boot_time) == (2, started), run.record["problems"]
-        assert ("would lose quorum" in str(run.record["problems"]), [*run.record["out_of_service"]]) == (
-            True,
-            ["bergen"],
-        )
+        assert ("would lose quorum" in str(run.record["due"]), run.record["out_of_service"]) == (True, {})
 
 
 def test_the_playbook_maintenance_restores_the_other_server(tmp_path: Path) -> None:

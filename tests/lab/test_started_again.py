@@ -54,7 +54,7 @@ def test_a_security_update_that_was_cut_off_is_installed_again(tmp_path: Path, e
     ) as lab:
         first = lab.run()
         assert first.outcome == "stopped" and "was interrupted" in told(first), told(first)
-        assert "install the same package again" in str(first.record["problems"])
+        assert "installs the same package again" in str(first.record["problems"])
         second = lab.run()
         assert second.outcome == "done", told(second)
         lab.settle()

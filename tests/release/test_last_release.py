@@ -112,6 +112,10 @@ def test_the_update_is_finished_under_its_old_approval(tmp_path: Path, released_
         assert node.apply(released_tree, *settings), node.output[-4000:]
         assert sum(lab.world.referee.report()["installations"].values()) == 1
 
+        # 1.3.0 has paused the failback without -SkipDagValidation. Only the calls of this commit count.
+        for organization in lab.organizations.values():
+            for dag in organization.dags.values():
+                dag.validations = 0
         assert not node.apply(THIS_TREE, *settings)
         record = node.read("record.json")
         assert (record["outcome"], record["out_of_service"]) == ("done", {}), record["problems"]

@@ -23,6 +23,8 @@ _UNDERSTOOD = (
     r"^Check the network",
     r"^Start \w+ and its Cluster service",
     r"^Wait (?:until|for) ",
+    # This site has no access to the Security Update Guide, and lives with the warning.
+    r"^Add Microsoft's current builds",
 )
 _LAST_COMMAND = r"(?:Next[^:]*|run): ansible-playbook \S+ \S+ mailops\.exchange\.(\w+)"
 

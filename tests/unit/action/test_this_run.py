@@ -105,3 +105,6 @@ def test_a_later_job_takes_the_place_of_the_one_that_was_cancelled(launched: str
     assert is_abandoned(ObservedLock(claim, 1000.0, 0.0), own=own) is dead
     # A server that an operator has in maintenance stays there.
     assert not is_abandoned(ObservedLock(replace(claim, out="ex1"), 1000.0, 0.0), own=own)
+    # Concurrent jobs show by a higher number, or by a living process.
+    assert not is_abandoned(ObservedLock(replace(claim, job="55"), 1000.0, 0.0), own=own)
+    assert not is_abandoned(ObservedLock(replace(claim, process=first.process), 1000.0, 0.0), own=own)

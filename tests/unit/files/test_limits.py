@@ -219,6 +219,8 @@ class Server:
     """Server with nothing but a state file."""
 
     host, is_legacy, earlier = "mbx1", False, None
+    place = "mailops"
+    run_facts = SimpleNamespace(knows=lambda fact: False)
 
     def __init__(self, text: str) -> None:
         self.text = text

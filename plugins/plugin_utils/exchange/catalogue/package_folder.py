@@ -122,7 +122,7 @@ def _unless_downloaded(key: str, fields: Mapping[str, Any], sha256: str) -> str:
     line = yaml.safe_dump(entry, default_flow_style=True, sort_keys=False, width=1000).strip()
     return (
         "Remove it from the folder, unless you have downloaded it from that update's KB article. In that case, add this"
-        f" entry to a file in mailops_exchange_catalogue:\n{key}:\n  {line}"
+        f" entry to a file in mailops_exchange_catalogue:\n{key}:\n  {line}\nThat hash then proves it."
     )
 
 
