@@ -17,6 +17,7 @@ breaking_changes:
 bugfixes:
   - >-
     An interrupted server returns to service whatever ``apply`` is refused for, also for a failed check of another server. If its
-    restart is refused, as when the other member of its DAG is down, it returns without it, with a follow-up task.
+    restart is refused, as when the other member of its DAG is down, it returns without it, with a follow-up task, and
+    the databases of that member are activated if no mail is lost by that.
   - >-
     A DAG member whose cluster node is paused, and a paused Edge Transport server, are named as out of service without a state file, too.

@@ -94,8 +94,8 @@ def test_the_advice_brings_the_server_back(tmp_path: Path, state: str, place: st
         assert_true(lab, screen, has_read_ex2=command != "limit")
         if command in ("preflight", "plan", "verify"):
             assert screen.run.record["server_states"]["ex2"] == state
-        if command == "limit" and state in ("unreachable", "not_recovered"):
-            # Of an excluded server, a run reads at most the lock and the maintenance mode.
+        if command == "limit" and (state in ("unreachable", "not_recovered") or place == "partner down"):
+            # Of an excluded server, a run reads only lock and maintenance mode, and only if it reaches its own servers.
             screen = type_command(lab, "verify")
         for _step in range(MOST_STEPS):
             if lacks(lab):

@@ -125,7 +125,14 @@ def test_a_newer_build_on_another_server(tmp_path: Path, typed: str) -> None:
         assert ("version_path" in screen.last_lines, "OUT OF SERVICE" in screen.last_lines) == (True, False)
 
 
-@pytest.mark.parametrize("options", ["", "--limit '!ex1'", "--limit '!ex1' -e mailops_exchange_dead_members=EX1"])
+@pytest.mark.parametrize(
+    "options",
+    [
+        pytest.param("", marks=pytest.mark.failures),
+        "--limit '!ex1'",
+        "--limit '!ex1' -e mailops_exchange_dead_members=EX1",
+    ],
+)
 def test_the_last_member_returns_without_its_restart(tmp_path: Path, options: str) -> None:
     with server_in("interrupted", "partner down", tmp_path) as lab:
         restarted = watch_restarts(lab)
@@ -134,6 +141,21 @@ def test_the_last_member_returns_without_its_restart(tmp_path: Path, options: st
         organization(lab).refresh()
         assert [(each.server, each.mounted) for each in organization(lab).databases] == [("EX2", True)] * 2
         assert (restarted, "ex2 needs a restart" in " ".join(screen.run.record["due"])) == ([], True)
+
+
+def test_a_member_that_was_only_blocked_takes_the_databases_of_its_partner(tmp_path: Path) -> None:
+    with server_in("activation_blocked", "partner down", tmp_path) as lab:
+        type_command(lab, "apply")
+        assert [(each.server, each.mounted) for each in organization(lab).databases] == [("EX2", True)] * 2
+
+
+def test_a_database_that_exchange_does_not_activate_is_left_to_a_person(tmp_path: Path) -> None:
+    with server_in("interrupted", "partner down", tmp_path) as lab:
+        refused, activated = organization(lab).databases
+        refused.copy_on("EX2").activation_suspended = True
+        screen = type_command(lab, "apply")
+        assert (is_out(lab), refused.mounted, activated.mounted) == (False, False, True)
+        assert f"NO MAIL: {refused.name} is on EX1" in screen.last_lines and "-MountDialOverride" in screen.last_lines
 
 
 @pytest.mark.parametrize("name", ["ex2", "ex1"], ids=["first", "last"])

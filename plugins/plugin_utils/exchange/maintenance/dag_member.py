@@ -37,7 +37,7 @@ from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitT
 from ...hosts.restart import BACK
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import REPLICATION
-from . import activation_block, dags, member_view
+from . import activation_block, dags, member_view, missed_failover
 from .dag_hold import RebalancingHold
 from .database_moves import (
     ARRIVES,
@@ -81,6 +81,8 @@ class Membership:
     """See ``Dag.standby_copies``."""
     own_policy: str | None = None
     """Its policy before the run has blocked it for its switchovers, or None if the run has not."""
+    _failovers: dict[str, dict[str, str]] = field(default_factory=dict)
+    """Database of a member that is down -> the result of the one attempt to activate it."""
     switched_over: list[str] = field(default_factory=list)
     """Databases that ``step_back`` has found active here."""
     _members: Mapping[str, MemberFacts] = field(default_factory=dict)
@@ -429,6 +431,24 @@ class Membership:
             "healthy, because no other member can be updated until then",
         )
 
+    def make_missed_failovers(self, lagged: Collection[str] = ()) -> None:
+        """Activate the databases of a member that is down, as ``wait_until_healthy`` does. Raises CommandFailed."""
+        rows: list[Answer] = []
+        with suppress(CmdletFailed, Unreadable):
+            rows = dags.copies(self.shell, server=self.name)
+        if refused := self._activate_stranded(rows, lagged):
+            raise CommandFailed("; ".join(refused), remedy="; ".join(refused.values()))
+
+    def _activate_stranded(self, rows: list[Answer], lagged: Collection[str]) -> dict[str, str]:
+        """Try once to activate each database whose member is down. Return problem -> remedy for the refusals."""
+        refused: dict[str, str] = {}
+        usable = [row for row in rows if row["DatabaseName"] not in lagged]
+        for database, member in missed_failover.find_stranded(self.session, usable).items():
+            if database not in self._failovers:
+                self._failovers[database] = missed_failover.activate(self.session, self.shell, database, member)
+            refused |= self._failovers[database]
+        return refused
+
     def bring_back(self, saved: SavedMember) -> None:
         """Activate the databases that were active here before, even if their index was incomplete then."""
         moves = Moves(self.session, self.shell, self.timeout)
@@ -450,8 +470,11 @@ class Membership:
             )
             rows = [row for row in dags.copies(self.shell, server=self.name) if row["DatabaseName"] not in excused]
             self.suspended = [f"{why}." for row in rows if (why := suspended_copy_message(row))]
+            lost = self._activate_stranded(rows, lagged)
             for row in rows:
                 name = row["DatabaseName"]
+                if self._failovers.get(name):
+                    continue
                 if not (
                     what := copy_not_ready_reason(row, lagged=name in lagged, indexed=name in indexed)
                 ) or suspended_copy_message(row):
