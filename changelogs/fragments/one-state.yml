@@ -14,6 +14,9 @@ breaking_changes:
   - >-
     ``apply`` no longer waits for its maintenance window while one of its servers is out of service, but fails at once. Do what its
     last lines say, and start it again.
+  - >-
+    ``apply`` does not update the last Mailbox server of a site while ``--limit`` excludes the other one, and that is in maintenance
+    mode. End its maintenance mode, or list it in ``mailops_exchange_dead_members``.
 bugfixes:
   - >-
     An interrupted server returns to service whatever ``apply`` is refused for, also for a failed check of another server. If its

@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from ..dag.names import short
 from ..formats.dag import DagFacts
 from ..formats.estate import Estate
-from ..formats.host import HostFacts
+from ..formats.host import DirectoryServer, HostFacts
 from ..updates.saved_progress import is_in_maintenance
 from .locked_servers import servers_to_lock
 
@@ -37,3 +37,11 @@ def mark_members(dags: Mapping[str, DagFacts], excluded: Mapping[str, HostFacts]
             members[member] = {**members[member], "held_by_run": True}
         marked[name] = {**dag, "members": members}
     return marked
+
+
+def last_servers_of_site(host: str, directory: Mapping[str, DirectoryServer], updated: Iterable[str]) -> list[str]:
+    """Return those of the ``updated`` hosts without which the site of a Mailbox server that is out has none left."""
+    sites = {name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox" and entry["site"]}
+    site = sites.pop(short(host), None)
+    others = [name for name in sites if sites[name] == site]
+    return [name for name in updated if [short(name)] == others]

@@ -66,7 +66,10 @@ def lacks(lab: Bench) -> list[str]:
     """Return what is out of service on ex2."""
     if not lab.world.hosts["ex2"].up:
         return ["ex2: down"]
-    return [each for each in unavailable(lab) if each.startswith("ex2: ")]
+    # A cluster that has lost both nodes forms again only when a person has brought the partner back.
+    has_quorum = all(cluster.has_quorum() for cluster in lab.world.failover.values())
+    own = [each for each in unavailable(lab) if each.startswith("ex2: ")]
+    return [each for each in own if has_quorum or each != "ex2: cluster node"]
 
 
 def assert_true(lab: Bench, screen: Screen, *, has_read_ex2: bool) -> None:

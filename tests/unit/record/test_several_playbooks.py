@@ -131,3 +131,15 @@ def test_a_result_that_only_resembles_facts_does_not_disturb_the_record(tmp_path
     command.task("n2", maintenance={"offline": True}, exchange={"product": "2003"})
     record = command.callback._record.to_dict()
     assert (list(record["hosts"]), list(record["out_of_service"])) == (["n2"], ["n2"])
+
+
+def test_a_run_that_is_stopped_while_it_reads_the_servers_says_how_to_continue(
+    command: Command, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("signal.signal", lambda number, handler: None)
+    monkeypatch.setattr("sys.argv", ["ansible-playbook", "mailops.exchange.apply"])
+    command.play(playbook_starts.PLAYBOOKS / "apply.yml", 7)
+    command.task("n1")
+    command.callback._interrupted = True
+    command.callback._end_early()
+    assert command.said[-1] == "To continue, rerun:\n  ansible-playbook mailops.exchange.apply"
