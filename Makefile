@@ -280,7 +280,7 @@ year: night .venv/dev.ready ## Twelve months on the manual's timer, with the mis
 
 OLDEST_PYTHON := 3.11
 
-release-check: night ## Check this commit for a release, in about an hour (PARTS="year import" repeats some parts)
+release-check: night ## Check this commit for a release (PARTS="year import" repeats some parts)
 	@NIGHT=$(NIGHT) .ci/release $(PARTS)
 
 ci: ## What each change has to pass: .ci/run

@@ -88,7 +88,9 @@ def test_a_restart_that_fails_after_a_failed_update_is_a_follow_up_task(tmp_path
         later(lab)
         run = lab.run(extra={"mailops_exchange_step_tasks": {"restart_host": str(refusal)}})
         assert (run.status, unavailable(lab), pending(lab)) == (FAILED, [], ["post"])
-        assert "post needs a restart after its update, which could not be made. The hypervisor refuses." in last_lines(run)
+        assert "post needs a restart after its update, which could not be made. The hypervisor refuses." in last_lines(
+            run
+        )
 
 
 def test_an_unreadable_server_is_not_restarted_if_nothing_was_installed(tmp_path: Path) -> None:
