@@ -49,7 +49,7 @@ class ActionModule(ControlAction):
             if old and (lost := guide_months.builds_taken_back(old, new)):
                 raise Refused(
                     f"the documents lack builds that the file already has: {', '.join(lost)}",
-                    remedy="Get the documents anew. If Microsoft has withdrawn these updates, delete the file first.",
+                    remedy="Get the documents again. If Microsoft has withdrawn these updates, delete the file first.",
                 )
         except Refused as error:
             raise Refused(f"{path} was not written: {error.message}", remedy=error.remedy) from None

@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from . import remedies
-from .state import HEALTHY, MOUNTED, Copy, Dag, Database
+from .state import BLOCKED, HEALTHY, MOUNTED, Copy, Dag, Database
 
 COPY_QUEUE = 10
 REPLAY_QUEUE = 50
@@ -78,7 +78,7 @@ def _activation_block(dag: Dag, database: str, member: str, *, named: bool) -> O
         return None
     if copy.activation_suspended:
         return "its activation is suspended", remedies.resume_activation(database, member)
-    if server.policy == "Blocked":
+    if server.policy == BLOCKED:
         return f"{member} is blocked for activation", remedies.allow_activation(server)
     here = dag.members.get(state.active or "")
     if server.policy == "IntrasiteOnly" and here and here.site != server.site:

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 
 from .manual_commands import end_maintenance_commands
 from .names import copy_name, quote
-from .state import HEALTHY, Dag, Database, Member
+from .state import BLOCKED, HEALTHY, Dag, Database, Member
 
 SUSPENDED, FAILED_AND_SUSPENDED, FAILED, SILENT = "Suspended", "FailedAndSuspended", "Failed", "ServiceDown"
 _INDEX_ILL = frozenset({"Failed", "FailedAndSuspended", "Suspended"})
@@ -35,7 +35,7 @@ def back_in_service(member: Member) -> str:
     lines = end_maintenance_commands(member.name, requests=requests, member=True)
     if member.held_by_run:
         return f"{member.name} has to return to service first, but --limit excludes it."
-    if member.node == "paused" and not member.held and member.policy != "Blocked":
+    if member.node == "paused" and not member.held and member.policy != BLOCKED:
         return (
             f"Ask who is working on {member.name}; if nobody is, resume it from any member (Resume-ClusterNode {name})."
         )

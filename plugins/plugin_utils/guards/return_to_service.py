@@ -45,14 +45,14 @@ def check_may_return(session: Session) -> list[str]:
         with suppress(CommandFailed, ReadOnlyViolation, Unreadable, WaitTimeout):
             ServiceSnapshot(session).enable()
     installations = _find_broken_installations(session, jobs)
-    if refusal := _find_refusal(session, installations):
+    if refusal := _pick_refusal(session, installations):
         raise Refused(f"{session.host} was not returned to service. {refusal.what}", remedy=refusal.remedy)
     return [f"{session.host}: {broken.what} {broken.remedy}" for broken in installations]
 
 
 def find_refusal(session: Session, jobs: Jobs) -> BrokenInstallation | None:
     """Return the installation for which ``check_may_return`` would refuse the server, or None."""
-    return _find_refusal(session, _find_broken_installations(session, jobs))
+    return _pick_refusal(session, _find_broken_installations(session, jobs))
 
 
 def check_could_return(session: Session) -> None:
@@ -85,7 +85,7 @@ def _how_to_finish_setup(session: Session, action: str) -> str:
     return "Fix the cause. In the next run with that cumulative update, Setup resumes where it stopped."
 
 
-def _find_refusal(session: Session, installations: list[BrokenInstallation]) -> BrokenInstallation | None:
+def _pick_refusal(session: Session, installations: list[BrokenInstallation]) -> BrokenInstallation | None:
     """Return the installation that keeps the server out, with the commands for a person who decides otherwise."""
     broken = next((each for each in installations if each.keeps_out), None)
     if broken is None or role_of(session) == TOOLS or (read_entry(session, MAINTENANCE) or {}).get("served_broken"):

@@ -298,7 +298,7 @@ class ObservedServer(TypedDict):
     group: str | None
     """Its DAG or cluster."""
     was_read: bool
-    """Whether the run has read if it is in service. The playbook ``maintenance`` does not."""
+    """Whether the run has read if it is in service."""
     found_out: FoundOutage | None
     returned: str | None
     """When the run first took it out of maintenance mode."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from ..dag.names import short
+from ..dag.state import BLOCKED
 from ..formats.dag import DagFacts
 from ..formats.estate import Estate
 from ..formats.host import DirectoryServer, HostFacts
@@ -23,7 +24,7 @@ def servers_to_read(estate: Estate, *, before_window: bool) -> list[str]:
     if before_window:
         return [host for host in servers_to_lock(estate["hosts"], estate) if host not in estate["hosts"]]
     members = {name: member for dag in estate["dags"].values() for name, member in dag["members"].items()}
-    away = {name for name, member in members.items() if member.get("held") or member.get("policy") == "Blocked"}
+    away = {name for name, member in members.items() if member.get("held") or member.get("policy") == BLOCKED}
     return [host for host in estate["absent"] if short(host) in away]
 
 

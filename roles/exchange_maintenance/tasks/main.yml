@@ -84,7 +84,7 @@
   loop: "{{ ([] if exchange_maintenance_state == 'left' else exchange_maintenance_others) + [inventory_hostname] }}"
   delegate_to: "{{ item }}"
   register: exchange_maintenance_seen
-  ignore_errors: true # As below.
+  ignore_errors: true # An unreachable server does not prevent the maintenance of another one.
   ignore_unreachable: true
   when: not ansible_check_mode
 

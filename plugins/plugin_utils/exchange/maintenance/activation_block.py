@@ -10,11 +10,14 @@ maintenance mode takes it over.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ...cmdlets.shell import ExchangeShell
 from ...dag.state import BLOCKED
 from ...formats.state_files import SavedDatabases
 from ...hosts.session import Session
 from ..state_files.server_record import GROUP, MAINTENANCE, questions, read_entry, read_record, write_entries
+from . import obsolete_state
 
 
 def block(session: Session, shell: ExchangeShell, member: str) -> None:
@@ -28,6 +31,11 @@ def block(session: Session, shell: ExchangeShell, member: str) -> None:
     if policy != BLOCKED:
         write_entries(session, {GROUP: {**saved, "policy": policy}})
         set_policy(shell, member, BLOCKED)
+
+
+def is_left_by_run(session: Session, saved: Mapping[str, object] | None) -> bool:
+    """Return whether the entry ``group`` shows a run's block. After weeks, a block may be an administrator's."""
+    return bool(saved and saved.get("policy")) and GROUP not in obsolete_state.judge(session).obsolete
 
 
 def unblock(session: Session, shell: ExchangeShell, member: str) -> bool:

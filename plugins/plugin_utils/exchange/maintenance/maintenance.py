@@ -76,7 +76,7 @@ class Maintenance(MaintenanceBase):
         if state_file and self._is_still_offline(state_file):
             return self._out(state_file, changed=False, served=False, left=None)
         layout = record.get(GROUP)
-        is_blocked_by_run = layout and layout.get("policy") and GROUP not in obsolete_state.judge(self.session).obsolete
+        is_blocked_by_run = activation_block.is_left_by_run(self.session, layout)
         if self.member:
             self.member.at_once = at_once
             if layout and is_blocked_by_run and self.member.policy == BLOCKED:

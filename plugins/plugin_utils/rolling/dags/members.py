@@ -13,7 +13,7 @@ from typing import Any
 from ...dag.activation import targets
 from ...dag.maintenance_checks import objections
 from ...dag.names import short
-from ...dag.state import HEALTHY, Dag, Member
+from ...dag.state import BLOCKED, HEALTHY, Dag, Member
 from ...formats.estate import Estate
 from ...updates.procedures import PROCEDURES
 from ...updates.saved_progress import STARTED
@@ -116,7 +116,7 @@ def begin_maintenance(model: Model, step: Step) -> None:
     against = objections(dag, host.node, copies_left=0, beside=host.at_once)
     need(not against, step, f"12: {against}")
     manager = next((name for name in dag.members if name != host.node), dag.manager)
-    dag = dag.change_member(host.node, node="paused", policy="Blocked", held=IN_MAINTENANCE)
+    dag = dag.change_member(host.node, node="paused", policy=BLOCKED, held=IN_MAINTENANCE)
     model.dags[host.dag] = replace(dag, manager=manager if dag.manager == host.node else dag.manager)
 
 

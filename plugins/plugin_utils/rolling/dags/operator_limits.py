@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 
 from ...dag.activation import activation_block_reason, is_at_database_limit
-from ...dag.state import UNRESTRICTED, Copy, Dag, Member
+from ...dag.state import BLOCKED, UNRESTRICTED, Copy, Dag, Member
 from ..model import Model
 from .placement_rules import PlacementRules, Stage
 
@@ -77,7 +77,7 @@ def _of_group(dag: Dag, own: set[str]) -> Iterator[tuple[str, str]]:
 def _of_member(member: Member, *, standby: bool) -> Iterator[str]:
     if standby and member.policy != UNRESTRICTED:
         yield f"activation policy {member.policy}. It takes databases with no other target, and keeps the setting."
-    elif member.policy == "Blocked":
+    elif member.policy == BLOCKED:
         yield "blocked for activation. It gets no database that was not active there before, and stays blocked."
     elif member.policy != UNRESTRICTED:
         yield "activates databases from its own site only. The plan respects that, and keeps the setting."
