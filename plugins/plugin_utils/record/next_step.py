@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from shlex import quote
 from typing import NamedTuple
 
 from ..updates.server_state import ServerState
@@ -208,7 +209,7 @@ def describe(step: NextStep) -> str:
         return f"{step.heading} the same command."
     words = [f"mailops.exchange.{step.playbook}"]
     if step.limit is not None:
-        words.append(f"--limit {','.join(step.limit)}" if step.limit else "without --limit")
+        words.append(f"--limit {quote(','.join(step.limit))}" if step.limit else "without --limit")
     words += [f'-e "{variable}"' if " " in variable else f"-e {variable}" for variable in step.variables]
     return f"{step.heading} {' '.join(words)}."
 

@@ -16,6 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_step 
     Cause,
     NextStep,
     Situation,
+    describe,
     next_step,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.server_state import ServerState
@@ -152,3 +153,10 @@ def test_a_refused_limit_is_not_repeated() -> None:
     typed = line("apply -k --limit ex1 --check")
     assert next_command(typed, Cause.PROBLEM, states=INTERRUPTED, excluded=["ex2"]) == shlex.join(line("apply -k"))
     assert next_command(line("verify -lex1"), states=INTERRUPTED, excluded=["ex2"]) == shlex.join(line("apply"))
+
+
+def test_a_name_from_a_lock_file_stays_one_word() -> None:
+    name = "ex2 -e maintenance=restarted"
+    step = next_step(Situation("apply", Cause.LOCKED, locked_for=[name]))
+    for text in (describe(step), command_for(step, line("apply"))):
+        assert shlex.split(text.partition("--limit")[2])[0] == name

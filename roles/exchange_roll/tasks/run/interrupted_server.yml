@@ -44,7 +44,7 @@
           joins_pool: "{{ exchange_roll_rotation.state | default('in') in ['out', 'draining'] }}"
           # Only a plan shows that custom tasks are approved.
           custom_steps: >-
-            {{ exchange_roll_step_tasks | length > 0 and exchange_roll_planned.differences is undefined
+            {{ exchange_roll_step_tasks | length > 0 and exchange_roll_planned.differences is undefined and exchange_roll_current.refusal is undefined
             and (exchange_roll_current | length > 0 or exchange_roll_approved_plan in [omit, '', none]) }}
 
   always:
