@@ -364,6 +364,37 @@ class ServerStatesPart(TypedDict):
     without_stand_in: list[str]
 
 
+class NeededDownload(TypedDict):
+    """A package that is not in the package folder."""
+
+    name: str
+    """Its KB number, or else its title."""
+    hosts: list[str]
+    how: str
+    """Where to get it, in whole sentences."""
+
+
+class NeededConfirmation(TypedDict):
+    """Release notes that nobody has confirmed."""
+
+    name: str
+    """The KB number of the update, or else its key."""
+    link: str
+    """The address of the release notes, or ""."""
+
+
+class Readiness(TypedDict):
+    """The answer of the playbook ``ready``. It is ready if the three lists are empty."""
+
+    ready: bool
+    opens: str | None
+    """The start of the maintenance window, with the offset of its zone. None if it is open, or if there is none."""
+    download: list[NeededDownload]
+    confirm: list[NeededConfirmation]
+    fix: list[str]
+    """Everything else, each in a few words: "the check disk_space fails on ex1"."""
+
+
 class ChangeRecord(Origin, Launch, Activity, ServerStatesPart):
     """The content of record.json. ``read_record`` completes that of an earlier release."""
 
@@ -402,6 +433,8 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart):
     closing: Closing | None
     verdicts: dict[str, Verdict]
     """Empty unless the run has made a patch report, as ``verify`` does, and has changed nothing since."""
+    readiness: NotRequired[Readiness]
+    """Only from the playbook ``ready``, if it has come as far as the preflight checks."""
 
 
 def read_record(value: Mapping[str, object], where: str) -> ChangeRecord:
