@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import HostAction, Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.update_action import UpdateAction
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import left_connector
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import describe_skipped_connector
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Connector
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.servers.connector import (
     read_connector,
@@ -29,7 +29,7 @@ class ActionModule(UpdateAction, HostAction):
         )
         result: dict[str, Any] = {"connector": connector, "msg": _words(connector)}
         if connector and connector["due"] and options["leave"]:
-            result["due"] = [left_connector(session.host, connector, known)]
+            result["due"] = [describe_skipped_connector(session.host, connector, known)]
         return result
 
 

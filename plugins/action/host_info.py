@@ -19,11 +19,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintena
     how_to_end_maintenance,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import lock_file, pending_hooks
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import Wanted, for_plan, read_host
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import HostRequest, facts_for_plan, read_host
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import (
-    describe,
-    left_connector,
-    notices,
+    describe_exchange,
+    describe_skipped_connector,
+    version_notices,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import Exchange, Leftovers, OtherRun
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable, sentence
@@ -43,22 +43,22 @@ class ActionModule(UpdateAction, HostAction):
         """Read the host. Wait for it if it is starting."""
         # Load the catalogue before waiting for the host, to report its mistakes at once.
         known = self.known_updates(options, options["updates"])
-        wanted = Wanted(
-            known=known,
-            keys=options["updates"],
+        request = HostRequest(
+            catalogue=known,
+            update_keys=options["updates"],
             updates={each["id"]: each for each in with_required(known, options["updates"], packaged=True)},
-            settle=options["settle"],
+            settle_seconds=options["settle"],
             database_timeout=options["database_timeout"],
-            set_name=options["set"] or None,
-            method=options["method"],
+            pool=options["set"] or None,
+            pool_method=options["method"],
             hook_state=options["said"],
-            extra=options["extra"],
-            keep=options["keep"],
+            extra_services=options["extra"],
+            kept_services=options["keep"],
             shipped_maps=options["shipped_maps"],
             maps=options["maps"] or {},
-            lookback=options["lookback"],
+            lookback_hours=options["lookback"],
         )
-        facts, lock = read_host(session, wanted, partial(self._read_when_reachable, session, options["reach_timeout"]))
+        facts, lock = read_host(session, request, partial(self._read_when_reachable, session, options["reach_timeout"]))
         facts["exchange"] = self.confirm_names(facts["exchange"])
         facts["at_work"] = other = other_run(lock, self.own_run(session), options["take_over"])
         # A run that is alive finishes its hooks itself.
@@ -75,15 +75,15 @@ class ActionModule(UpdateAction, HostAction):
                 row |= {"check": None, "answer": {"problem": wrong[0], "remedy": wrong[1]}}
         if facts["gate_facts"] is not None:
             facts["gate_facts"]["account"] = self.job_account()
-        whole = for_plan(facts, options["front_end"], internet_facing=options["internet_facing"])
+        whole = facts_for_plan(facts, options["front_end"], internet_facing=options["internet_facing"])
         result: dict[str, Any] = {
             **facts,
             "found": whole,
-            "notices": notices(session, exchange),
-            "msg": describe(exchange),
+            "notices": version_notices(session, exchange),
+            "msg": describe_exchange(exchange),
         }
         search = known[task_updates.WINDOWS_UPDATES]
-        applies = wanted.newest and exchange["product"] in MODERN and search["id"] not in facts[task_updates.KEY]
+        applies = request.wants_newest and exchange["product"] in MODERN and search["id"] not in facts[task_updates.KEY]
         if applies and not windows_update.obstacle(search, self._connection):
             result["exchange_search"] = {"check": search["check"], "client": search["client"], "saved": ""}
         result["lacking"] = list(saved_progress(facts).not_recovered)
@@ -96,7 +96,7 @@ class ActionModule(UpdateAction, HostAction):
             result["notices"].append(notice)
         connector = facts["connector"]
         if connector and connector["due"] and options["leave_connector"]:
-            result["due"] = [left_connector(session.host, connector, known)]
+            result["due"] = [describe_skipped_connector(session.host, connector, known)]
         if facts.get("manual_maintenance"):
             result["due"] = [how_to_end_maintenance(session.host, exchange)]
         return result

@@ -29,16 +29,27 @@ from ..hosts.models import Event
 ENGINE_SOURCES = ("ESE", "ESE BACKUP", "ESE97", "ESE98", "ESENT")
 """Source names of the engine on 2000 and 2003 [R], and on 5.5 (ESE97) [V, KB 311396]."""
 BACKUP_SOURCES = ("NTBackup",)
-FULL, INCREMENTAL, SHADOW, SUCCESS, ERROR, ABORTED = 210, 211, 212, 213, 214, 215
-FILE_END, FILE_INCOMPLETE = 221, 222
-BEGINNING_OF_SET, END_OF_SET, END_OF_JOB = 8000, 8001, 8019
-ENGINE_IDS = (FULL, INCREMENTAL, SHADOW, SUCCESS, ERROR, ABORTED, FILE_END, FILE_INCOMPLETE)
+
+FULL_BEGINS = 210
+INCREMENTAL_BEGINS = 211
+SHADOW_COPY_BEGINS = 212
+SUCCEEDED = 213
+FAILED = 214
+ABORTED = 215
+FILE_COMPLETE = 221
+FILE_INCOMPLETE = 222
+_BEGINNINGS = (FULL_BEGINS, INCREMENTAL_BEGINS, SHADOW_COPY_BEGINS)
+ENGINE_IDS = (*_BEGINNINGS, SUCCEEDED, FAILED, ABORTED, FILE_COMPLETE, FILE_INCOMPLETE)
+
+BEGINNING_OF_SET = 8000
+END_OF_SET = 8001
+END_OF_JOB = 8019
 BACKUP_IDS = (BEGINNING_OF_SET, END_OF_SET, END_OF_JOB)
 RUNNING_HOURS = 24.0
 """A backup that began more hours ago than this, and has no end in the log, counts as aborted."""
 
 # A database file: .edb (2000, 2003, and also 5.5). The .stm file next to it belongs to the same backup.
-_DATABASE = re.compile(r"""([A-Za-z]:|\\\\[^\\"<>|]+)\\[^"<>|*?:\n]*?\.edb\b""", re.IGNORECASE)
+_DATABASE_FILE = re.compile(r"""([A-Za-z]:|\\\\[^\\"<>|]+)\\[^"<>|*?:\n]*?\.edb\b""", re.IGNORECASE)
 
 
 @cache
@@ -46,41 +57,48 @@ def _system_state_words() -> frozenset[str]:
     return frozenset(word.casefold() for words in read_data("backup_words.yml").values() for word in words)
 
 
-def databases(events: Iterable[Event], now: float) -> EngineBackups:
+def database_backups(events: Iterable[Event], now: float) -> EngineBackups:
     """Return the backups that the engine's events prove. ``now``: the host's own time (epoch seconds)."""
-    groups: dict[str, _Group] = {}
-    for event in sorted(events, key=lambda each: each.time):
+    groups: dict[str, _GroupBackups] = {}
+    for event in sorted(events, key=lambda event: event.time):
         if event.source.casefold() in _casefold_names(ENGINE_SOURCES):
-            groups.setdefault(_group_name(event), _Group()).take(event)
+            groups.setdefault(_group_name(event), _GroupBackups()).add_event(event)
     newest: dict[str, DatabaseBackup] = {}
+    failed: dict[str, float] = {}
+    running = []
     for name, group in groups.items():
-        for key, (path, moment) in group.complete.items():
-            age = max(now - moment, 0.0) / 3600
+        for key, (path, completed_at) in group.completed_files.items():
+            age = _age_in_hours(completed_at, now)
             if key not in newest or age < newest[key]["age"]:
-                newest[key] = {"file": path, "group": name, "age": age, "spoiled": group.failed_at >= moment}
-    running = [
-        name for name, group in groups.items() if group.began is not None and now - group.began < RUNNING_HOURS * 3600
-    ]
-    failed = {name: max(now - group.failed_at, 0.0) / 3600 for name, group in groups.items() if group.failed_at}
+                newest[key] = {"file": path, "group": name, "age": age, "spoiled": group.failed_at >= completed_at}
+        if group.failed_at:
+            failed[name] = _age_in_hours(group.failed_at, now)
+        if group.running_since is not None and now - group.running_since < RUNNING_HOURS * 3600:
+            running.append(name)
     return {"databases": newest, "failed": failed, "running": sorted(running)}
 
 
-def system_state(events: Iterable[Event], now: float) -> float | None:
+def system_state_backup_age(events: Iterable[Event], now: float) -> float | None:
     """Return the age in hours of the newest successful system-state backup, or None if the log proves none."""
-    own = [event for event in events if event.source.casefold() in _casefold_names(BACKUP_SOURCES)]
+    ntbackup_events = [event for event in events if event.source.casefold() in _casefold_names(BACKUP_SOURCES)]
     # In the same second, the event with the smaller number came first.
-    own.sort(key=lambda event: (event.time, event.id))
-    newest, last = None, False
-    for event in own:
-        number, good = event.id, event.type in ("information", "success")
-        if number == BEGINNING_OF_SET:
-            # Remember whether the set that begins here is the system state.
-            last = _names_system_state(event)
+    ntbackup_events.sort(key=lambda event: (event.time, event.id))
+    newest_backup = None
+    is_saving_system_state = False
+    for event in ntbackup_events:
+        if event.id == BEGINNING_OF_SET:
+            is_saving_system_state = _names_system_state(event)
             continue
-        if good and (_names_system_state(event) if number == END_OF_SET else last and number == END_OF_JOB):
-            newest = event.time
-        last = False
-    return None if newest is None else max(now - newest, 0.0) / 3600
+        ends_its_set = event.id == END_OF_SET and _names_system_state(event)
+        ends_its_job = event.id == END_OF_JOB and is_saving_system_state
+        if event.type in ("information", "success") and (ends_its_set or ends_its_job):
+            newest_backup = event.time
+        is_saving_system_state = False
+    return None if newest_backup is None else _age_in_hours(newest_backup, now)
+
+
+def _age_in_hours(moment: float, now: float) -> float:
+    return max(now - moment, 0.0) / 3600
 
 
 def _names_system_state(event: Event) -> bool:
@@ -92,35 +110,41 @@ def _names_system_state(event: Event) -> bool:
     return any(text.strip().casefold() in _system_state_words() for text in quoted)
 
 
-class _Group:
+class _GroupBackups:
     """The backups of one storage group (on 5.5: the directory or the information store), built event by event."""
 
     def __init__(self) -> None:
-        self.complete: dict[str, tuple[str, float]] = {}
+        self.completed_files: dict[str, tuple[str, float]] = {}
+        """Path in lower case -> the path, and the time of its last full backup."""
         self.failed_at = 0.0
-        self.began: float | None = None
-        self._files: dict[str, str] | None = None
+        self.running_since: float | None = None
+        self._copied_files: dict[str, str] | None = None
+        """The files that the running full backup has copied so far, or None if no full backup is running."""
 
-    def take(self, event: Event) -> None:
-        number, moment = event.id, event.time
-        if number in (FULL, INCREMENTAL, SHADOW):
-            self.began = moment
+    def add_event(self, event: Event) -> None:
+        if event.id in _BEGINNINGS:
+            self.running_since = event.time
             # Only a full backup can be restored on its own.
-            self._files = {} if number == FULL else None
-        elif number == FILE_END and self._files is not None:
-            path = _path(event)
+            self._copied_files = {} if event.id == FULL_BEGINS else None
+        elif event.id == FILE_COMPLETE and self._copied_files is not None:
+            path = _database_path(event)
             if path:
-                self._files[path.casefold()] = path
-        elif number == FILE_INCOMPLETE:
-            self.failed_at = moment
-            if self._files is not None:
-                self._files.pop((_path(event) or "").casefold(), None)
-        elif number in (ERROR, ABORTED):
-            self.failed_at, self.began, self._files = moment, None, None
-        elif number == SUCCESS:
-            for key, path in (self._files or {}).items():
-                self.complete[key] = (path, moment)
-            self.began = self._files = None
+                self._copied_files[path.casefold()] = path
+        elif event.id == FILE_INCOMPLETE:
+            self.failed_at = event.time
+            if self._copied_files is not None:
+                self._copied_files.pop((_database_path(event) or "").casefold(), None)
+        elif event.id in (FAILED, ABORTED):
+            self.failed_at = event.time
+            self._end_backup()
+        elif event.id == SUCCEEDED:
+            for key, path in (self._copied_files or {}).items():
+                self.completed_files[key] = (path, event.time)
+            self._end_backup()
+
+    def _end_backup(self) -> None:
+        self.running_since = None
+        self._copied_files = None
 
 
 def _group_name(event: Event) -> str:
@@ -134,11 +158,11 @@ def _group_name(event: Event) -> str:
     return strings[0] if strings else ""
 
 
-def _path(event: Event) -> str | None:
+def _database_path(event: Event) -> str | None:
     for text in [*event.strings, event.text]:
-        found = _DATABASE.search(text)
-        if found:
-            return found[0]
+        match = _DATABASE_FILE.search(text)
+        if match:
+            return match[0]
     return None
 
 

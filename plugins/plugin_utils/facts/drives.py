@@ -21,7 +21,7 @@ from ..hosts.models import Mounted
 from ..hosts.session import RegistryReading, Session
 
 _STAGING_DRIVE = "C:"
-QUEUE = (
+QUEUE_PATH_COMMAND = (
     f"""for /f "tokens=2*" %I in ('reg query "{modern_exchange.SETUP_KEY}" /v MsiInstallPath') do """
     '@findstr /i QueueDatabasePath "%JBin\\EdgeTransport.exe.config"'
 )
@@ -30,24 +30,28 @@ QUEUE = (
 The queue may be on another drive [V, Microsoft's page on the location of the queue database]. Without a transport
 service there is no output.
 """
-_PATH = re.compile(r'value\s*=\s*"([^"]*)"', re.IGNORECASE)
+_QUEUE_PATH = re.compile(r'value\s*=\s*"([^"]*)"', re.IGNORECASE)
 
 
 def read_drives(session: Session) -> dict[str, Drive]:
     """Return the free bytes of the relevant volumes, each with its purposes, and its size if that is known."""
-    return read(session, session.registry_read([WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY]), {})
+    return read_drives_with_registry(
+        session, session.registry_read([WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY]), {}
+    )
 
 
-def read(session: Session, registry: RegistryReading | None, problems: dict[str, str]) -> dict[str, Drive]:
-    """Return the same from a registry that was already read, or None if it could not be read.
+def read_drives_with_registry(
+    session: Session, registry: RegistryReading | None, problems: dict[str, str]
+) -> dict[str, Drive]:
+    """Return what ``read_drives`` does, with a ``registry`` that was already read. It is None if that has failed.
 
     Unknown values are None, with the reason in ``problems``. Volumes are named by their drive (``C:``) or the folder in
     which they are mounted.
     """
     mounted = _mounted_volumes(session)
     drives: dict[str, Drive] = {}
-    names: dict[str, str] = {}
-    for purpose, path in _places(session, registry).items():
+    name_by_volume: dict[str, str] = {}
+    for purpose, path in _paths_by_purpose(session, registry).items():
         try:
             drive = drive_of(path) if path else None
         except Refused:
@@ -56,11 +60,12 @@ def read(session: Session, registry: RegistryReading | None, problems: dict[str,
             continue
         volume = _volume_of(path, mounted)
         # One volume may be mounted in several folders.
-        name = names.setdefault(volume.volume, volume.place) if volume else drive
+        name = name_by_volume.setdefault(volume.volume, volume.place) if volume else drive
         drives.setdefault(name, {"free": volume.free if volume else None, "for": []})["for"].append(purpose)
         if volume and volume.size:
             drives[name]["size"] = volume.size
-    for name in drives.keys() - names.values():
+    plain_drives = drives.keys() - name_by_volume.values()
+    for name in plain_drives:
         try:
             drives[name]["free"] = session.free_space(name)
         except Unreachable:
@@ -71,9 +76,9 @@ def read(session: Session, registry: RegistryReading | None, problems: dict[str,
 
 
 def _mounted_volumes(session: Session) -> dict[str, Mounted]:
-    """Return the volumes by their places in small letters. The result is empty if the host only reports drives."""
+    """Return the volumes by their mount points in lower case. The result is empty if the host only reports drives."""
     try:
-        return {each.place.casefold(): each for each in session.mount_points()}
+        return {volume.place.casefold(): volume for volume in session.mount_points()}
     except Unreachable:
         raise
     except HostError as error:
@@ -83,23 +88,25 @@ def _mounted_volumes(session: Session) -> dict[str, Mounted]:
 
 def _volume_of(path: str, mounted: Mapping[str, Mounted]) -> Mounted | None:
     """Return the volume of a path: the one that is mounted in the nearest folder above it."""
-    here = path.replace("/", "\\").rstrip("\\").casefold()
-    while here and here not in mounted:
-        here = here.rpartition("\\")[0]
-    return mounted.get(here)
+    folder = path.replace("/", "\\").rstrip("\\").casefold()
+    while folder and folder not in mounted:
+        folder = folder.rpartition("\\")[0]
+    return mounted.get(folder)
 
 
-def _places(session: Session, registry: RegistryReading | None) -> dict[str, str | None]:
+def _paths_by_purpose(session: Session, registry: RegistryReading | None) -> dict[str, str | None]:
     """Return the path for each purpose of a drive."""
     if registry is None:
         return {"packages": _STAGING_DRIVE}
-    places = {
+    paths = {
         "system": registry.key(WINDOWS_KEY).value("SystemRoot"),
         "exchange": exchange_folder(registry),
         "packages": _STAGING_DRIVE,
     }
     if registry.key(modern_exchange.SETUP_KEY).there:
-        told = _PATH.search(session.run(QUEUE, changes=False).stdout)
+        match = _QUEUE_PATH.search(session.run(QUEUE_PATH_COMMAND, changes=False).stdout)
+        queue_path = match[1] if match else ""
+        has_drive = queue_path[1:2] == ":"
         # A path without a drive is below Exchange's own folder.
-        places["queue"] = told[1] if told and told[1][1:2] == ":" else places["exchange"]
-    return places
+        paths["queue"] = queue_path if has_drive else paths["exchange"]
+    return paths

@@ -1,9 +1,9 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The facts that the gates need from a host, read in few round trips. Nothing is changed.
+"""The facts that the preflight checks need from a host, read in few round trips. Nothing is changed.
 
-Each part is read separately. If a part cannot be read, it is None, with the reason in ``problems``, and its gate
+Each part is read separately. If a part cannot be read, it is None, with the reason in ``problems``, and its check
 reports that. Only a host that does not respond at all is an error.
 """
 
@@ -57,10 +57,10 @@ LSA_KEY = r"HKLM\SYSTEM\CurrentControlSet\Control\Lsa"
 """``DisableDomainCreds`` is 1 if the policy "Network access: Do not allow storage of passwords and credentials for
 network authentication" is set [V, published security templates]. Then no task can have a password.
 """
-AUTOMATIC_KEY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\WindowsUpdate\AU"
+AUTOMATIC_UPDATES_KEY = r"HKLM\SOFTWARE\Policies\Microsoft\Windows\WindowsUpdate\AU"
 """With ``AUOptions`` 4, Windows installs updates on a schedule and restarts, unless ``NoAutoUpdate`` is 1. With
 ``UseWUServer`` 1, it asks a WSUS, also that of Configuration Manager [R]."""
-SOURCES_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\WindowsUpdate\Services"
+UPDATE_SOURCES_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\WindowsUpdate\Services"
 """Its ``DefaultService`` is Microsoft Update if the server gets "updates for other Microsoft products" [V, public
 scripts that set and test this; Microsoft does not document it]."""
 _MICROSOFT_UPDATE = "7971f918-a847-4430-9279-4a52d1efe18d"
@@ -77,7 +77,7 @@ certificate [R]. ``netsh http show sslcert`` shows the same in the language of W
 """
 WEB_NAMES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services\HTTP\Parameters\SslSniBindingInfo"
 """The same by host name and port, since Windows Server 2012 [V, "SSL Scalability with IIS 8", Microsoft's blogs]."""
-_STORES = {
+_CERTIFICATE_STORES = {
     "my": certificates.STORE_KEY,
     "webhosting": r"HKLM\SOFTWARE\Microsoft\SystemCertificates\WebHosting\Certificates",
 }
@@ -99,50 +99,51 @@ _EVENT_LIMIT = 3000
 def read_facts(
     session: Session,
     role: str = "server",
-    lookback: float = 192.0,
+    lookback_hours: float = 192.0,
     *,
     services: Mapping[str, Service] | None = None,
     processes: Sequence[tuple[str, int]] | None = None,
     updates: Sequence[Update] = (),
 ) -> PreflightFacts:
-    """Return the facts that the gates need from a host.
+    """Return the facts that the preflight checks need from a host. Raises Unreachable.
 
-    ``role``: ``server`` or ``controller``, of which only clock, backups and processes matter. ``lookback``: hours of
-    the event log to search. ``services``, ``processes``: as ``all_services`` and ``processes`` of the session, if they
-    were just read. ``updates``: entries of the catalogue whose packages may be on this host.
-
-    Raises Unreachable.
+    * role: ``server``, or ``controller`` for a domain controller, of which only clock, backups and processes matter.
+    * lookback_hours: how far back the event log is searched.
+    * services, processes: the results of ``session.all_services`` and ``session.processes``, if they were just read.
+    * updates: entries of the catalogue whose packages may be on this host.
     """
     problems: dict[str, str] = {}
     # The first response also contains the time of a simulated estate.
-    asked = questions() if role == "server" else {"values": [WINDOWS_KEY, NAME_KEY, SHARES_KEY, NETWORK_KEY]}
-    registry = _read_or_report("registry", problems, lambda: session.registry_read(**asked))
-    moment, drift = _clock(session, problems)
-    now = session.clock.now() if moment is None else moment
+    keys = registry_keys_of_facts() if role == "server" else {"values": list(_CONTROLLER_KEYS)}
+    registry = _read_or_report("registry", problems, lambda: session.registry_read(**keys))
+    host_time, drift = _read_clock(session, problems)
+    now = session.clock.now() if host_time is None else host_time
     if processes is None:
         processes = _read_or_report("processes", problems, session.processes)
     facts: PreflightFacts = {
-        "time": moment,
+        "time": host_time,
         "drift": drift,
         "system": None if registry is None else system_name(registry.key(WINDOWS_KEY)),
-        "backup": _backup(session, role, now, lookback),
-        "processes": None if processes is None else _images(session, processes),
-        "packages": _packages(session, role, registry, updates, problems),
+        "backup": _read_backup_evidence(session, role, now, lookback_hours),
+        "processes": None if processes is None else _running_programs(session, processes),
+        "packages": _packages_on_shares(session, role, registry, updates, problems),
         "problems": problems,
     }
     # NTBackup is missing since Server 2008, and Windows Server Backup writes to logs that are not read here.
     facts["server_backup"] = facts["system"] in MODERN_SYSTEMS
     if role == "server":
-        facts = _with_server(session, facts, registry, services)
+        facts = _with_server_facts(session, facts, registry, services)
     else:
-        older = legacy_for_host(session)
-        names = older.connector.questions()["services"] if older else []
-        there = _read_or_report("connector", problems, lambda: session.services(names)) if names else {}
-        facts["connector"] = None if there is None else bool(there)
-        facts["domain"] = None if registry is None else registry.key(NETWORK_KEY).value("Domain", "").lower() or None
+        legacy = legacy_for_host(session)
+        names = legacy.connector.questions()["services"] if legacy else []
+        installed = _read_or_report("connector", problems, lambda: session.services(names)) if names else {}
+        facts["connector"] = None if installed is None else bool(installed)
+        domain = "" if registry is None else registry.key(NETWORK_KEY).value("Domain", "")
+        facts["domain"] = domain.lower() or None
     return facts
 
 
+_CONTROLLER_KEYS = (WINDOWS_KEY, NAME_KEY, SHARES_KEY, NETWORK_KEY)
 _KEYS = (
     WINDOWS_KEY,
     SETUP_KEY,
@@ -157,7 +158,7 @@ _KEYS = (
     QUORUM_KEY,
     RPC_KEY,
     LSA_KEY,
-    AUTOMATIC_KEY,
+    AUTOMATIC_UPDATES_KEY,
     PRIVILEGED_KEY,
     TERMINAL_KEY,
     NAME_KEY,
@@ -168,12 +169,12 @@ _KEYS = (
 )
 
 
-def questions() -> dict[str, list[str]]:
+def registry_keys_of_facts() -> dict[str, list[str]]:
     """Return the registry keys that ``read_facts`` needs: ``values`` of keys, and whole ``trees``."""
-    return {"values": list(_KEYS), "trees": [WEB_KEY, WEB_NAMES_KEY, *_STORES.values()]}
+    return {"values": list(_KEYS), "trees": [WEB_KEY, WEB_NAMES_KEY, *_CERTIFICATE_STORES.values()]}
 
 
-def _with_server(
+def _with_server_facts(
     session: Session,
     common: PreflightFacts,
     registry: RegistryReading | None,
@@ -184,12 +185,7 @@ def _with_server(
         services = _read_or_report("services", problems, session.all_services)
     facts: PreflightFacts = {
         **common,
-        "services": None
-        if services is None
-        else {
-            name: {"display_name": each.display_name or name, "state": each.state, "start_type": each.start_type}
-            for name, each in services.items()
-        },
+        "services": None,
         "administrators": _read_or_report("administrators", problems, session.administrators),
         "rights": "unknown",
         "pending_restart": None,
@@ -206,26 +202,37 @@ def _with_server(
         "keeps_no_passwords": None,
         "automatic_updates": None,
     }
+    if services is not None:
+        facts["services"] = {
+            name: {
+                "display_name": service.display_name or name,
+                "state": service.state,
+                "start_type": service.start_type,
+            }
+            for name, service in services.items()
+        }
     if registry is not None:
-        facts = _with_registry(facts, registry)
+        facts = _with_registry_facts(facts, registry)
     if facts["rights"] == "unknown":
         # Windows 2000 and NT 4.0 have no registry key that shows it.
-        able = _read_or_report("rights", problems, session.is_administrator)
-        facts["rights"] = {True: "administrator", False: "none", None: "unknown"}[able]
-    facts["drives"] = drives.read(session, registry, problems)
+        is_administrator = _read_or_report("rights", problems, session.is_administrator)
+        facts["rights"] = {True: "administrator", False: "none", None: "unknown"}[is_administrator]
+    facts["drives"] = drives.read_drives_with_registry(session, registry, problems)
     return facts
 
 
-def _images(session: Session, processes: Sequence[tuple[str, int]]) -> list[str]:
+def _running_programs(session: Session, processes: Sequence[tuple[str, int]]) -> list[str]:
     """Return the names of the running programs, without a PowerShell of ours, which a run ends before any setup."""
-    images = {image for image, unused_pid in processes}
-    if shells := {each for each in images if each.casefold() == local_shell.PROGRAM}:
-        lines = session.command_lines(local_shell.PROGRAM).values()
-        images -= shells if lines and all(map(local_shell.is_command_line, lines)) else set()
-    return sorted(images, key=str.casefold)
+    programs = {program for program, unused_pid in processes}
+    shells = {program for program in programs if program.casefold() == local_shell.PROGRAM}
+    if shells:
+        command_lines = session.command_lines(local_shell.PROGRAM).values()
+        if command_lines and all(map(local_shell.is_command_line, command_lines)):
+            programs -= shells
+    return sorted(programs, key=str.casefold)
 
 
-def _packages(
+def _packages_on_shares(
     session: Session,
     role: str,
     registry: RegistryReading | None,
@@ -243,20 +250,21 @@ def _packages(
     return _read_or_report("packages", problems, lambda: shared_here(session, updates, registry, hashes=hashes)) or {}
 
 
-def _with_registry(facts: PreflightFacts, registry: RegistryReading) -> PreflightFacts:
-    windows, quorum = registry.key(WINDOWS_KEY), registry.key(QUORUM_KEY)
-    automatic = registry.key(AUTOMATIC_KEY)
-    waiting, folders = files_that_wait(registry)
+def _with_registry_facts(facts: PreflightFacts, registry: RegistryReading) -> PreflightFacts:
+    windows = registry.key(WINDOWS_KEY)
+    quorum = registry.key(QUORUM_KEY)
+    automatic = registry.key(AUTOMATIC_UPDATES_KEY)
+    waiting_files, folders = files_that_wait(registry)
     return {
         **facts,
         "rights": _rights(registry, windows.value("CurrentVersion", "")),
-        "pending_restart": _pending(registry, waiting, folders),
-        "waiting_files": pending_renames.describe_renames(waiting, folders),
+        "pending_restart": _restart_reasons(registry, waiting_files, folders),
+        "waiting_files": pending_renames.describe_renames(waiting_files, folders),
         "code_page": registry.key(CODE_PAGE_KEY).value("OEMCP"),
         "language": registry.key(LANGUAGE_KEY).value("InstallLanguage", "").lower() or None,
         "install_path": exchange_folder(registry),
-        "databases": _databases(registry),
-        "application_server": _application_server(registry),
+        "databases": _exchange55_databases(registry),
+        "application_server": _is_application_server(registry),
         # The key exists while the Cluster service runs.
         "quorum": {"resource": quorum.value("Resource")} if quorum.there else None,
         "web_certificates": _web_certificates(registry),
@@ -265,17 +273,20 @@ def _with_registry(facts: PreflightFacts, registry: RegistryReading) -> Prefligh
         "keeps_no_passwords": registry.key(LSA_KEY).value("DisableDomainCreds") == 1,
         "automatic_updates": automatic.value("AUOptions") == 4 and automatic.value("NoAutoUpdate") != 1,
         "windows_build": windows_build(windows),
-        "against_harm": workarounds(registry.key(RPC_KEY)),
+        "against_harm": read_workarounds(registry.key(RPC_KEY)),
     }
 
 
-def workarounds(rpc: Key) -> dict[str, object]:
-    """Return the values of ``RPC_KEY`` that help against a harmful update, by their names in small letters."""
+def read_workarounds(rpc: Key) -> dict[str, object]:
+    """Return the values of ``RPC_KEY`` that help against a harmful update, by their names in lower case."""
     return {"epmapsavedcontextcap": rpc.value("EpmapSavedContextCap")}
 
 
 def uses_microsoft_update(policy: Key, services: Key) -> bool:
-    """Return whether Windows Update asks Microsoft Update, and no WSUS. Its keys: AUTOMATIC_KEY and SOURCES_KEY."""
+    """Return whether Windows Update asks Microsoft Update, and no WSUS.
+
+    ``policy`` is the key ``AUTOMATIC_UPDATES_KEY``, and ``services`` the key ``UPDATE_SOURCES_KEY``.
+    """
     default = str(services.value("DefaultService", ""))
     return policy.value("UseWUServer") != 1 and default.lower() == _MICROSOFT_UPDATE
 
@@ -286,14 +297,15 @@ def _command_processor(registry: RegistryReading) -> dict[str, list[str]]:
     The AutoRun commands of machine and user both run. A switch of the user replaces that of the machine [V, ``cmd
     /?``]. The command itself is not returned, because it may contain a password.
     """
-    keys = (command_processor.USER_KEY, command_processor.MACHINE_KEY)
-    rows = {key: registry.key(key) for key in keys}
-    switches = [key for key, row in rows.items() if row.value("DelayedExpansion") is not None][:1]
-    settings = {
-        "AutoRun": [key for key, row in rows.items() if row.value("AutoRun", "").strip()],
-        "DelayedExpansion": [key for key in switches if rows[key].value("DelayedExpansion") == 1],
-    }
-    return {name: places for name, places in settings.items() if places}
+    keys = {path: registry.key(path) for path in (command_processor.USER_KEY, command_processor.MACHINE_KEY)}
+    settings = {}
+    with_autorun = [path for path, key in keys.items() if key.value("AutoRun", "").strip()]
+    if with_autorun:
+        settings["AutoRun"] = with_autorun
+    with_switch = [path for path, key in keys.items() if key.value("DelayedExpansion") is not None]
+    if with_switch and keys[with_switch[0]].value("DelayedExpansion") == 1:
+        settings["DelayedExpansion"] = [with_switch[0]]
+    return settings
 
 
 def _web_bindings(registry: RegistryReading) -> dict[str, Key]:
@@ -304,7 +316,7 @@ def _web_bindings(registry: RegistryReading) -> dict[str, Key]:
 
 def _web_certificates(registry: RegistryReading) -> list[str]:
     """Return the thumbprints of the certificates with which IIS serves Exchange. Without TLS there are none."""
-    thumbprints = {each.value("SslCertHash", "") for each in _web_bindings(registry).values()}
+    thumbprints = {binding.value("SslCertHash", "") for binding in _web_bindings(registry).values()}
     return sorted(thumbprint.upper() for thumbprint in thumbprints if thumbprint)
 
 
@@ -313,7 +325,7 @@ def _lost_web_certificates(registry: RegistryReading) -> list[str]:
 
     Bindings to an unread store are left out.
     """
-    stores = {name: registry.tree(key) for name, key in _STORES.items()}
+    stores = {name: registry.tree(key) for name, key in _CERTIFICATE_STORES.items()}
     lost = []
     for name, binding in _web_bindings(registry).items():
         thumbprint = certificates.thumbprint_of(binding.value("SslCertHash"))
@@ -324,36 +336,38 @@ def _lost_web_certificates(registry: RegistryReading) -> list[str]:
     return sorted(lost)
 
 
-def _databases(registry: RegistryReading) -> list[str] | None:
+def _exchange55_databases(registry: RegistryReading) -> list[str] | None:
     """Return the databases of Exchange 5.5. The directory lists those of 2000 and 2003."""
     paths = [registry.key(key).value(name) for key, name in DATABASES_55.items()]
     return [path for path in paths if path] or None
 
 
-def _application_server(registry: RegistryReading) -> bool | None:
+def _is_application_server(registry: RegistryReading) -> bool | None:
     terminal = registry.key(TERMINAL_KEY)
     return terminal.value("TSAppCompat") == 1 if terminal.there else None
 
 
-def _rights(registry: RegistryReading, version: str) -> str:
+def _rights(registry: RegistryReading, windows_version: str) -> str:
     if registry.key(PRIVILEGED_KEY).there:
         return "administrator"
-    return "none" if version == _SERVER2003 else "unknown"
+    return "none" if windows_version == _SERVER2003 else "unknown"
 
 
 def read_restart_reasons(session: Session) -> list[str]:
     """Return why Windows waits for a restart. Old files that are only deleted then are no reason."""
     keys = (WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY, SESSION_MANAGER_KEY)
     registry = session.registry_read([*keys, UPDATES_KEY, VOLATILE_KEY, UPDATE_REBOOT_KEY, REBOOT_KEY])
-    return [reason for reason in _pending(registry, *files_that_wait(registry)) if reason != LEFT_OVER]
+    return [reason for reason in _restart_reasons(registry, *files_that_wait(registry)) if reason != LEFT_OVER]
 
 
-def _pending(registry: RegistryReading, waiting: Sequence[tuple[str, str]], folders: Sequence[str]) -> list[str]:
+def _restart_reasons(
+    registry: RegistryReading, waiting_files: Sequence[tuple[str, str]], folders: Sequence[str]
+) -> list[str]:
     """Return the reasons for a pending restart, in the words of the report."""
     reasons = []
-    if any(pending_renames.affects_folders(entry, folders) for entry in waiting):
+    if any(pending_renames.affects_folders(entry, folders) for entry in waiting_files):
         reasons.append("files are to be renamed at the next start")
-    elif waiting:
+    elif waiting_files:
         reasons.append(LEFT_OVER)
     if registry.key(VOLATILE_KEY).value("Flags") or registry.key(UPDATES_KEY).value("UpdateExeVolatile"):
         reasons.append("an update of Windows has asked for it")
@@ -364,31 +378,34 @@ def _pending(registry: RegistryReading, waiting: Sequence[tuple[str, str]], fold
     return reasons
 
 
-def _clock(session: Session, problems: dict[str, str]) -> tuple[float | None, float | None]:
-    """Return the host's time, and by how much it is at least ahead of the control node, as the response takes time."""
-    before = session.clock.now()
-    moment = _read_or_report("clock", problems, session.local_time)
-    return (None, None) if moment is None else (moment, session.clock.drift(moment, before))
+def _read_clock(session: Session, problems: dict[str, str]) -> tuple[float | None, float | None]:
+    """Return the host's time, and its drift from the control node. The time that the response takes is no drift."""
+    asked_at = session.clock.now()
+    host_time = _read_or_report("clock", problems, session.local_time)
+    if host_time is None:
+        return None, None
+    return host_time, session.clock.drift(host_time, asked_at)
 
 
-def _backup(session: Session, role: str, now: float, lookback: float) -> BackupEvidence:
+def _read_backup_evidence(session: Session, role: str, now: float, lookback_hours: float) -> BackupEvidence:
     """Return evidence of backups. Times are those of the host's clock, also in the request for events."""
-    problem: dict[str, str] = {}
+    problems: dict[str, str] = {}
     sources: Sequence[str] = backup_evidence.BACKUP_SOURCES
     ids: Sequence[int] = backup_evidence.BACKUP_IDS
     if role == "server":
-        sources, ids = (*backup_evidence.ENGINE_SOURCES, *sources), (*backup_evidence.ENGINE_IDS, *ids)
-    since = now - lookback * 3600
+        sources = (*backup_evidence.ENGINE_SOURCES, *sources)
+        ids = (*backup_evidence.ENGINE_IDS, *ids)
+    since = now - lookback_hours * 3600
     events = _read_or_report(
         "events",
-        problem,
+        problems,
         lambda: session.events("Application", source=sources, ids=ids, since=since, limit=_EVENT_LIMIT),
     )
-    rows = events or []
+    events = events or []
     return {
-        "engine": backup_evidence.databases(rows, now) if role == "server" else None,
-        "system_state": backup_evidence.system_state(rows, now),
-        "problem": problem.get("events"),
+        "engine": backup_evidence.database_backups(events, now) if role == "server" else None,
+        "system_state": backup_evidence.system_state_backup_age(events, now),
+        "problem": problems.get("events"),
     }
 
 

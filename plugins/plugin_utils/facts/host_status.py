@@ -24,8 +24,7 @@ from ..exchange.servers.exchange_info import exchange_services
 from ..exchange.state_files.json_files import question
 from ..exchange.state_files.server_record import OTHER_SERVICES, questions
 from ..formats.state_files import SavedService
-from ..hosts.computer import CLUSTER_SERVICE as SERVICE
-from ..hosts.computer import computer_name
+from ..hosts.computer import CLUSTER_SERVICE, computer_name
 from ..hosts.errors import HostError, Unreadable
 from ..hosts.models import Service
 from ..hosts.session import Session
@@ -61,15 +60,15 @@ class HostStatus(TypedDict):
     """in or out of its load-balanced pool."""
     cluster: NodeStatus | None
     today: maintenance_status.ServiceStatus | None
-    """Since Exchange 2013."""
+    """Whether a server with Exchange 2013 or later is in service."""
     problem: str
     """What could not be read, and why, or "" if all was read."""
 
 
 def read_host_status(
-    session: Session, set_name: str | None = None, method: str = "auto", shell: ExchangeShell | None = None
+    session: Session, pool: str | None = None, method: str = "auto", shell: ExchangeShell | None = None
 ) -> HostStatus:
-    """Return the status of a host, in three or four round trips. ``method`` switches the pool ``set_name``."""
+    """Return the status of a host, in three or four round trips. ``method`` is that of its load-balanced ``pool``."""
     status: HostStatus = {
         "exchange": None,
         "stopped": [],
@@ -79,59 +78,71 @@ def read_host_status(
         "problem": "",
     }
     try:
-        _read(session, status, set_name, method)
+        _add_services_and_cluster(session, status, pool, method)
         if has_tools_alone(session):
             # A cluster on such a computer contains nothing of Exchange.
             status |= {"exchange": TOOLS, "cluster": None}
         elif status["exchange"] and has_modern_exchange(session):
-            today = maintenance_status.read(session, shell, computer_name(session))
-            status["problem"] = today.pop("problem")
-            status["today"] = {**today, "missing": [name for name in status["stopped"] if name in MAIL]}
+            service_status = maintenance_status.read(session, shell, computer_name(session))
+            status["problem"] = service_status.pop("problem")
+            status["today"] = {**service_status, "missing": [name for name in status["stopped"] if name in MAIL]}
     except HostError as error:
         status["problem"] = error.message
     return status
 
 
-def _read(session: Session, status: HostStatus, set_name: str | None, method: str) -> None:
-    older = legacy_for_host(session)
-    asked_files = questions(session, OTHER_SERVICES) + ([question(session, older.saved_services)] if older else [])
-    session.ask_ahead(asked_files, values=[SETUP_KEY, *ROLE_KEYS])
-    services = _services(session)
+def _add_services_and_cluster(session: Session, status: HostStatus, pool: str | None, method: str) -> None:
+    legacy = legacy_for_host(session)
+    state_files = questions(session, OTHER_SERVICES)
+    if legacy:
+        state_files = [*state_files, question(session, legacy.saved_services)]
+    session.ask_ahead(state_files, values=[SETUP_KEY, *ROLE_KEYS])
+    services = _read_services(session)
+    names = list(exchange_services())
+    if STORE not in services:
+        names += WITHOUT_STORE
     # Some channels do not report the start types of all services at once.
-    names = (*exchange_services(), *(() if STORE in services else WITHOUT_STORE))
-    untold = [name for name in (SERVICE, *names) if name in services and services[name].start_type is None]
-    services |= session.services(untold) if untold else {}
-    own = {name: services[name] for name in names if name in services}
-    cluster = services.get(SERVICE)
-    clustered = cluster is not None and not (cluster.state == "stopped" and cluster.start_type == "disabled")
-    # An availability group also has a cluster, but there Exchange runs on each node.
-    clustered = clustered and REPLICATION not in services
-    if not clustered:
-        status["exchange"] = _exchange(own)
-    wanted = {*own, *own_services(services)} - BY_NEED if has_modern_exchange(session) else {*own}
+    incomplete = [name for name in (CLUSTER_SERVICE, *names) if name in services and services[name].start_type is None]
+    if incomplete:
+        services |= session.services(incomplete)
+    of_exchange = {name: services[name] for name in names if name in services}
+    is_legacy_node = _is_legacy_cluster_node(services)
+    if not is_legacy_node:
+        status["exchange"] = _exchange_status(of_exchange)
+    required = set(of_exchange)
+    if has_modern_exchange(session):
+        required = required.union(own_services(services)) - BY_NEED
     saved = interfering_services.read_state_file(session) or {}
-    if older:
-        saved = {**saved, **(older.read_saved_services(session) or {})}
-    status["stopped"] = sorted(
-        name
-        for name, service in services.items()
-        if service.state != "running"
-        and (_was_running(saved.get(name)) or (name in wanted and not clustered and service.start_type == "auto"))
-    )
-    if clustered and cluster is not None:
-        status["cluster"] = _cluster(session, cluster.state)
-    if set_name:
-        status["rotation"] = read_rotation(session, set_name, method)["state"]
+    if legacy:
+        saved = {**saved, **(legacy.read_saved_services(session) or {})}
+
+    def should_run(name: str) -> bool:
+        starts_itself = name in required and not is_legacy_node and services[name].start_type == "auto"
+        return _was_running(saved.get(name)) or starts_itself
+
+    status["stopped"] = sorted(name for name in services if services[name].state != "running" and should_run(name))
+    if is_legacy_node:
+        status["cluster"] = _read_node_status(session, services[CLUSTER_SERVICE].state)
+    if pool:
+        status["rotation"] = read_rotation(session, pool, method)["state"]
 
 
-def _services(session: Session) -> dict[str, Service]:
+def _is_legacy_cluster_node(services: Mapping[str, Service]) -> bool:
+    """Return whether Exchange runs in virtual servers here. A DAG has a cluster too, but Exchange runs on each node."""
+    cluster = services.get(CLUSTER_SERVICE)
+    if cluster is None or REPLICATION in services:
+        return False
+    return not (cluster.state == "stopped" and cluster.start_type == "disabled")
+
+
+def _read_services(session: Session) -> dict[str, Service]:
     """Return all services. If WMI does not respond, as while an installer works, return only those of Exchange."""
     try:
         return session.all_services()
     except Unreadable as error:
         if "fault" not in error.details:
             raise
-        return session.services([SERVICE, *{*exchange_services(), *MAIL, REPLICATION}])
+        return session.services([CLUSTER_SERVICE, *{*exchange_services(), *MAIL, REPLICATION}])
 
 
 def has_modern_exchange(session: Session) -> bool:
@@ -139,13 +150,15 @@ def has_modern_exchange(session: Session) -> bool:
     return session.registry_key(SETUP_KEY).there
 
 
-def _exchange(own: Mapping[str, Service]) -> str | None:
+def _exchange_status(services: Mapping[str, Service]) -> str | None:
     """Return the status of Exchange on a server outside a cluster, judging by its automatic services."""
     states = [
-        service.state for name, service in own.items() if service.start_type == "auto" and name.startswith("MSExchange")
+        service.state
+        for name, service in services.items()
+        if service.start_type == "auto" and name.startswith("MSExchange")
     ]
     if not states:
-        return "stopped" if own else None
+        return "stopped" if services else None
     if all(state == "running" for state in states):
         return "running"
     if any(state in STARTING for state in states):
@@ -158,20 +171,20 @@ def _was_running(saved: SavedService | None) -> bool:
     return saved is not None and saved["state"] != "stopped"
 
 
-def _cluster(session: Session, service: str) -> NodeStatus:
+def _read_node_status(session: Session, service_state: str) -> NodeStatus:
     status: NodeStatus = {
         "name": None,
         "node": computer_name(session),
-        "service": service,
+        "service": service_state,
         "virtual_servers": {},
     }
-    older = legacy_for_host(session)
-    if service != "running" or older is None:
+    legacy = legacy_for_host(session)
+    if service_state != "running" or legacy is None:
         return status
-    state = older.read_cluster(session)
-    servers = {
-        name: {"owner": group.owner, "state": older.state_of(session, state, name)}
-        for name, group in state.groups.items()
+    cluster = legacy.read_cluster(session)
+    virtual_servers = {
+        name: {"owner": group.owner, "state": legacy.state_of(session, cluster, name)}
+        for name, group in cluster.groups.items()
         if group.virtual_server
     }
-    return {**status, "name": state.name, "virtual_servers": servers}
+    return {**status, "name": cluster.name, "virtual_servers": virtual_servers}

@@ -21,52 +21,64 @@ _NO_JOB: Installation = {"phase": "none", "exit_code": None}
 
 
 def without_leftovers(
-    facts: HostFacts, updates: Sequence[Update], obsolete: Sequence[str], jobs: EndedJobs
+    facts: HostFacts, updates: Sequence[Update], obsolete_entries: Sequence[str], jobs: EndedJobs
 ) -> HostFacts:
-    """Return the data of a server without what no longer counts, and with ``in_service`` and ``leftovers``.
+    """Return the facts of a server without what no longer counts, and with two more keys.
 
-    ``obsolete``: entries of its state file. ``in_service``: an earlier run has left something, but the server works
-    without it. So its next update or restart is a new one, and has to pass all preflight checks. ``leftovers``: the
-    ``entries``, ``jobs`` and scheduled ``tasks`` that ``stale_state`` deletes, or None.
+    * ``in_service``: an earlier run has left something, but the server works without it. So its next update or restart
+      is a new one, and has to pass all preflight checks.
+    * ``leftovers``: the ``entries`` of its state file, the ``jobs`` and the scheduled ``tasks`` that the module
+      ``stale_state`` deletes, or None.
     """
     facts = facts.copy()
-    if OTHER_SERVICES in obsolete:
+    if OTHER_SERVICES in obsolete_entries:
         facts["interfering"] = {**facts["interfering"], "note": None}
-    if MISSING in obsolete:
+    if MISSING in obsolete_entries:
         facts["unwell"] = None
-    rows = facts["installations"]
-    due = _due_while_in_service(facts, updates)
-    # An installer that has failed unobserved is started again. One that was cut off may need an administrator first.
-    again = [
-        key
-        for key in due or ()
-        if key in jobs.updates
-        and rows[key]["phase"] in ("armed", "finished")
-        and not (rows[key]["reported"] or rows[key]["unproven"] or rows[key]["restart_pending"])
-    ]
-    facts["installations"] = {key: {**row, **_NO_JOB} if key in again else row for key, row in rows.items()}
-    left: Leftovers = {
-        "entries": list(obsolete),
-        "jobs": [key for key in jobs.updates if key in again or key not in rows],
+    installations = facts["installations"]
+    needed_updates = _needed_updates_if_in_service(facts, updates)
+    to_restart = [key for key in needed_updates or () if key in jobs.updates and _may_start_again(installations[key])]
+    facts["installations"] = {
+        key: {**installation, **_NO_JOB} if key in to_restart else installation
+        for key, installation in installations.items()
+    }
+    leftovers: Leftovers = {
+        "entries": list(obsolete_entries),
+        "jobs": [key for key in jobs.updates if key in to_restart or key not in installations],
         "tasks": list(jobs.tasks),
         "told": [],
     }
-    return {**facts, "in_service": due is not None, "leftovers": left if any(left.values()) else None}
+    facts["in_service"] = needed_updates is not None
+    facts["leftovers"] = leftovers if any(leftovers.values()) else None
+    return facts
 
 
-def _due_while_in_service(facts: HostFacts, updates: Sequence[Update]) -> list[str] | None:
+def _may_start_again(installation: Installation) -> bool:
+    """Return whether an installer has failed unobserved. One that was cut off may need an administrator first."""
+    if installation["phase"] not in ("armed", "finished"):
+        return False
+    return not (installation["reported"] or installation["unproven"] or installation["restart_pending"])
+
+
+def _needed_updates_if_in_service(facts: HostFacts, updates: Sequence[Update]) -> list[str] | None:
     """Return the updates that the server still needs, or None if a run has to finish what an earlier one has begun.
 
     A server that needs neither an update nor a restart is always finished, because that interrupts no user.
     """
-    state, exchange, rows = saved_progress(facts), facts["exchange"], facts["installations"]
-    running = any(row["phase"] == "running" for row in rows.values())
-    if not state.begun or state.out or running or exchange.get("unfinished_setup") or exchange["role"] == TOOLS:
+    progress = saved_progress(facts)
+    exchange = facts["exchange"]
+    installations = facts["installations"]
+    is_installing = any(installation["phase"] == "running" for installation in installations.values())
+    if not progress.begun or progress.out or is_installing:
+        return None
+    if exchange.get("unfinished_setup") or exchange["role"] == TOOLS:
         return None
     # An update that stays in the plan only for its hook keeps its job.
     needs = find_needs("", {**facts, "pending_hooks": []}, Updates(updates, Problems()), Problems())
-    hook = any(f"after_installation {key}" in facts["pending_hooks"] for key in rows)
-    due = [key for key in (needs.chain if needs else ()) if key in rows]
-    if (needs and needs.chain) or hook or state.restart_pending:
-        return due
-    return None if state.in_maintenance or state.stopped_services else []
+    chain = needs.chain if needs else ()
+    has_pending_hook = any(f"after_installation {key}" in facts["pending_hooks"] for key in installations)
+    if chain or has_pending_hook or progress.restart_pending:
+        return [key for key in chain if key in installations]
+    if progress.in_maintenance or progress.stopped_services:
+        return None
+    return []

@@ -18,7 +18,7 @@ from ..exchange.state_files import backups_due
 from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
 from ..formats.state_files import SavedOwners
 from ..formats.update import Update
-from ..gates.interfering import interfering as pick
+from ..gates.interfering import interfering as select_interfering
 from ..gates.interfering import runs_on
 from ..hosts.models import Event, Service
 from ..hosts.session import Session
@@ -27,8 +27,8 @@ from ..updates.kinds import kind_of
 from ..updates.security import for_cumulative, parts
 from . import backup_evidence
 
-_EVENTS = 3000
-_SLACK = 600
+_EVENT_LIMIT = 3000
+_EVENT_MARGIN_SECONDS = 600
 """Seconds by which events are requested earlier than needed. Their own times decide which of them count."""
 
 
@@ -40,18 +40,18 @@ class UpdateProgress(TypedDict):
     note: SavedOwners | None
 
 
-def describe(exchange: Exchange) -> str:
-    """Return Exchange and its level as a sentence."""
+def describe_exchange(exchange: Exchange) -> str:
+    """Return the version of Exchange as a sentence."""
     if not exchange["installed"]:
         return "Exchange is not installed."
     if parts(exchange["build"]):
         return f"{describe_version(exchange)}."
-    pack = f"service pack {exchange['service_pack']}" if exchange["service_pack"] else "no service pack"
-    return f"Exchange {exchange['product']} with {pack}, build {exchange['build']}."
+    service_pack = f"service pack {exchange['service_pack']}" if exchange["service_pack"] else "no service pack"
+    return f"Exchange {exchange['product']} with {service_pack}, build {exchange['build']}."
 
 
-def notices(session: Session, exchange: Exchange) -> list[str]:
-    """Return notices for the operator, although nothing is wrong."""
+def version_notices(session: Session, exchange: Exchange) -> list[str]:
+    """Return a notice for the operator if the host does not report the version of its information store."""
     if not exchange["installed"] or exchange["store_version"] or parts(exchange["build"]):
         return []
     return [
@@ -82,11 +82,12 @@ def read_updates(
         if not installed and kind_of(update).has_package
     }
     installations = {key: install.observe(session, update, exchange) for key, update in updates.items()}
-    older = legacy_for_host(session)
-    state_file = older.read_owners(session) if older else None
-    unproven = {updates[key]["result"].get("hotfix") for key, row in installations.items() if row["unproven"]}
+    legacy = legacy_for_host(session)
+    state_file = legacy.read_owners(session) if legacy else None
+    unproven_updates = [updates[key] for key, installation in installations.items() if installation["unproven"]]
+    unproven = {update["result"].get("hotfix") for update in unproven_updates}
     exchange["unproven_hotfixes"] = sorted(set(exchange["hotfixes"]) & unproven)
-    exchange["hotfixes"] = [fix for fix in exchange["hotfixes"] if fix not in unproven]
+    exchange["hotfixes"] = [hotfix for hotfix in exchange["hotfixes"] if hotfix not in unproven]
     return {"packages": packages, "installations": installations, "note": state_file}
 
 
@@ -97,13 +98,14 @@ def may_concern(update: Update, exchange: Exchange, updates: Iterable[Update]) -
     """
     if not kind_of(update).has_package:
         return bool(parts(exchange["build"]))
-    builds = [exchange["build"], *(other["result"]["build"] for other in updates if kind_of(other).whole)]
+    builds_of_cumulative_updates = [other["result"]["build"] for other in updates if kind_of(other).whole]
+    builds = [exchange["build"], *builds_of_cumulative_updates]
     return not kind_of(update).one_of_many or any(for_cumulative(update, build) for build in builds)
 
 
 def find_interfering(extra: Sequence[str], keep: Sequence[str]) -> interfering_services.Find:
     """Return the function that selects the interfering services from all services."""
-    return partial(pick, extra=extra, keep=keep)
+    return partial(select_interfering, extra=extra, keep=keep)
 
 
 def is_protected(name: str) -> bool:
@@ -114,13 +116,13 @@ def is_protected(name: str) -> bool:
 def read_interfering(
     session: Session, extra: Sequence[str], keep: Sequence[str], services: Mapping[str, Service] | None = None
 ) -> Interfering:
-    """Return ``running`` and ``note`` of the interfering services. ``services``: all services, if just read."""
+    """Return the interfering services that run, and their state file. ``services``: all services, if just read."""
     return interfering_services.observe(session, find_interfering(extra, keep), is_protected, services)
 
 
-def left_connector(host: str, connector: Connector, known: Mapping[str, Update]) -> str:
-    """Return what remains to be done if Active Directory Connector is not upgraded. ``known``: the catalogue."""
-    title = known[connector["update"]]["title"] if connector["update"] else "the service pack"
+def describe_skipped_connector(host: str, connector: Connector, catalogue: Mapping[str, Update]) -> str:
+    """Return what remains to be done if Active Directory Connector is not upgraded."""
+    title = catalogue[connector["update"]]["title"] if connector["update"] else "the service pack"
     return (
         f"{host}: Active Directory Connector {connector['version'] or '(unknown version)'} was left as it is; "
         f"{title} includes a newer one, with its own setup in its folder ADC\\I386."
@@ -128,24 +130,24 @@ def left_connector(host: str, connector: Connector, known: Mapping[str, Update])
 
 
 def read_backup_due(
-    session: Session, known: Mapping[str, Update], elsewhere: Iterable[Mapping[str, float]] = ()
+    session: Session, catalogue: Mapping[str, Update], elsewhere: Iterable[Mapping[str, float]] = ()
 ) -> BackupDue | None:
     """Return the state of the backup that is due since a service pack, or None if nothing is saved."""
 
     def is_installed(key: str) -> bool:
         # An update that is missing in the catalogue cannot be checked. An unnecessary backup does less harm.
-        return key not in known or shown_at_once(known[key], read_marks(session))
+        return key not in catalogue or shown_at_once(catalogue[key], read_marks(session))
 
     return backups_due.observe(session, is_installed, newest_backups, partial(engine_events, session), elsewhere)
 
 
 def newest_backups(events: Sequence[Event], now: float) -> dict[str, dict[str, Any]]:
-    """Return the newest valid full backup of each database: path in small letters -> ``file`` and ``time``."""
-    backups = backup_evidence.databases(events, now)["databases"]
+    """Return the newest valid full backup of each database: path in lower case -> ``file`` and ``time``."""
+    backups = backup_evidence.database_backups(events, now)["databases"]
     return {
-        key: {"file": entry["file"], "time": now - entry["age"] * 3600}
-        for key, entry in backups.items()
-        if not entry["spoiled"]
+        key: {"file": backup["file"], "time": now - backup["age"] * 3600}
+        for key, backup in backups.items()
+        if not backup["spoiled"]
     }
 
 
@@ -155,6 +157,6 @@ def engine_events(session: Session, since: float) -> list[Event]:
         "Application",
         source=backup_evidence.ENGINE_SOURCES,
         ids=backup_evidence.ENGINE_IDS,
-        since=since - _SLACK,
-        limit=_EVENTS,
+        since=since - _EVENT_MARGIN_SECONDS,
+        limit=_EVENT_LIMIT,
     )

@@ -9,7 +9,7 @@ The server alone answers that. It does not matter which updates this run has, or
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from ..exchange.installer import directory_preparation, ended_jobs, install, update_progress
 from ..exchange.installer.windows_installer import SUCCESS_CODES
@@ -27,9 +27,9 @@ from .facts import read_restart_reasons
 
 
 def read(
-    session: Session, exchange: Exchange, known: Mapping[str, Update], installations: Mapping[str, Installation]
+    session: Session, exchange: Exchange, catalogue: Mapping[str, Update], installations: Mapping[str, Installation]
 ) -> UnfinishedWork:
-    """Return the unfinished work. ``known``: the catalogue. ``installations``: those that were just read.
+    """Return the unfinished work. ``installations`` are those that were just read.
 
     Until the maintenance of a run has ended, every restart that Windows or an installer wants is pending, except for
     the marks that have survived the last restart. Whether it may be made now is left to ``host_restart``.
@@ -37,12 +37,21 @@ def read(
     obstacles = read_obstacles(session)
     if obstacles["installing"] or not obsolete_state.judge(session).was_taken_offline:
         return obstacles
-    jobs = {key: row for key, row in installations.items() if "folder" in row}
+    jobs = {key: installation for key, installation in installations.items() if "folder" in installation}
     for key in _job_keys(session):
-        jobs[key] = jobs.get(key) or _observe(session, key, known.get(key), exchange)
-    asked = any(row["restart_pending"] for row in jobs.values()) or update_progress.has_asked_for_restart(session)
-    marks = set() if asked else {*read_restart_reasons(session)}
-    return {**obstacles, "restart_pending": asked or bool(marks and marks - {*restart_marks.read(session)})}
+        if key not in jobs:
+            jobs[key] = _observe_job(session, key, catalogue.get(key), exchange)
+    return {**obstacles, "restart_pending": _is_restart_pending(session, jobs.values())}
+
+
+def _is_restart_pending(session: Session, jobs: Iterable[Installation]) -> bool:
+    if any(job["restart_pending"] for job in jobs) or update_progress.has_asked_for_restart(session):
+        return True
+    reasons = set(read_restart_reasons(session))
+    if not reasons:
+        return False
+    survived_last_restart = restart_marks.read(session)
+    return bool(reasons.difference(survived_last_restart))
 
 
 def read_obstacles(session: Session) -> UnfinishedWork:
@@ -51,11 +60,11 @@ def read_obstacles(session: Session) -> UnfinishedWork:
     work: UnfinishedWork = {"installing": _describe_running(session, jobs), "restart_pending": False}
     if work["installing"]:
         return work
-    if others := find_installers(session):
-        work["other_installers"] = others
-    if broken := return_to_service.find_refusal(session, jobs):
-        work["broken_off"] = f"{broken.what} {broken.remedy}"
-        work["half_installed"] = not broken.is_setup
+    if other_installers := find_installers(session):
+        work["other_installers"] = other_installers
+    if refusal := return_to_service.find_refusal(session, jobs):
+        work["broken_off"] = f"{refusal.what} {refusal.remedy}"
+        work["half_installed"] = not refusal.is_setup
     return work
 
 
@@ -72,7 +81,7 @@ def _job_keys(session: Session) -> list[str]:
     return [key for key, _job in ended_jobs.jobs(session) if key != directory_preparation.FOLDER]
 
 
-def _observe(session: Session, key: str, update: Update | None, exchange: Exchange) -> Installation:
+def _observe_job(session: Session, key: str, update: Update | None, exchange: Exchange) -> Installation:
     """Return the state of a job. If the catalogue lacks its update, a restart is due after each success."""
     if update is not None:
         return install.observe(session, update, exchange)
@@ -81,7 +90,7 @@ def _observe(session: Session, key: str, update: Update | None, exchange: Exchan
 
 
 def _describe_running(session: Session, jobs: Jobs) -> str:
-    """Return what runs are installing and what ends that, or ""."""
+    """Return which installation is running and what the operator can do about it, or "" if none is."""
     if running := running_updates(jobs):
         folders = ", ".join(session.own(key) for key in running)
         return (

@@ -22,7 +22,7 @@ from ansible_collections.mailops.exchange.plugins.action import (
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import host as composed
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import Wanted
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import HostRequest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import read_host as compose
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.shared_reads import (
     read_backup_due,
@@ -129,8 +129,8 @@ def test_an_update_begun_by_an_earlier_run_is_reported_as_in_progress(
 ) -> None:
     given = {"installations": {SP2: {"phase": phase}, "other": None}, "cluster": {"service": service}}
     facts = read_host_facts(given, "n1")
-    assert composed.for_plan(facts, None)["under_way"] is under_way
-    assert composed.for_plan({**facts, "cluster": None}, None)["under_way"] is (phase != "none")
+    assert composed.facts_for_plan(facts, None)["under_way"] is under_way
+    assert composed.facts_for_plan({**facts, "cluster": None}, None)["under_way"] is (phase != "none")
 
 
 def test_a_set_without_network_load_balancing_is_refused() -> None:
@@ -201,8 +201,11 @@ def test_an_unknown_update_is_reported_before_anything_is_read() -> None:
 
 def test_exchange_5_5_is_read_over_its_own_channel(tmp_path: Path) -> None:
     known = catalogue.load()
-    wanted = Wanted(
-        known=known, keys=["exchange55-sp4"], updates={"exchange55-sp4": known["exchange55-sp4"]}, lookback=9
+    wanted = HostRequest(
+        catalogue=known,
+        update_keys=["exchange55-sp4"],
+        updates={"exchange55-sp4": known["exchange55-sp4"]},
+        lookback_hours=9,
     )
     with running(tmp_path, example("exchange55_single")) as lab, session_to(lab, "mbx1") as session:
         found = compose(session, wanted, lambda read: read())[0]

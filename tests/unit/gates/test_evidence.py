@@ -26,11 +26,11 @@ def as_events(rows: list[dict[str, Any]]) -> list[Event]:
 
 
 def databases(rows: list[dict[str, Any]], now: float) -> Any:
-    return backup_evidence.databases(as_events(rows), now)
+    return backup_evidence.database_backups(as_events(rows), now)
 
 
 def system_state(rows: list[dict[str, Any]], now: float) -> float | None:
-    return backup_evidence.system_state(as_events(rows), now)
+    return backup_evidence.system_state_backup_age(as_events(rows), now)
 
 
 def event(number: int, age: float, *strings: str, group: str = "First Storage Group", **more: Any) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import for_plan
+from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host import facts_for_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_progress import saved_progress
 
@@ -36,7 +36,7 @@ def job(phase: str, *, reported: bool = False) -> dict[str, Any]:
 )
 def test_what_counts_as_begun(found: dict[str, Any], expected: bool) -> None:
     whole = read_host_facts(found, "facts")
-    assert (saved_progress(whole).unfinished, for_plan(whole, None)["under_way"]) == (expected, expected)
+    assert (saved_progress(whole).unfinished, facts_for_plan(whole, None)["under_way"]) == (expected, expected)
 
 
 def test_a_virtual_server_that_a_run_has_left_offline_has_no_mail() -> None:
