@@ -13,6 +13,7 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import plan_inputs
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rehearsal_report import file_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
@@ -29,7 +30,7 @@ def planned(world: Any, **arguments: Any) -> dict[str, Any]:
 
 
 def test_the_cause_comes_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     world = two_nodes()
     first = planned(world)
     (tmp_path / "plan.json").write_text(json.dumps(first["plan"]))
@@ -44,7 +45,7 @@ def test_the_cause_comes_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
 def test_without_the_approved_plan_itself_only_its_digest_counts(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     world = two_nodes()
     assert planned(world, approved_digest=planned(world)["digest"])["failed"] is False
     assert "not in the record folder" in planned(world, approved_digest="3f9c" * 16)["msg"]
@@ -54,7 +55,7 @@ def test_without_the_approved_plan_itself_only_its_digest_counts(
 def test_a_job_of_awx_knows_the_approved_plan_from_the_one_before(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     world = two_nodes()
     first = planned(world)
     packed = pack(first["plan"])
@@ -70,7 +71,7 @@ def test_a_job_of_awx_knows_the_approved_plan_from_the_one_before(
 
 def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The folder is mounted into all jobs, and their containers have the same user."""
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     world = two_nodes()
     first = planned(world)
     approved, plan = first["digest"], first["plan"]
@@ -91,7 +92,7 @@ def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, mo
 
 
 def test_a_limit_does_not_take_servers_out_of_an_approved_plan(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     whole, part = World(), World()
     for name in ("mbx1", "mbx2"):
         whole.server(name)
@@ -137,7 +138,7 @@ def test_the_rest_of_a_plan_names_the_servers_that_an_earlier_run_has_finished()
 def test_the_rest_of_an_update_that_was_cut_off_names_the_job_to_relaunch(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     monkeypatch.setattr(ACTION, "load_extra_vars", lambda loader: {"awx_job_launch_type": "manual"})
     world = two_nodes()
     first = planned(world)
@@ -158,7 +159,7 @@ def test_an_approval_under_a_name_that_means_nothing(monkeypatch: pytest.MonkeyP
 def test_a_site_asks_for_a_dress_rehearsal_of_this_very_plan(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(ACTION, "record_folder", lambda: tmp_path)
+    monkeypatch.setattr(plan_inputs, "record_folder", lambda: tmp_path)
     world = two_nodes()
     refused = planned(world, rehearsed=True)
     assert refused["failed"] is True and refused["msg"].startswith("There was no dress rehearsal of this plan.")

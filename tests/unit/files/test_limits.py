@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import importlib
 import json
 import os
 import time
@@ -20,7 +19,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate import file_limits as lab_limits
-from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import capture, folders
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import (
+    capture,
+    folders,
+    plan_inputs,
+    setting_meaning,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import CatalogueError, load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import read_setup_log
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files import json_files, server_record
@@ -34,8 +38,6 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import v
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
-PLAN = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.rolling_plan")
-SETTINGS = importlib.import_module("ansible_collections.mailops.exchange.plugins.action.settings")
 ALIASES = "a0: &a0 {x: y}\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 9}]\n" for n in range(9))
 
 
@@ -59,7 +61,7 @@ READERS: dict[str, Callable[[Path], object]] = {
     "hash": with_hash_in,
     "certificate": lambda path: folders.authorities(str(path), "ca_file"),
     "answers": lambda path: folders.site_settings({"answer_file": str(path)}),
-    "record": lambda path: PLAN._records([str(path)]),
+    "record": lambda path: plan_inputs.read_change_records([str(path)]),
 }
 
 
@@ -183,7 +185,7 @@ def test_fields_of_another_type_are_passed_over(tmp_path: Path, field: str, wron
 def test_a_specified_record_that_is_none_is_refused(tmp_path: Path, text: str) -> None:
     (tmp_path / "record.json").write_text(text)
     with pytest.raises(Refused, match=r"record\.json (cannot be read as a|is not a) change record"):
-        PLAN._records([str(tmp_path)])
+        plan_inputs.read_change_records([str(tmp_path)])
 
 
 def test_a_small_packed_plan_cannot_fill_the_memory() -> None:
@@ -199,15 +201,16 @@ def test_a_link_counts_as_approved_file_only_if_the_operator_specifies_it(tmp_pa
     assert find_approved([link], plan["digest"]) is None
     given = {"approved_file": str(link), "approved_plan": None, "approved_packed": []}
     assert (
-        PLAN._find_approved_plan({**given, "approved_digest": plan["digest"]}, shared=False)["steps"] == plan["steps"]
+        plan_inputs.find_approved_plan({**given, "approved_digest": plan["digest"]}, shared=False)["steps"]
+        == plan["steps"]
     )
-    assert PLAN._find_approved_plan({**given, "approved_digest": "claimed"}, shared=False) is None
+    assert plan_inputs.find_approved_plan({**given, "approved_digest": "claimed"}, shared=False) is None
 
 
 def test_an_image_is_no_file_with_custom_tasks(tmp_path: Path) -> None:
     image(tmp_path / "tasks.yml")
     with pytest.raises(Refused, match="it is larger than 4 MB"):
-        SETTINGS.ActionModule._check_task_file(SimpleNamespace(_loader=None), str(tmp_path / "tasks.yml"), "hooks")
+        setting_meaning.check_task_file(str(tmp_path / "tasks.yml"), "hooks", loader=None, custom_tasks=None)
 
 
 def test_a_setting_that_is_given_as_yaml_has_the_same_limits() -> None:

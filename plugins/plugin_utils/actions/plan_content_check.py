@@ -1,0 +1,62 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Add to a plan the packages, command lines and custom tasks that it runs, and compare them with the approved ones."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from ..formats.update import Update
+from ..rolling.content import compare_content
+from ..rolling.data_format import Plan
+from ..rolling.digest import cover
+from ..rolling.places import strategy_of
+from ..settings.check import Given
+from . import plan_content
+from .custom_tasks import CustomTasks, Verdict
+from .planned_tasks import keep_copies
+
+
+@dataclass(frozen=True)
+class ContentCheck:
+    """The findings in the content of a plan."""
+
+    harmful_tasks: list[str] = field(default_factory=list)
+    """A sentence for each custom task that would do harm."""
+    differences: list[str] = field(default_factory=list)
+    """What is not as it was approved."""
+    package_sources: dict[str, dict[str, str]] = field(default_factory=dict)
+    """Key of an update -> path of its package on the control node -> the hash that a copy has to have."""
+
+
+def check_content(
+    plan: Plan,
+    approved_digest: str,
+    approved: Plan | None,
+    settings_by_host: Mapping[str, Mapping[str, Given]],
+    custom_tasks: CustomTasks,
+    read_updates: Callable[[Mapping[str, Any]], list[Update]],
+) -> ContentCheck:
+    """Let the plan's digests cover its content, add notices about it, and return the findings.
+
+    ``read_updates``: returns the updates of the run. It takes the options in which a server differs from the task.
+    """
+    content = plan_content.read_content(settings_by_host, read_updates, custom_tasks)
+    comparison = compare_content(approved_digest, approved, plan, content.rows, content.earlier)
+    cover(plan, comparison.content)
+    keep_copies(content.uses, custom_tasks)
+    verdict = custom_tasks.judge(content.uses, lambda use: strategy_of(use.place, use.host, plan))
+    if verdict.refusals and plan["begun"] and not custom_tasks.updates_servers:
+        # In a workflow, the job that returns the servers to service follows only after a plan.
+        verdict = Verdict(doubts=verdict.refusals | verdict.doubts)
+    plan["notices"] = [
+        *plan["notices"],
+        *verdict.warnings(),
+        *plan_content.not_covered(content.uses, custom_tasks),
+        *comparison.notices,
+        *plan_content.missing_packages(plan, read_updates({})),
+    ]
+    return ContentCheck(verdict.sentences(), comparison.differences, content.sources)

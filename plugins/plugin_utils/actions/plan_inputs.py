@@ -1,0 +1,182 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read what ``rolling_plan`` needs from its options, the extra variables, the clock and the record folder."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ..files import limits
+from ..files.text import decode
+from ..formats.estate import AbsentHost, Estate
+from ..formats.host import read_host_facts
+from ..formats.incoming import WrongForm
+from ..hosts.errors import Refused
+from ..record import rehearsal_report, window_fit
+from ..record.data_format import Schedule, WindowFit
+from ..record.durations import median_durations
+from ..record.folder import WRONG_FORM
+from ..record.rehearsal_report import Report
+from ..record.saved_plans import find_approved, plan_files, shown_before, unpack
+from ..record.times import stamp
+from ..rolling.data_format import Plan, read_plan
+from ..rolling.digest import same_steps, verified_digests
+from ..settings import dates, window
+from ..settings.check import APPROVED
+from ..settings.misspelled_approval import approves_by_mistake
+from .folders import control_file, record_folder
+from .user import user
+
+
+def refuse_misspelled_approval(extra_vars: Mapping[str, Any]) -> None:
+    """Raise Refused for an extra variable that looks like an approval, but has a wrong name."""
+    for name, value in extra_vars.items():
+        if approves_by_mistake(name, value):
+            raise Refused(
+                f"{name} approves nothing: there is no setting of that name",
+                remedy=f"Write -e {APPROVED}=DIGEST, or mailops_exchange_{APPROVED}",
+            )
+
+
+def estate_for_planner(estate: Mapping[str, Any], skipped_hosts: Sequence[str]) -> Estate:
+    """Return the option ``estate`` in the planner's form, without the hosts that the preflight checks skip.
+
+    An excluded server behind a load balancer is a front-end. Raises Refused for a value that is neither yes nor no.
+    """
+    excluded_hosts: dict[str, AbsentHost] = {}
+    for name, front_end_setting in estate["absent"].items():
+        pool = estate["absent_sets"].get(name) or None
+        is_front_end = _parse_front_end(name, front_end_setting)
+        if is_front_end is None and pool:
+            is_front_end = True
+        facts = read_host_facts({"exchange": estate["absent_exchange"].get(name)}, name)
+        excluded_hosts[name] = {
+            "front_end": is_front_end,
+            "limited_out": True,
+            "set": pool,
+            "exchange": facts.get("exchange"),
+        }
+    return {
+        "hosts": {name: facts for name, facts in estate["hosts"].items() if name not in skipped_hosts},
+        "directory": estate["directory"],
+        "dags": estate["dags"],
+        "routes": estate["routes"],
+        "inventory": excluded_hosts,
+        "absent": {},
+        "absent_sets": {},
+    }
+
+
+def _parse_front_end(host: str, value: Any) -> bool | None:
+    """Return whether a host is a front-end, or None if unknown. INI inventories have texts instead of booleans."""
+    if value is None or value == "":
+        return None
+    try:
+        return bool(boolean(value))
+    except TypeError:
+        raise Refused(
+            f"mailops_exchange_front_end of {host} is {value!r}", remedy="Set it to true or false, or leave it out."
+        ) from None
+
+
+def find_approved_plan(options: Mapping[str, Any], *, shared: bool) -> Plan | None:
+    """Return the approved plan: the given one, that of a file, or one that was passed on. None if none has the digest.
+
+    It is needed to keep its order, to describe differences, and to recognise a run that continues the plan. Only the
+    digest is approved. ``shared``: other people can write to the record folder under the same user.
+    """
+    if options["approved_plan"]:
+        try:
+            return read_plan(options["approved_plan"], "approved_plan")
+        except WrongForm as error:
+            raise Refused(str(error), remedy="Pass the approved plan unchanged, as plan.json has it.") from None
+    digest = options["approved_digest"]
+    if not digest:
+        return None
+    # Without such a file, or with an unknown record folder, there are only the plans that were passed on.
+    with suppress(Refused):
+        if saved_plan := _find_saved_plan(digest, options["approved_file"], shared=shared):
+            return saved_plan
+    for packed_plan in options["approved_packed"]:
+        plan = unpack(packed_plan)
+        if plan and digest in verified_digests(plan):
+            return plan
+    return None
+
+
+def _find_saved_plan(digest: str, path: str | None, *, shared: bool) -> Plan | None:
+    """Return the plan with this digest from the given file, or else from the record folder. Raises Refused."""
+    if not path:
+        return find_approved(plan_files(record_folder()), digest, shared=shared)
+    file = Path(control_file(path, "approved_file"))
+    if file.is_symlink():
+        # The operator has specified this link, but anybody may have made it.
+        return find_approved([file.resolve()], digest, shared=True)
+    return find_approved([file], digest, shared=shared)
+
+
+def read_change_records(paths: Sequence[str]) -> list[Mapping[str, Any]]:
+    """Return the change records in the files and folders.
+
+    Raises Refused for a missing path and for a file that is no change record, because an estimate from only some of the
+    specified records would be wrong.
+    """
+    files: list[Path] = []
+    for name in paths:
+        path = Path(control_file(name, "mailops_exchange_records"))
+        files += sorted(path.glob("record*.json")) if path.is_dir() else [path]
+    return [_read_change_record(file) for file in files]
+
+
+def _read_change_record(file: Path) -> Mapping[str, Any]:
+    try:
+        record = limits.parse_json(decode(limits.read(file, limits.RECORD)))
+    except (OSError, ValueError) as error:
+        reason = getattr(error, "strerror", error)
+        raise Refused(f"{file} cannot be read as a change record: {reason}") from error
+    if not isinstance(record, Mapping) or not isinstance(record.get("steps"), list):
+        raise Refused(f"{file} is not a change record: it has no list of steps")
+    try:
+        median_durations([record])
+    except WRONG_FORM:
+        raise Refused(f"{file} is not a change record: a step lacks its name, its object or valid times") from None
+    return record
+
+
+def fit_into_window(plan: Plan, schedule: Schedule, options: Mapping[str, Any]) -> WindowFit:
+    """Return how the plan fits into the current or next maintenance window. Raises Refused."""
+    now = datetime.now(UTC).timestamp()
+    try:
+        next_window = window.resolve(options["start_after"], options["stop_after"], now)
+    except dates.InvalidDate as error:
+        raise Refused(f"the maintenance window is invalid: {error}", remedy=f"Specify {window.END_FORM}.") from None
+    start = max(now, next_window.opens)
+    seconds_available = next_window.closes - start if next_window.end else None
+    started_hosts = [name for name, facts in options["estate"]["hosts"].items() if facts.get("under_way")]
+    start_time = datetime.fromtimestamp(start, next_window.zone)
+    return window_fit.fit(plan, schedule, next_window.texts(), start_time, seconds_available, started_hosts)
+
+
+def reminder_of_same_plan(plan: Plan, schedule: Schedule) -> str:
+    """Return a sentence if this user has just seen the same plan, or else an empty text."""
+    if not plan["changes"]:
+        return ""
+    with suppress(Refused):
+        return shown_before(record_folder(), plan, schedule, user(), stamp(datetime.now(UTC)))
+    return ""
+
+
+def find_last_rehearsal(digest: str, given_report: Report, *, shared: bool) -> Report:
+    """Return the report of the plan's last dress rehearsal: the given one, or the one in the record folder."""
+    if same_steps(given_report.get("digest"), digest):
+        return given_report
+    with suppress(Refused):
+        return rehearsal_report.last_of(record_folder(), digest, shared=shared)
+    return {}
