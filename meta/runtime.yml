@@ -42,6 +42,7 @@ action_groups:
     - nlb_info
     - nlb_node
     - organization_info
+    - package_report
     - patch_report
     - performance_optimizer
     - planned_tasks

@@ -80,7 +80,12 @@ def set_today(monkeypatch, today=WEDNESDAY):
 
 def refresh(source, file, check_mode=False):
     """Return the result of the playbook's task."""
-    action = make(catalogue_refresh.ActionModule, {"source": str(source), "dest": str(file)}, transport="local")
+    return run_on_control_node(catalogue_refresh.ActionModule, {"source": str(source), "dest": str(file)}, check_mode)
+
+
+def run_on_control_node(action_class, options, check_mode=False):
+    """Return the result of a task on localhost."""
+    action = make(action_class, options, transport="local")
     action._templar = SimpleNamespace(template=lambda value: value)
     action._loader = DataLoader()
     action._task.check_mode = check_mode
