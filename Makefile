@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Two commands do all of their set-up themselves: `make rehearse` and `make test`. `make help` lists the others.
-# PYTHON=/path/to/python chooses the interpreter, else the newest usable one of 3.11 to 3.14 is taken.
+# Start with `make rehearse` or `make test`, which set up their own environment. `make help` lists all targets.
+# PYTHON=/path/to/python chooses the interpreter. The default is the newest usable one from 3.11 to 3.14.
 
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -13,17 +13,17 @@ MAKEFLAGS += --no-print-directory
 ROOT := $(CURDIR)
 COPY := .cache/copy/ansible_collections/mailops/exchange
 PY := .venv/bin/python
-# What the linters of shell scripts look at.
+# shellcheck checks these scripts.
 SCRIPTS := .ci/run .ci/release .ci/packages .ci/targets requirements/install.sh requirements/control_node.sh requirements/lock.sh
 
-# Values from the command line reach the recipes through the environment: a path may hold blanks.
+# Values from the command line reach the recipes through the environment, because a path may contain blanks.
 export ESTATE FAULTS FOLDER INVENTORY OUT PYTHON ROOT
-# Tools start one another: those of the environment come first.
+# Some tools start others, which must be those of .venv, too.
 export PATH := $(ROOT)/.venv/bin:$(PATH)
 export ANSIBLE_COLLECTIONS_PATH := $(ROOT)/.cache/tree
 export LC_ALL := C.UTF-8
-# Byte code has a place of its own, also where the tree is to be kept free of it: without any, each of the many processes of
-# a rehearsal or a test would compile all that it imports.
+# Byte code is always kept, but outside the sources. Without it, each of the many processes of a rehearsal or a test would
+# compile everything that it imports.
 export PYTHONPYCACHEPREFIX := $(ROOT)/.cache/pycache
 unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
@@ -32,7 +32,7 @@ help: ## Show the targets
 
 # --- The environment ---------------------------------------------------------------------------------------------
 
-# Made again where the checkout was moved, its Python has gone, or PYTHON= names another one.
+# The environment is rebuilt if the checkout was moved, its Python is gone, or PYTHON= specifies another one.
 ifneq ($(shell PYTHON="$(PYTHON)" requirements/install.sh check .venv),yes)
 .venv/run.ready .venv/dev.ready: FORCE
 endif
@@ -63,7 +63,7 @@ endif
 
 FORCE:
 
-setup: .venv/dev.ready ## Make the environment with everything that the gates need
+setup: .venv/dev.ready ## Create the environment for all tests and linters
 
 kerberos: .venv/kerberos.ready .venv/pykerberos.ready ## Compile what the tests with a real KDC need (Debian: libkrb5-dev, krb5-kdc, krb5-admin-server)
 
@@ -81,48 +81,48 @@ generate: .venv/dev.ready ## Write the settings into the manual, and the list of
 
 # --- The lab -----------------------------------------------------------------------------------------------------
 
-# make ends with 2 whenever a command failed. The verdict stands in the last lines and in OUT/referee.json;
+# make ends with 2 whenever a command failed. The verdict is in the last lines and in OUT/referee.json;
 # `.venv/bin/python -m lab rehearse` itself ends with 0, 2 (stopped or refused) or 3 (a rule was broken).
 rehearse: .venv/legacy.ready ## Rehearse an update on the lab (ESTATE=file CHECK=1 FAULTS=file OUT=dir, ARGS=... for ansible-playbook)
 	@$(PY) -m lab rehearse $(if $(CHECK),--check) $${FAULTS:+--faults "$$FAULTS"} $${OUT:+--out "$$OUT"} \
 		$${ESTATE:+"$$ESTATE"} $(if $(ARGS),-- $(ARGS))
 
-lab: .venv/legacy.ready ## Only the lab, in the foreground; OUT/inventory.yml leads to it (ESTATE=file FAULTS=file OUT=dir)
+lab: .venv/legacy.ready ## Start only the lab, in the foreground; OUT/inventory.yml is its inventory (ESTATE=file FAULTS=file OUT=dir)
 	@exec $(PY) -m lab serve $${FAULTS:+--faults "$$FAULTS"} $${OUT:+--out "$$OUT"} $${ESTATE:+"$$ESTATE"}
 
 practice: .venv/legacy.ready ## A shell in which the manual's commands reach the lab (ESTATE=file FAULTS=file OUT=dir)
 	@exec $(PY) -m lab practice $${FAULTS:+--faults "$$FAULTS"} $${OUT:+--out "$$OUT"} $${ESTATE:+"$$ESTATE"}
 
-# Ends below the timeline: what a reader of the README wants to see.
+# The window's height cuts the page off below the timeline.
 picture: .venv/legacy.ready ## The README's picture of a change record, from a rehearsal (needs chromium)
 	@$(PY) -m lab rehearse --out build/picture lab/estates/demo.yml
 	@chromium --headless --no-sandbox --disable-gpu --hide-scrollbars --window-size=940,1490 \
 		--screenshot=docs/change-record.png "file://$$ROOT/build/picture/record.html" 2>/dev/null
 
-# --- Tests and gates ---------------------------------------------------------------------------------------------
+# --- Tests and linters -------------------------------------------------------------------------------------------
 
-# Ansible compiles the whole collection at each start, and tests start it some hundred times: with this the byte code is kept.
+# Ansible compiles the whole collection at each start, and the tests start it some hundred times. This caches the byte code.
 KEPT := PYTHONPATH="$$ROOT/tests/utils/quick"
 
-# The tests differ in length by three orders of magnitude: a worker that is done takes from the other one.
+# Some tests take a thousand times as long as others, so an idle worker takes over tests of the other one.
 WORKERS := -n 2 --dist worksteal
 PYTEST := $(KEPT) $(PY) -m pytest $(WORKERS)
-# One worker more than there are cores: in a rehearsal the playbook and the lab take turns.
+# Rehearsals get three workers on two cores, because the playbook and the lab often wait for each other.
 REHEARSE := $(PYTEST) -n 3 --durations=10
-# With all their cases these take days, so each night takes other ones.
+# All cases of these files would take days, so each night runs other ones.
 SWEEPS := tests/lab/test_faults.py tests/lab/test_odd_answers.py
 UNSAMPLED := --all-rehearsals $(SWEEPS:%=--ignore=%)
-# ROTATE=yes: of the large tables (tests/utils/rotation.py), only the seventh whose turn it is in this NIGHT.
+# ROTATE=yes runs only this NIGHT's seventh of the large tables (tests/utils/rotation.py).
 ROTATION = $(if $(filter yes,$(ROTATE)),--rotate $(NIGHT))
 
-test: .venv/dev.ready ## The tests of every part (ARGS=... for pytest)
+test: .venv/dev.ready ## The unit tests (ARGS=... for pytest)
 	@$(PYTEST) --durations=10 $(if $(findstring tests/,$(ARGS)),,tests/unit) $(ARGS)
 
-integration: .venv/dev.ready ## Single actions over the wire, and whole runs by Ansible
+integration: .venv/dev.ready ## Single actions over the network, and whole runs by Ansible
 	@$(PYTEST) --durations=10 $(UNSAMPLED) -m integration tests/lab $(ARGS)
 
-# Without tests/conftest.py, which hides the user's settings of Ansible, such as the password file of a vault. With a real
-# password also without the tests' cache for templates. No plugin of pytest is loaded, whatever the environment has.
+# These tests do not load tests/conftest.py, which would hide the user's Ansible settings, such as a vault's password file.
+# They may get a real password, so they load no plugin of pytest, and with INVENTORY they do not cache templates.
 conformance: .venv/conformance.ready $(if $(INVENTORY),,.venv/legacy.ready) ## Contract tests against the lab, or against a Windows Server without Exchange (INVENTORY=file OUT=dir)
 	@$(if $(INVENTORY),,$(KEPT)) $(PY) -m pytest --disable-plugin-autoload -o addopts=--import-mode=importlib \
 		--confcutdir tests/conformance tests/conformance -q --tb=no -rN -o verbosity_assertions=2 \
@@ -131,7 +131,7 @@ conformance: .venv/conformance.ready $(if $(INVENTORY),,.venv/legacy.ready) ## C
 failures: .venv/dev.ready ## Failures, hooks and reruns by Ansible itself: run it after a change to these paths
 	@$(PYTEST) --durations=10 $(UNSAMPLED) -m failures tests/lab $(ARGS)
 
-rehearsals: .venv/dev.ready ## The long ones: whole rolls, also on random estates (ARGS=--all-rehearsals for those that are sampled)
+rehearsals: .venv/dev.ready ## A sample of the long tests: whole runs, also on random estates (ARGS=--all-rehearsals for all)
 	@$(REHEARSE) $(if $(findstring tests/,$(ARGS)),,tests/lab) $(ARGS)
 
 # $(call install_cores,VERSIONS) makes an environment for each of these versions of ansible-core, with $PYTHON.
@@ -140,22 +140,22 @@ install_cores = for core in $(1); do \
 		requirements/install.sh legacy .cache/ansible/$$core; \
 	done
 
-# What differs between them is mostly how templates are evaluated. 3.13 is the one Python that all of them support.
+# The versions of ansible-core differ mostly in how they evaluate templates. All of them support Python 3.13.
 ansible-versions: .venv/dev.ready ## The README's inventory and commands with each supported ansible-core
 	@PYTHON=$${PYTHON:-$$(requirements/install.sh python 3.13)}; $(call install_cores,$$($(PY) tests/versions/cores.py))
 	@$(PYTEST) --durations=2 $(ROTATION) tests/versions $(ARGS)
 
-# The dress rehearsal has whole runs of the collection and of the lab.
+# The dress rehearsal is included because it runs both the collection and the lab from start to end.
 python-%: ## The unit tests and a dress rehearsal with another Python: python-3.11
 	@PYTHON=$$(requirements/install.sh python $*); requirements/install.sh dev .cache/python/$*/venv
 	@PATH="$$ROOT/.cache/python/$*/venv/bin:$$PATH" $(KEPT) python -m pytest $(WORKERS) --all-rehearsals $(ROTATION) tests/unit \
 		tests/lab/test_dress_rehearsal.py::test_a_user_rehearses_the_run_and_an_injected_fault $(ARGS)
 
-# Some hours for ten thousand; each estate follows from its number, so what fails can be tried again.
-sweep: .venv/dev.ready ## Check mode against the run on many random estates (ESTATES=2000 FIRST=0 ARGS="--exchange 2000")
+# Ten thousand estates take some hours. Each is generated from its number, so a failure can be repeated.
+sweep: .venv/dev.ready ## Compare check mode with the run on many random estates (ESTATES=2000 FIRST=0 ARGS="--exchange 2000")
 	@$(PYTEST) tests/lab/test_properties.py --random-estates $(or $(ESTATES),2000) --first-estate $(or $(FIRST),0) $(ARGS)
 
-# Without the tests' cache for templates, which users do not have. Byte code is compiled once for an installation.
+# The benchmark runs as a user's installation does: with compiled byte code, but without the tests' cache for templates.
 benchmark: .venv/dev.ready ## Count what one apply costs on five servers (ARGS=--write saves the counts; ESTATE=file for others)
 	@$(PY) -m compileall -q plugins
 	@PYTHONPATH="$$ANSIBLE_COLLECTIONS_PATH" $(PY) tests/benchmarks/apply.py $${ESTATE:+--estate "$$ESTATE"} $(ARGS)
@@ -170,7 +170,7 @@ next-month: copy ## The unit tests in a copy whose catalogue has a further secur
 	@$(PY) tests/utils/next_month.py $(COPY)
 	@$(MAKE) -C $(COPY) test
 
-# Apart from `test`, because measuring branches takes half as long again.
+# This is not part of `test`, because measuring branches takes 50 % longer.
 coverage: .venv/dev.ready ## All tests (or ARGS=...) with coverage of branches
 	@$(PYTEST) --cov --cov-report=term:skip-covered $(if $(findstring tests/,$(ARGS)),,tests/unit tests/lab) $(ARGS)
 
@@ -184,16 +184,16 @@ lint: .venv/dev.ready ## ruff, mypy, and shellcheck and actionlint where they ar
 ansible-lint: .venv/dev.ready ## ansible-lint with the production profile
 	@$(KEPT) ansible-lint --offline --strict
 
-# Several tools insist on a folder ansible_collections/mailops/exchange that is no link, and on git. The list comes
-# from a git of our own, so that a tree without .git, or one of another user, is as good as a clone.
+# Several tools need a real folder ansible_collections/mailops/exchange, not a link, and a Git repository in it. An empty
+# repository of our own lists the files, so this also works in a tree without .git, or in one that another user owns.
 copy: .venv/dev.ready
 	@rm -rf .cache/copy && mkdir -p $(COPY)
 	@git init --quiet --bare .cache/list.git
 	@git --git-dir=.cache/list.git --work-tree=. ls-files -z --others --exclude-standard | xargs -0 cp --parents -P -t $(COPY)
 	@git -C $(COPY) init --quiet && git -C $(COPY) add --all
 
-# ansible-test fetches get-pip.py from a site that may be out of reach; it takes what lies in its cache, so the
-# project's stand-in is put there (the way that ansible/ansible#77304 names).
+# ansible-test downloads get-pip.py from a site that may be unreachable, unless that file is in its cache. So the project's
+# stand-in is put there, as ansible/ansible#77304 suggests.
 sanity: copy ## ansible-test sanity, in a copy
 	@version=$$(sed -nE "s/.*pip='([0-9.]+)'.*/\1/p" .venv/lib/python*/site-packages/ansible_test/_internal/python_requirements.py); \
 		stand_in=~/.ansible/test/cache/get_pip_$${version//./_}.py; \
@@ -201,7 +201,7 @@ sanity: copy ## ansible-test sanity, in a copy
 	@version=$$($(PY) -c 'import sys; print("%d.%d" % sys.version_info[:2])'); \
 		cd $(COPY) && ansible-test sanity --local --requirements --python "$$version" --color no $(ARGS)
 
-# ansible-test's rules are for plugins. ruff looks at the lab and the tests.
+# ansible-test's rules are for plugins. ruff checks the lab and the tests.
 PLUGINS_ONLY := --exclude lab/ --exclude tests/
 SLOW_SANITY := pylint import
 
@@ -219,9 +219,9 @@ build: copy ## The artifact and its SHA-256, in build/
 	@cd $(COPY) && ansible-galaxy collection build --force --output-path "$$ROOT/build"
 	@cd build && artifact=$$(echo mailops-exchange-*.tar.gz) && sha256sum "$$artifact" >"$$artifact.sha256"
 
-# The importer fails on errors only; its warnings fail this gate as well. Its flake8 stays off: it complains of what
-# ruff's formatter writes, and ruff and ansible-test have looked at the same already. So has `make ansible-lint`, with the
-# importer's own profile and more rules: the importer gives its own up after three minutes, on a busy machine too early.
+# The importer fails only on errors, but this target also fails on its warnings. Two of its linters are off:
+# * flake8 objects to the output of ruff's formatter, and ruff and ansible-test cover its rules.
+# * ansible-lint is stopped after three minutes, which is too soon on a busy machine. `make ansible-lint` has the same profile.
 import: build .cache/importer/importer.ready ## What Galaxy would say about the artifact (galaxy-importer)
 	@rm -rf .cache/import && mkdir -p .cache/import && cp build/mailops-exchange-*.tar.gz .cache/import
 	@cd .cache/import && PATH="$$ROOT/.cache/importer/bin:$$PATH" GALAXY_IMPORTER_CHECK_REQUIRED_TAGS=true GALAXY_IMPORTER_RUN_ANSIBLE_LINT=false \
@@ -234,7 +234,7 @@ docs: .venv/dev.ready ## The documentation of the plugins and the changelog (ant
 
 # --- Every night ---------------------------------------------------------------------------------------------------
 
-# Random estates, faults and weather follow from this number. A failure is repeated with the same one: NIGHT=20812.
+# This number chooses the random estates, faults and weather. To repeat a failure, specify its night: NIGHT=20812.
 NIGHT := $(or $(NIGHT),$(shell echo $$(($$(date +%s) / 86400))))
 
 # slow-sanity, import and next-month share a copy of the tree, so they are in the same lane.
@@ -246,7 +246,7 @@ everything: ## .ci/run, last-release, oldest-ansible, and a night with the whole
 	@.ci/packages install
 	@$(MAKE) --keep-going -j1 ci last-release oldest-ansible nightly ROTATE=no
 
-# Without one of them its tests would be skipped, and the night would pass.
+# This demands the foreign programs. Otherwise the tests of a missing one would be skipped, and the night would pass.
 peers: .venv/dev.ready
 	@.ci/packages check
 	@for name in awx/awx ansible/windows microsoft/ad; do \
@@ -263,7 +263,7 @@ legacy-rehearsals: .venv/dev.ready ## The same for Exchange 5.5, 2000 and 2003
 night:
 	@echo "NIGHT=$(NIGHT)"
 
-new-estates: night ## Check mode against the run on the 24 random estates of this night
+new-estates: night ## Compare check mode with the run on the 24 random estates of this night
 	@$(MAKE) sweep ESTATES=24 FIRST=$$(($(NIGHT) * 24))
 
 new-faults: night .venv/dev.ready ## The kills, faults and odd answers of this night, for each topology
