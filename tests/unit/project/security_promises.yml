@@ -169,7 +169,7 @@
   - unit/action/test_plan_content.py::test_a_change_after_the_approval_is_refused_and_shown
 "which the plan lists":
   - unit/action/test_plan_content.py::test_the_plan_says_where_the_cover_ends
-"Digests from before 1.2.0":
+"approved with an earlier release":
   - unit/action/test_plan_content.py::test_a_digest_of_an_earlier_release_stays_valid_with_a_note
   - unit/action/test_plan_content.py::test_a_digest_of_version_1_2_0_stays_valid_for_what_it_has_covered
 "The KB articles of `windows-updates`":
