@@ -4,7 +4,8 @@
 ---
 # What users may rely on: docs/development/releases.md says for how long. Whatever is not listed here is internal.
 
-playbooks: [apply, awx, begin, catalogue, doctor, dress_rehearsal, maintenance, packages, plan, preflight, rehearse, verify]
+playbooks: [apply, awx, begin, catalogue, doctor, dress_rehearsal, maintenance, packages, plan, preflight,
+  rehearse, timer, verify]
 
 # Each begins with mailops_exchange_
 settings: [addon_commands, addon_source, addons, approved_plan, backup_age, backup_timeout, ca_trust_path, canary,
@@ -82,7 +83,10 @@ variables: [approved_plan, awx_setup_accounts, awx_setup_admin_role, awx_setup_a
   exchange_roll_step, exchange_roll_steps, exchange_roll_turn, exchange_roll_wave, faults, load_balancing_drain_timeout,
   load_balancing_pool, mail_test, maintenance, mishaps, package_sources,
   preflight_backup_age, preflight_overrides, preflight_statements,
-  preflight_updates, rehearsal, seed, server, stated, update_tasks_again, update_tasks_articles, update_tasks_needed,
+  preflight_updates, rehearsal, seed, server, stated,
+  timer_catalogue, timer_end, timer_override_reason, timer_recipient, timer_relay, timer_require_tls, timer_sender,
+  timer_start, timer_state, timer_updates,
+  update_tasks_again, update_tasks_articles, update_tasks_needed,
   update_tasks_restart]
 
 # Each with the file that describes it

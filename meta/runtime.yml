@@ -57,6 +57,7 @@ action_groups:
     - setup_log_info
     - setup_trial
     - stale_state
+    - timer_setup
     - update_install
     - update_package
     - update_tasks

@@ -108,7 +108,7 @@ def inventory(
             "exchange_servers:",
             *_group_lines(servers, by_version=not today),
             "  vars:",
-            *(_add_remark(f"    {name}: {_inline(value)}", remark) for name, value, remark in variables),
+            *(_add_remark(f"    {name}: {inline_yaml(value)}", remark) for name, value, remark in variables),
             "",
         ]
     )
@@ -151,7 +151,7 @@ def host_lines(server: DirectoryServer, indent: int = 4) -> Iterator[str]:
         return
     variables = {"ansible_host": address} if address not in (None, name) else {}
     if server["role"] != _EDGE:
-        yield _add_remark(f"{blank}{_inline(name)}: {_inline(variables)}", describe_server(server))
+        yield _add_remark(f"{blank}{inline_yaml(name)}: {inline_yaml(variables)}", describe_server(server))
         return
     variables |= {"ansible_user": f"{name.partition('.')[0].upper()}\\Administrator"}
     # The second one also counts in an inventory of an earlier release, whose group sets it to kerberos.
@@ -159,7 +159,7 @@ def host_lines(server: DirectoryServer, indent: int = 4) -> Iterator[str]:
     secret = f"vault_{re.sub(r'[^a-z0-9]', '_', name.lower())}_password"
     yield f"    # In no domain, so it needs a local account. Put {secret} into group_vars/all/vault.yml"
     yield "    # (ansible-vault create), remove the # below, and run the playbooks with -k -J."
-    line = f"""    # {_inline(name)}: {_inline(variables)[:-1]}, ansible_password: "{{{{ {secret} }}}}"}}"""
+    line = f"""    # {inline_yaml(name)}: {inline_yaml(variables)[:-1]}, ansible_password: "{{{{ {secret} }}}}"}}"""
     yield _add_remark(line, describe_server(server))
 
 
@@ -208,7 +208,7 @@ def _hosts(content: Any) -> Iterator[str]:
             yield from _hosts(value)
 
 
-def _inline(value: Any) -> str:
+def inline_yaml(value: Any) -> str:
     """Return a value as one line of YAML, with quotes if needed."""
     text: str = yaml.dump(
         value, Dumper=_Dumper, default_flow_style=True, allow_unicode=True, width=float("inf"), sort_keys=False

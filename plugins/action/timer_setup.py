@@ -1,0 +1,293 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: write the vault, the settings and the units of systemd for unattended updates, or remove them."""
+
+from __future__ import annotations
+
+import stat
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from ansible import context
+from ansible.utils.vars import load_extra_vars
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import timer_context, timer_questions
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.action import ControlAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.folders import control_file, folders
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_variables import place_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.timer_vault import choose_key, read_vault
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.variable_sources import VariableSources
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
+from ansible_collections.mailops.exchange.plugins.plugin_utils.files import limits
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import WIDTH
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.wrapping import wrap_text
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import CONFIGURATION
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer import (
+    mail_settings,
+    root_script,
+    setup_report,
+    site_variables,
+    units,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.answers import (
+    ANSWERS_FILE,
+    Answers,
+    answers_text,
+    read_answers,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.configuration import with_password_file
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.delivery import send_test_mail
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.file_changes import (
+    WantedFile,
+    pending_changes,
+    write_changes,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.generated_files import (
+    read_existing,
+    refuse_foreign,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.schedule import Schedule, make_schedule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.service import service_unit
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.site_variables import (
+    CATALOGUE,
+    END,
+    OVERRIDES,
+    PASSWORD,
+    START,
+    UPDATE,
+    OwnVariable,
+)
+
+_OTHER_PASSWORDS = (
+    "ansible_ssh_pass",
+    "ansible_ssh_password",
+    "ansible_winrm_pass",
+    "ansible_winrm_password",
+    "mailops_exchange_password",
+)
+"""A connection that knows one of these prefers it to ansible_password."""
+_KEYS = (
+    "ansible_psrp_certificate_key_pem",
+    "ansible_winrm_cert_key_pem",
+    "mailops_exchange_certificate_key_pem",
+    "ansible_ssh_private_key_file",
+    "ansible_private_key_file",
+)
+"""With one of these, a server needs no password."""
+_NO_BUILDS_YET = "# The playbook mailops.exchange.catalogue writes Microsoft's current builds here.\n"
+_NO_OVERRIDE = (
+    "The check backup_system_state stays in force, so the update starts only if somebody has confirmed that backup "
+    """on the day before. To override the check, add -e "timer_override_reason='YOUR REASON'"."""
+)
+
+
+class ActionModule(ControlAction):
+    """Checks everything and sends the test mail before it writes the first file."""
+
+    def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
+        """Set up the timer, or remove it."""
+        self._folder = Path.cwd()
+        self._account = timer_context.account_of_runs(self._folder)
+        timer_context.check_variables(load_extra_vars(self._loader))
+        timer_context.check_configuration(self._folder)
+        group = str(self._setting(self._task_variables, "hosts"))
+        self._sources = VariableSources(self._task_variables["hostvars"], self._loader, self._templar, group)
+        self._installed = units.read_installed(self._folder)
+        self._settings_file = self._sources.folder / site_variables.SETTINGS_FILE
+        self._vault_file = self._sources.folder / site_variables.VAULT_FILE
+        self._stored_vault = read_vault(self._vault_file, self._loader)
+        self._saved_answers = read_answers(self._folder)
+        has_mail = (self._folder / mail_settings.MAIL_FILE).exists()
+        self._saved_mail = mail_settings.read_mail_settings(self._folder) if has_mail else None
+        for path in self._files_with_header():
+            refuse_foreign(path, read_existing(path))
+        return self._remove() if options["state"] == "absent" else self._set_up(options)
+
+    def _set_up(self, options: dict[str, Any]) -> dict[str, Any]:
+        own = {name: self._sources.read(name) for name in (START, END, UPDATE, OVERRIDES, CATALOGUE)}
+        own[PASSWORD] = self._sources.read(PASSWORD, stronger_names=_OTHER_PASSWORDS)
+        answers = timer_questions.complete_answers(options, self._saved_answers, own)
+        environment = timer_context.service_environment(answers.environment, downloads=answers.catalogue)
+        answers = replace(answers, environment=environment)
+        now = datetime.now(UTC)
+        start = answers.start or own[START].text
+        end = answers.end or own[END].text
+        schedule = make_schedule(start, end, now)
+        _check_updates(answers, own[CATALOGUE])
+        settings = site_variables.timer_settings(answers, own)
+        mail = timer_questions.complete_mail(options, self._saved_mail)
+        password = self._new_password(own[PASSWORD])
+
+        unit_files = self._unit_files(answers, schedule, mail)
+        script = root_script.install_script(self._folder, self._installed, unit_files)
+        needs_root = not self._installed.are_current(unit_files)
+        changes = pending_changes(
+            [
+                *self._link_to_group_file(),
+                *self._vault_files(password),
+                *self._settings_files(answers, settings),
+                WantedFile(self._folder / mail_settings.MAIL_FILE, mail_settings.mail_file_text(mail)),
+                *(WantedFile(path, unit_files.get(name)) for name, path in self._unit_paths().items()),
+                *([WantedFile(self._folder / root_script.ROOT_SCRIPT, script)] if needs_root else []),
+            ]
+        )
+        dates = setup_report.date_lines(schedule, now)
+        sends_mail = mail != self._saved_mail and not self._task.check_mode
+        if sends_mail:
+            send_test_mail(mail, dates)
+        if not self._task.check_mode:
+            write_changes(changes)
+
+        names = [*settings, PASSWORD] if password or self._stored_vault else [*settings]
+        notices = [*self._notices(answers, own, names), *setup_report.machine_notices(self._folder, self._installed)]
+        lines = [
+            *setup_report.change_lines(self._folder, changes, check_mode=self._task.check_mode),
+            "",
+            f"Window: {start} to {end}",
+            f"Updates: {answers.updates or own[UPDATE].text}",
+            f"Microsoft's list of builds: {'read each month' if answers.catalogue else 'not read'}",
+            f"Mail: to {', '.join(mail.recipients)} through {mail.relay}",
+            *(["A test mail was sent."] if sends_mail else []),
+            "",
+            *dates,
+            *(["", "Please check:", *(f"  {notice}" for notice in notices)] if notices else []),
+            "",
+        ]
+        if not needs_root:
+            return self._finish([*lines, f"The timers {self._installed.name}@* are enabled."], changes)
+        purpose = "The timers keep their old dates and units until" if self._installed.files else "Nothing runs until"
+        return self._finish([*lines, f"{purpose} root has installed the new units."], changes, script)
+
+    def _remove(self) -> dict[str, Any]:
+        """Delete the timer's files, or leave that to root's script while timers may still start runs."""
+        others = (self._vault_file, self._folder / mail_settings.MAIL_FILE, self._folder / ANSWERS_FILE)
+        paths = [*self._files_with_header(), *others]
+        kept = "The vault's password file, its line in ansible.cfg, and all records stay."
+        script = ""
+        wanted = [WantedFile(path, None) for path in paths]
+        last_line = "This folder has no timer."
+        if self._installed.files:
+            script = root_script.removal_script(self._folder, self._installed.name, self._account, paths)
+            wanted = [WantedFile(self._folder / root_script.ROOT_SCRIPT, script)]
+            last_line = "The timers STILL RUN until root has removed them, with their settings and the stored password."
+        elif hand_made := [timer for timer in self._installed.hand_made if timer in self._installed.enabled]:
+            raise Refused(
+                "this folder has timers that the playbook has not written",
+                remedy=f"As root: systemctl disable --now {' '.join(hand_made)}",
+            )
+        changes = pending_changes(wanted)
+        if not self._task.check_mode:
+            write_changes(changes)
+        lines = setup_report.change_lines(self._folder, changes, check_mode=self._task.check_mode)
+        return self._finish([*lines, kept, "", last_line], changes, script)
+
+    def _finish(self, lines: Sequence[str], changes: Sequence[WantedFile], script: str = "") -> dict[str, Any]:
+        """Show the page, with the command for root at its end if there is a script, and return the result."""
+        page = [wrap_text(line, self._page_width(WIDTH)) for line in lines]
+        command = ""
+        if self._task.check_mode:
+            page.append("Check mode: no file was changed, and no mail was sent.")
+        elif script:
+            command = root_script.root_command(self._folder, self._installed.name, script)
+            page += ["Next, from an account that may use sudo, or as root without that word:", f"  {command}"]
+        self._show("\n".join(page))
+        return {"changed": bool(changes), "files": [str(file.path) for file in changes], "root_command": command}
+
+    def _files_with_header(self) -> list[Path]:
+        return [self._settings_file, *self._unit_paths().values(), self._folder / root_script.ROOT_SCRIPT]
+
+    def _unit_paths(self) -> dict[str, Path]:
+        names = units.possible_files(self._installed.name)
+        return {name: self._folder / root_script.UNITS_FOLDER / name for name in names}
+
+    def _link_to_group_file(self) -> Iterator[WantedFile]:
+        """Yield a link to the file with the group's variables, which Ansible ignores beside a folder of its name."""
+        folder = self._sources.folder
+        if folder.is_file():
+            raise Refused(f"{folder} is a file, but has to become a folder", remedy=f"Rename it to {folder.name}.yml.")
+        if not folder.is_dir():
+            for file in map(Path, self._loader.find_vars_files(str(folder.parent), folder.name)):
+                yield WantedFile(folder / "linked.yml", limits.read(file), link_to=Path("..", file.name))
+
+    def _unit_files(self, answers: Answers, schedule: Schedule, mail: mail_settings.MailSettings) -> dict[str, str]:
+        python, ansible_playbook = timer_context.programs(self._folder)
+        service = service_unit(
+            account=self._account,
+            folder=self._folder,
+            python=python,
+            ansible_playbook=ansible_playbook,
+            mail=mail,
+            environment=answers.environment,
+        )
+        return units.unit_files(self._installed.name, self._folder, service, schedule, catalogue=answers.catalogue)
+
+    def _new_password(self, own: OwnVariable) -> str:
+        """Return the password to store, or an empty text if all servers have a logon. Raises Refused."""
+        password = ""
+        if context.CLIARGS.get("ask_pass") or context.CLIARGS.get("connection_password_file"):
+            # Ansible replaces the typed password with one that the inventory has for all hosts.
+            for name, value in self._task_variables["hostvars"].raw_get("localhost").items():
+                if name in (PASSWORD, *_OTHER_PASSWORDS):
+                    raise Refused(
+                        f"{name} in {place_of(value) or 'the inventory'} has priority over the password of -k",
+                        remedy="Change it there, and leave out -k.",
+                    )
+            password = str.__str__(self._play_context.password or "")
+        elif self._stored_vault or not self._servers_without_logon(own):
+            return ""
+        password = password or timer_questions.ask_password()
+        if not password:
+            raise Refused("the password is missing", remedy="Add -k, which prompts for it.")
+        self._keep_secret([password])
+        site_variables.check_password(own)
+        return password
+
+    def _servers_without_logon(self, password: OwnVariable) -> list[str]:
+        without_password = [server for server, definition in password.of_servers.items() if not definition]
+        return [server for server in without_password if not any(map(self._reader_of(server), _KEYS))]
+
+    def _vault_files(self, password: str) -> Iterator[WantedFile]:
+        """Yield the vault, after the files that let Ansible open it."""
+        key = choose_key(self._folder, self._loader)
+        if key.is_new:
+            yield WantedFile(key.file, key.secret + b"\n", private=True)
+        elif key.file.stat().st_mode & (stat.S_IROTH | stat.S_IXUSR) == stat.S_IROTH:
+            raise Refused(f"every account can read {key.file}", remedy=f"Run chmod 600 {key.file}")
+        if not key.is_configured:
+            configuration = (self._folder / CONFIGURATION).resolve()
+            named = setup_report.short_path(key.file, self._folder)
+            yield WantedFile(configuration, with_password_file(limits.read(configuration), str(named)))
+        text = site_variables.variables_text({PASSWORD: password})
+        if password and text != self._stored_vault:
+            yield WantedFile(self._vault_file, key.encrypt(text), private=True)
+
+    def _settings_files(self, answers: Answers, settings: Mapping[str, Any]) -> Iterator[WantedFile]:
+        builds = self._folder / site_variables.BUILDS_FILE
+        if answers.catalogue and not builds.exists():
+            # A missing catalogue file would stop the update, and the first download may fail.
+            yield WantedFile(builds, _NO_BUILDS_YET)
+        yield WantedFile(self._settings_file, site_variables.variables_text(settings) if settings else None)
+        yield WantedFile(self._folder / ANSWERS_FILE, answers_text(answers))
+
+    def _notices(self, answers: Answers, own: Mapping[str, OwnVariable], names: Sequence[str]) -> Iterator[str]:
+        """Yield what the user should know about the inventory. ``names``: the variables in the timer's files."""
+        if not answers.override_reason and not site_variables.overrides_system_state(own[OVERRIDES]):
+            yield _NO_OVERRIDE
+        for definition in site_variables.hidden_definitions(names, own):
+            yield f"The timer's value has priority over {definition.replace(f'{self._folder}/', '')}."
+        if {OVERRIDES, CATALOGUE}.intersection(names):
+            yield "The timer's lists repeat your own entries. After you have changed those, run this playbook again."
+
+
+def _check_updates(answers: Answers, catalogue_setting: OwnVariable) -> None:
+    """Raise Refused or CatalogueError unless the catalogue has the updates that the user has typed."""
+    if not answers.updates:
+        return
+    known = catalogue.load([control_file(str(path), CATALOGUE) for path in catalogue_setting.items], folders())
+    for name in site_variables.split_updates(answers.updates):
+        update_keys(name, known)

@@ -1,0 +1,127 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The dates of the timers: the maintenance window after Patch Tuesday, and the runs around it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
+from itertools import count, islice
+
+from ..hosts.errors import Refused
+from ..settings import dates, window
+from ..updates.catalogue_age import last_patch_tuesday
+
+EXAMPLE = "Saturday 22:00 Europe/Berlin"
+
+_DAY = timedelta(days=1)
+_HOUR = timedelta(hours=1)
+_TUESDAY = 1
+_WEEKDAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
+_NOON = 12 * _HOUR
+_FIRST_READY = _DAY + _NOON
+"""Wednesday noon. Microsoft publishes at about 10:00 Pacific time, which is Wednesday morning in Asia and Oceania."""
+_EARLIEST_WINDOW = _FIRST_READY + _DAY
+"""Leaves a day to download a package and to read its release notes."""
+_BEFORE_VERIFY = 4 * _HOUR
+"""Time after the end of the window, in which the last server is finished."""
+_LONGEST_WINDOW = 4 * _DAY
+"""With it, the last run is on the 28th at the latest. A range of dates cannot reach into the next month."""
+_MONTHS_CHECKED = 12 * 28
+"""After so many months, the calendar repeats."""
+
+
+@dataclass(frozen=True)
+class MonthlyTime:
+    """A time in each month. ``offset``: on the clock, from the beginning of Patch Tuesday. ``zone``: None is local."""
+
+    offset: timedelta
+    zone: tzinfo | None
+
+    def calendar(self) -> str:
+        """Return the time as systemd's OnCalendar. Patch Tuesday is between the 8th and the 14th."""
+        offset = self.offset
+        zone = self.zone
+        if isinstance(zone, timezone):
+            # systemd knows time zones only by name.
+            offset -= zone.utcoffset(None)
+            zone = UTC
+        weekday = _WEEKDAYS[(_TUESDAY + offset.days) % 7]
+        clock = (datetime.combine(date.min, time()) + offset % _DAY).time()
+        days = f"{8 + offset.days:02}..{14 + offset.days:02}"
+        return f"{weekday} *-*-{days} {clock.isoformat()} {zone or ''}".rstrip()
+
+    def next_after(self, now: datetime) -> datetime:
+        """Return the first occurrence after a moment."""
+        return next(at for at in self.occurrences(now) if at.timestamp() > now.timestamp())
+
+    def occurrences(self, now: datetime) -> Iterator[datetime]:
+        """Yield the time in each month, beginning with the month of ``now``."""
+        for number in count(now.year * 12 + now.month - 1):
+            year, month = divmod(number, 12)
+            patch_tuesday = last_patch_tuesday(date(year, month + 1, 14))
+            yield datetime.combine(patch_tuesday, time(), self.zone) + self.offset
+
+
+Schedule = dict[str, tuple[MonthlyTime, ...]]
+"""Playbook -> when its timer starts it."""
+
+
+def make_schedule(start: str, end: str, now: datetime) -> Schedule:
+    """Return the runs of each month for a weekly maintenance window. Raises Refused."""
+    weekly, weekday, length, zone = _read_window(start, end, now)
+    clock = timedelta(hours=weekly.hour, minutes=weekly.minute, seconds=weekly.second)
+    opens = (weekday - _TUESDAY) % 7 * _DAY + clock
+    if opens < _EARLIEST_WINDOW:
+        opens += 7 * _DAY
+    offsets = {
+        "ready": sorted({_FIRST_READY, _last_working_noon(opens)}),
+        "apply": [opens],
+        "verify": [opens + length + _BEFORE_VERIFY],
+    }
+    return {
+        playbook: tuple(_avoid_skipped_hour(MonthlyTime(offset, zone), now) for offset in of_playbook)
+        for playbook, of_playbook in offsets.items()
+    }
+
+
+def next_runs(schedule: Schedule, now: datetime) -> list[tuple[datetime, str]]:
+    """Return the next date of each run with its playbook, the earliest first."""
+    return sorted((monthly.next_after(now), playbook) for playbook, times in schedule.items() for monthly in times)
+
+
+def _read_window(start: str, end: str, now: datetime) -> tuple[time, int, timedelta, tzinfo | None]:
+    """Return the time of day, the day of the week, the length and the time zone of a window. Raises Refused."""
+    remedy = f"Give a start such as {EXAMPLE}, and an end such as +6h or Sunday 04:00."
+    try:
+        first = window.read_start(start)
+        last = window.read_end(end)
+        if not isinstance(first, window.Recurring) or first.weekday is None or isinstance(last, dates.Moment):
+            raise dates.InvalidDate("a timer needs a window that recurs on one day of the week")
+        # Clocks may change during the next window, but not during three in a row. The units must not depend on the day.
+        weeks = [window.resolve(start, end, (now + week * 7 * _DAY).timestamp()) for week in range(3)]
+    except dates.InvalidDate as error:
+        why = str(error) or "that is no time"
+        raise Refused(f'the window from "{start}" to "{end}" cannot be used: {why}', remedy=remedy) from None
+    length = sorted(timedelta(seconds=each.closes - each.opens) for each in weeks)[1]
+    if length > _LONGEST_WINDOW:
+        raise Refused(f'the window from "{start}" to "{end}" is longer than {_LONGEST_WINDOW.days} days', remedy=remedy)
+    return first.clock, first.weekday, length, first.zone or last.zone
+
+
+def _last_working_noon(opens: timedelta) -> timedelta:
+    """Return the noon of the last day from Monday to Friday before the day on which the window opens."""
+    days = next(day for day in range(opens.days - 1, 0, -1) if _WEEKDAYS[(_TUESDAY + day) % 7] not in ("Sat", "Sun"))
+    return days * _DAY + _NOON
+
+
+def _avoid_skipped_hour(monthly: MonthlyTime, now: datetime) -> MonthlyTime:
+    """Return the time, or an earlier one if clocks skip it in some spring: systemd would leave out that month.
+
+    An early ``apply`` waits for its window.
+    """
+    while not all(map(dates.exists, islice(monthly.occurrences(now), _MONTHS_CHECKED))):
+        monthly = replace(monthly, offset=monthly.offset - _HOUR)
+    return monthly
