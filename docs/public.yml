@@ -4,7 +4,7 @@
 ---
 # What users may rely on: docs/development/releases.md says for how long. Whatever is not listed here is internal.
 
-playbooks: [apply, awx, begin, catalogue, doctor, dress_rehearsal, maintenance, packages, plan, preflight,
+playbooks: [apply, awx, begin, catalogue, confirm, doctor, dress_rehearsal, maintenance, packages, plan, preflight,
   rehearse, timer, verify]
 
 # Each begins with mailops_exchange_

@@ -19,6 +19,7 @@ action_groups:
     - cluster_resource
     - cluster_service
     - cluster_state_file
+    - confirmation
     - connection_doctor
     - dag_hold
     - dag_info
@@ -48,6 +49,7 @@ action_groups:
     - planned_tasks
     - preflight
     - preflight_facts
+    - readiness
     - rolling_plan
     - run_lock
     - server_check

@@ -204,6 +204,12 @@ DOCUMENTATION:
       type: bool
       default: true
       version_added: 1.1.0
+    suggest_stated:
+      description:
+        - Whether the terminal suggests the variable C(stated) for missing confirmations.
+      type: bool
+      default: true
+      version_added: 1.4.0
     may_wait:
       description:
         - Whether the caller can wait for a running backup, and then repeat the checks. If that would help, and the run

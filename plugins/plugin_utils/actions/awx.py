@@ -25,6 +25,7 @@ _FIELDS = {
 """Variables that surveys and credentials of the playbook ``awx`` pass on, even if not filled in -> the variable that
 has to be blank, too, to ignore them."""
 _MAINTENANCE = re.compile(r"ansible-playbook mailops\.exchange\.maintenance --limit (\S+) -e maintenance=(\w+)")
+_CONFIRM = re.compile(r"run mailops\.exchange\.confirm -e \S+")
 _TAKE_OVER = re.compile(r"If you know that it is dead, take over: -e \S+")
 """No survey asks for that variable, so AWX would drop it."""
 
@@ -87,6 +88,8 @@ def advice_for_awx(text: str) -> str:
     text = _TAKE_OVER.sub(
         "If it is dead, its lock expires, and a later job of its own template takes over at once.", text
     )
+    # The next job would not have the file.
+    text = _CONFIRM.sub("add it to mailops_exchange_statements.", text)
     return _MAINTENANCE.sub(r'launch the template server_maintenance with the answers \1 and "\2"', text)
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from ..updates.catalogue_age import REFRESH, describe_outdated
 from ..updates.downloads import to_download
@@ -13,9 +14,20 @@ from ..updates.kinds import kind_of
 from ..updates.levels import package_given
 from ..updates.lost_fixes import find_loss
 from ..updates.missing_releases import missing_updates
+from ..updates.offered import unknown_updates
 from ..updates.security import parts
 from ..updates.unused_packages import describe_unused, unused_packages
 from .model import FAILED, PASSED, WARNING, Finding, View
+
+
+class MissingPackage(NamedTuple):
+    """An update that a server needs, and that is not in the package folder."""
+
+    host: str
+    name: str
+    """Its KB number, or else its title."""
+    what: str
+    how: str
 
 
 def newest_update(view: View) -> Iterator[Finding]:
@@ -30,12 +42,28 @@ def newest_update(view: View) -> Iterator[Finding]:
     if unused := [entry for entry in unused_packages(question, servers) if entry["id"] in question.keys]:
         remedy = "Check that you have downloaded the packages for your servers' versions."
         yield Finding("", WARNING, f"no server of this run can use {describe_unused(unused)}", remedy)
+    for missing in missing_newest_packages(view):
+        yield Finding(missing.host, WARNING, missing.what, missing.how)
+
+
+def missing_newest_packages(view: View) -> Iterator[MissingPackage]:
+    """Yield the security updates that a run for the newest one would leave out, because nobody has downloaded them."""
+    if view.question is None or not view.question.newest:
+        return
+    catalogue = view.question.catalogue
     for host in filter(view.is_modern, view.readable_hosts):
-        for last in missing_updates(question.catalogue, _final_build(view, host))[-1:]:
+        facts = view.readable_hosts[host]
+        build = facts["exchange"]["build"]
+        final_build = _final_build(view, host)
+        for last in missing_updates(catalogue, final_build)[-1:]:
             # The checks package and supported report the releases of the collection's own catalogue.
             if not last["release"] and not package_given(last):
                 what = f"Microsoft has published {last['kb']}, which is not in the package folder"
-                yield Finding(host, WARNING, what, to_download([last]))
+                yield MissingPackage(host, str(last["kb"]), what, to_download([last]))
+        # After a cumulative update, the server needs other packages than those that it is offered now.
+        if parts(build)[:3] == parts(final_build)[:3]:
+            for offer in unknown_updates(facts, missing_updates(catalogue, build)):
+                yield MissingPackage(host, offer.name, f"{offer.name} is not in the package folder", offer.to_get)
 
 
 def security_fixes(view: View) -> Iterator[Finding]:

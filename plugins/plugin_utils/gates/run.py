@@ -7,22 +7,35 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..formats.update import Update
 from ..updates.downloads import release_notes_of
 from ..updates.kinds import kind_of
 from ..updates.rollback import rollback_plans
 from ..updates.unreadable_directory import unknown_preparation_reason
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, join_names
 
+RELEASE_NOTES = "release_notes"
 
-def release_notes(view: View) -> Iterator[Finding]:
-    """Ask the operator to state for each update that its release notes were read. Nothing else opens the gate."""
+
+def name_to_confirm(update: Update) -> str:
+    """Return the name by which the operator confirms an update: its KB number, or else its key."""
+    return str(update["kb"] or update["id"])
+
+
+def updates_with_release_notes(view: View) -> list[Update]:
+    """Return the updates whose release notes the operator has to read."""
     given = [update for update in view.updates if not update.get("prerequisite")]
     due = {str(update["id"]) for host in view.open for update in view.chain(host)}
     # The release notes of packages for other servers need not be read.
     products = {facts["exchange"]["product"] for facts in view.readable_hosts.values()}
     for_these_servers = [update for update in given if update["product"] in products]
     given = [update for update in given if update["id"] in due] or for_these_servers
-    given = [update for update in given if kind_of(update).has_package]
+    return [update for update in given if kind_of(update).has_package]
+
+
+def release_notes(view: View) -> Iterator[Finding]:
+    """Ask the operator to state for each update that its release notes were read. Nothing else opens the gate."""
+    given = updates_with_release_notes(view)
     if not given:
         return
     keys = list(dict.fromkeys(str(update["release"] or update["id"]) for update in given))
@@ -32,8 +45,8 @@ def release_notes(view: View) -> Iterator[Finding]:
         "",
         FAILED if view.open else INFORMATION,
         f"nobody has confirmed that the release notes of {join_names(keys)} were read",
-        f"Read them{where}, do what applies to your environment, and confirm it (mailops_exchange_statements, gate "
-        "release_notes: who, when, what; add update to confirm only one of several).",
+        f"Read them{where}, do what applies to your environment, and confirm it. To store the confirmation, run "
+        f"mailops.exchange.confirm -e update={','.join(dict.fromkeys(map(name_to_confirm, given)))}",
         updates=tuple(str(update["id"]) for update in given),
     )
 

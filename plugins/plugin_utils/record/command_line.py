@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Collection, Iterator, Sequence
 from pathlib import PurePath
 
-from .next_step import SAME, NextStep
+from .next_step import CONFIRM, SAME, NextStep
 from .scrub import names_secret
 
 _OURS = re.compile(r"(mailops\.exchange\.|.*/mailops/exchange/playbooks/)(\w+)(\.yml)?")
@@ -48,9 +48,12 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
     if step.limit is not None:
         dropped_options += _LIMIT
     dropped_variables = [*_OWN_VARIABLES.get(current, ()), *(each.partition("=")[0] for each in step.variables)]
-    if step.playbook == "doctor":
+    if step.playbook in ("doctor", CONFIRM):
         # A confirmation is for one update.
         dropped_variables.append("stated")
+    if step.playbook == CONFIRM:
+        # It logs on to no server.
+        arguments = [word for word in arguments if word not in ("-k", "--ask-pass")]
     arguments = list(_without(arguments, dropped_options, dropped_variables))
 
     if step.limit:

@@ -395,7 +395,13 @@ class Readiness(TypedDict):
     """Everything else, each in a few words: "the check disk_space fails on ex1"."""
 
 
-class ChangeRecord(Origin, Launch, Activity, ServerStatesPart):
+class ReadinessPart(TypedDict, total=False):
+    """The key that only the playbook ``ready`` adds, if it has come as far as the preflight checks."""
+
+    readiness: Readiness
+
+
+class ChangeRecord(Origin, Launch, Activity, ServerStatesPart, ReadinessPart):
     """The content of record.json. ``read_record`` completes that of an earlier release."""
 
     format: int
@@ -433,8 +439,6 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart):
     closing: Closing | None
     verdicts: dict[str, Verdict]
     """Empty unless the run has made a patch report, as ``verify`` does, and has changed nothing since."""
-    readiness: NotRequired[Readiness]
-    """Only from the playbook ``ready``, if it has come as far as the preflight checks."""
 
 
 def read_record(value: Mapping[str, object], where: str) -> ChangeRecord:

@@ -18,6 +18,7 @@ from ..updates.server_state import ServerState
 from .expected_outages import summarise_names
 
 APPLY = "apply"
+CONFIRM = "confirm"
 MAINTENANCE = "maintenance"
 SAME = ""
 """In place of a playbook: the command that has just ended."""
@@ -59,6 +60,8 @@ class Situation:
     checks_have_passed: bool = True
     to_confirm: Sequence[str] = ()
     """The preflight checks that need a confirmation."""
+    unconfirmed_updates: Sequence[str] = ()
+    """The updates for whose release notes the playbook ``ready`` misses a stored confirmation."""
 
 
 @dataclass(frozen=True)
@@ -152,6 +155,9 @@ def next_step(situation: Situation) -> NextStep | None:
                 return _step_for_state(state, servers, situation)
     if cause is Cause.SUCCESS:
         return _routine_step(situation)
+    if cause is Cause.PROBLEM and situation.unconfirmed_updates:
+        variables = (f"update={','.join(situation.unconfirmed_updates)}", "who='YOUR NAME'")
+        return NextStep("To confirm that you have read the release notes,", CONFIRM, variables=variables)
     return NextStep(*BY_CAUSE[cause], to_confirm=situation.to_confirm, needs_new_window=cause is Cause.WINDOW_ENDED)
 
 

@@ -32,8 +32,10 @@ def add_follow_up_tasks(
     plan["newer"], newer_update_notices = follow_up.still_lacking(plan["final"]["hosts"], catalogue, hosts)
     due_anyway = follow_up.unapproved_articles(approved, plan) if approved else []
     due_anyway += windows_notices.follow_up_tasks(hosts)
-    plan["notices"] = [*plan["notices"], *windows_notices.notices(hosts), *newer_update_notices, *due_anyway]
     hosts_by_update = receivers(plan)
+    planned_articles = {(host, str(catalogue[key]["kb"])) for key, names in hosts_by_update.items() for host in names}
+    left_out_notices = windows_notices.notices(hosts, planned_articles)
+    plan["notices"] = [*plan["notices"], *left_out_notices, *newer_update_notices, *due_anyway]
     for host in plan["final"]["hosts"]:
         facts = hosts[host]
         planned_updates = [key for key, names in hosts_by_update.items() if host in names]

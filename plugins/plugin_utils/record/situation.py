@@ -43,7 +43,15 @@ def situation_of(record: ChangeRecord, servers: ServerStates, invocation: Invoca
         plan_has_steps=bool(record["plan"].get("changes", True)),
         checks_have_passed=invocation.checks_have_passed,
         to_confirm=invocation.to_confirm,
+        unconfirmed_updates=_unconfirmed_updates(record),
     )
+
+
+def _unconfirmed_updates(record: ChangeRecord) -> list[str]:
+    # A job of AWX has no folder in which a confirmation would stay.
+    if "readiness" not in record or record["job"]:
+        return []
+    return [each["name"] for each in record["readiness"]["confirm"]]
 
 
 def describe_next_step(record: ChangeRecord, situation: Situation) -> str | None:

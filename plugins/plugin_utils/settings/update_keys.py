@@ -112,6 +112,12 @@ def means(written: str, key: str, kb: str | None) -> bool:
     return plain == _plain(key) or bool(article and _plain(kb or "") == f"kb{article[1]}")
 
 
+def article_number(written: str) -> str:
+    """Return a KB number in any spelling as KBnnnnnnn, or "" for another name."""
+    article = _ARTICLE.fullmatch(_plain(written))
+    return f"KB{article[1]}" if article else ""
+
+
 def is_newest(written: str) -> bool:
     """Return whether a name stands for the newest updates instead of a certain one."""
     return _plain(written) in (FOLDER, _plain(NEWEST))

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from ..formats.articles import Offer
@@ -48,12 +48,16 @@ def declined_packages(facts: HostFacts) -> list[str]:
     ]
 
 
-def notices(hosts: Hosts) -> list[str]:
-    """Return the notices of a plan: the updates that are left out on purpose, and entries that match nothing."""
+def notices(hosts: Hosts, planned: Collection[tuple[str, str]] = ()) -> list[str]:
+    """Return the notices of a plan on the updates that are left out on purpose.
+
+    ``planned``: each host and KB article that the plan installs from a package.
+    """
     hosts_by_text: dict[str, list[str]] = {}
     for name, data in sorted(hosts.items()):
         for offer in left_out_of(row_of(data, WINDOWS_UPDATES)):
-            if offer["reason"] not in DOUBTFUL:
+            is_planned = any((name, kb) in planned for kb in offer["kbs"])
+            if offer["reason"] not in DOUBTFUL and not is_planned:
                 hosts_by_text.setdefault(left_out(offer), []).append(name)
     return [f"{', '.join(names)}: {text}" for text, names in hosts_by_text.items()]
 

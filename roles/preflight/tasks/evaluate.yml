@@ -50,6 +50,7 @@
     host_options: "{{ ansible_play_hosts_all | mailops.exchange.of_hosts(hostvars, 'preflight_own_options', {}) }}"
     languages: "{{ preflight_languages }}"
     show_problems: "{{ preflight_show_problems | default(true) }}"
+    suggest_stated: "{{ preflight_suggests_stated | default(true) }}"
     may_wait: "{{ preflight_waits | default(false) }}"
     before_window: "{{ exchange_roll_before_window | default(false) }}"
     refuse: false

@@ -21,6 +21,7 @@
   ansible.builtin.set_fact:
     exchange_roll_run: "{{ exchange_roll_new_run if exchange_roll_update_needed | default(true) else {} | mailops.exchange.run_after('begins') }}"
     exchange_roll_state: "{{ {} | mailops.exchange.host_after('begins') }}"
+    exchange_roll_planned: {}
     exchange_roll_current: {}
     exchange_roll_turn: {}
     exchange_roll_facts: {}

@@ -1,0 +1,68 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action: tell whether everything is ready for the maintenance window, on the control node."""
+
+from __future__ import annotations
+
+import time
+from typing import Any
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.confirmation_file import usable_confirmations
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.run_window import window_of_run
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.update_action import UpdateAction
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.security_updates import catalogue_date
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats import run_clock
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.checks import CheckResult
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.incoming import read_as
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import View
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import (
+    read_overrides,
+    read_statements,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.answer import (
+    Findings,
+    assess,
+    describe_readiness,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.data_format import Schedule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
+
+
+class ActionModule(UpdateAction):
+    """Fails unless everything is ready."""
+
+    def perform_here(self, options: dict[str, Any]) -> dict[str, Any]:
+        """Return the answer as ``readiness``, and its reasons as ``problems``."""
+        planned = options["planned"]
+        has_plan = "schedule" in planned and not planned.get("failed")
+        found = Findings(
+            view=self._view(options),
+            checks=read_as(list[CheckResult], options["judged"]["gates"], "gates"),
+            # The preflight checks have warned of a file that cannot be used.
+            statements=[*read_statements(options["statements"]), *usable_confirmations([])],
+            overrides=read_overrides(options["overrides"]),
+            has_plan=has_plan,
+            schedule=read_as(Schedule, planned["schedule"], "schedule") if has_plan else None,
+            opens=self._start_of_window(),
+        )
+        readiness, problems = assess(found)
+        result = {"readiness": readiness, "msg": describe_readiness(readiness)}
+        return result if readiness["ready"] else {**result, "failed": True, "refused": True, "problems": problems}
+
+    def _view(self, options: dict[str, Any]) -> View:
+        """Return the servers and their updates. Since the checks, Windows Update may have been searched."""
+        known = self.known_updates(options, options["updates"])
+        return View(
+            hosts=read_hosts(options["hosts"], "hosts"),
+            controllers={},
+            directory=None,
+            updates=with_required(known, options["updates"]),
+            now=time.time(),
+            question=self.question(options, known, catalogue_date()),
+        )
+
+    def _start_of_window(self) -> str | None:
+        opens = window_of_run(self._task_variables).opens
+        return run_clock.at(opens).isoformat(timespec="seconds") if opens > time.time() else None

@@ -1,0 +1,70 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find, read and write the file with the stored confirmations. Every run with the same inventory uses the same one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from ansible import context
+
+from ..files import atomic_files, limits
+from ..files.paths import exists
+from ..files.text import decode
+from ..gates.signed_statements import Statement
+from ..hosts.errors import Refused
+from ..readiness.stored_confirmations import FILE, as_text, parse
+from .folders import control_file, folders
+
+
+def find_file() -> Path:
+    """Return the existing file, or else its place next to the inventory."""
+    known = folders()
+    if exists(FILE, known):
+        return Path(control_file(FILE, FILE))
+    # Ansible would read a file in a folder of inventories as one of them.
+    sources = {Path(source).absolute() for source in context.CLIARGS.get("inventory") or ()}
+    places = [Path(folder) for folder in (*known.inventory, *known.working)]
+    return next((place for place in places if place not in sources), Path()) / FILE
+
+
+def read_confirmations(path: Path) -> list[Statement]:
+    """Return the stored confirmations. Raises Refused if the file is damaged, or may be another user's."""
+    try:
+        content, is_ours = atomic_files.read(path, limits.TEXT)
+    except FileNotFoundError:
+        return []
+    except OSError as error:
+        raise Refused(
+            f"{path} cannot be read: {error.strerror or error}", remedy="Give it to the account that runs the updates."
+        ) from None
+    if not is_ours:
+        raise Refused(
+            f"{path} belongs to another user, or others can change it",
+            remedy="Use the account that runs the updates. Only that account may own the file, and write to it.",
+        )
+    try:
+        return parse(decode(content))
+    except ValueError as error:
+        raise Refused(f"{path} is damaged: {error}", remedy="Repair it, or delete it and confirm again.") from None
+
+
+def usable_confirmations(warnings: list[str]) -> list[Statement]:
+    """Return the stored confirmations, or none after adding the reason to ``warnings``.
+
+    It raises no error, because a server's return to service must not depend on this file.
+    """
+    try:
+        return read_confirmations(find_file())
+    except Refused as error:
+        warnings.append(f"No stored confirmation counts, because {error.message}. {error.remedy}")
+        return []
+
+
+def write_confirmations(path: Path, confirmations: Sequence[Statement]) -> None:
+    """Replace the file. Raises OSError."""
+    atomic_files.write(path, as_text(confirmations), private=True)
+    # Whatever the umask is: the timer's account can read what root has confirmed, and nobody else can change it.
+    path.chmod(0o644)

@@ -1,0 +1,35 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Follows the preflight checks in the playbook ready. The answer comes also if the plan is refused.
+
+- name: Make the plan, and look for updates that it lacks
+  block:
+    # If a failed check protects a rule of the plan, the plan would only repeat it.
+    - name: Make the plan
+      ansible.builtin.include_tasks: plan.yml
+      vars:
+        exchange_roll_asks_if_ready: true
+      when:
+        - not preflight_judged.no_plan
+        - preflight_judged.problems | selectattr('rule', 'defined') | list | length == 0
+
+    - name: Ask Windows Update whether the newest update of Exchange is missing
+      ansible.builtin.include_role:
+        name: mailops.exchange.update_tasks
+        tasks_from: exchange_search
+        rolespec_validate: false
+      when: exchange_roll_host_info.exchange_search is defined and not exchange_roll_interrupted
+
+  always:
+    - name: Tell whether everything is ready
+      mailops.exchange.readiness:
+        updates: "{{ exchange_roll_updates }}"
+        hosts: "{{ ansible_play_hosts_all | mailops.exchange.observed(hostvars) }}"
+        judged: "{{ preflight_judged }}"
+        planned: "{{ exchange_roll_planned }}"
+        statements: "{{ exchange_roll_statements }}"
+        overrides: "{{ mailops_exchange_overrides | default(none) | mailops.exchange.setting('overrides') }}"
+      run_once: true
