@@ -11,6 +11,7 @@ So it is short, imports only Python's own libraries, and runs with the system's 
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import smtplib
 import ssl
@@ -48,19 +49,26 @@ def send(mail: EmailMessage, settings: dict[str, Any]) -> None:
         relay.ehlo_or_helo_if_needed()
         if not begins_with_tls and (settings["require_tls"] or relay.has_extn("starttls")):
             relay.starttls(context=tls)
-        refused = relay.send_message(mail, sender, recipients)
+        refused = relay.sendmail(sender, recipients, mail.as_bytes(policy=mail.policy.clone(linesep="\r\n")))
     if refused:
         raise smtplib.SMTPRecipientsRefused(refused)
 
 
-def main(settings: str, unit: str, folder: str) -> None:
+def hide_secrets(output: str) -> str:
+    """Hide the value of each secret's variable. Ansible quotes the lines of a file around a syntax error."""
+    return re.sub(
+        r"""(?i)((?:password|passwd|passphrase|_pass|secret|token)["']?[ \t]*[:=]).+""", r"\1 ********", output
+    )
+
+
+def main(folder: str, unit: str, settings: str) -> None:
     """Mail the output in the service's runtime folder."""
     file = Path(folder, "output.txt")
-    output = file.read_text("utf-8", "replace") if file.exists() else ""
+    output = hide_secrets(file.read_text("utf-8", "replace")) if file.exists() else ""
     last_lines = "\n".join(output.splitlines()[-20:])
     mail = EmailMessage()
     if Path(folder, "started").exists():
-        mail["Subject"] = f"Result of {unit} is UNKNOWN: check the Exchange servers"
+        mail["Subject"] = f"Result of {unit} is UNKNOWN: check the servers"
     else:
         mail["Subject"] = f"Action needed: {unit} could not start"
     advice = f"Repair the installation on the control node. Then, as root:\nsystemctl start --no-block {unit}"

@@ -13,25 +13,27 @@ from dataclasses import asdict
 from pathlib import Path
 
 from .mail_settings import MailSettings
+from .run_folder import OUTPUT, VARIABLE
 
 _MAILER = (
-    "from ansible.plugins.loader import init_plugin_loader; init_plugin_loader();"
-    " from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.after_run import main; main()"
+    "from ansible import constants; from ansible.plugins.loader import init_plugin_loader; init_plugin_loader();"
+    " from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.after_run import main;"
+    " main(constants.CALLBACKS_ENABLED)"
 )
 """Finds the collection as Ansible does, by the folder's ansible.cfg, but reads neither inventory nor vault."""
 
 # In a unit, $$ is the shell's $, and %i is the name of the playbook. No script contains a path: each gets them as
 # arguments, so they are quoted for systemd alone.
 _RUN = (
-    'exec </dev/null > >(trap "" TERM INT HUP; exec tee "$$RUNTIME_DIRECTORY/output.txt") 2>&1;',
-    'export MAILOPS_EXCHANGE_RUN_FOLDER="$$RUNTIME_DIRECTORY"; cd "$$1" && shift && exec "$$@"',
+    f'exec </dev/null > >(trap "" TERM INT HUP; exec tee "$$RUNTIME_DIRECTORY/{OUTPUT}") 2>&1;',
+    f'export {VARIABLE}="$$RUNTIME_DIRECTORY"; cd "$$1" && shift && exec "$$@"',
 )
 _MAIL = (
-    'log="$$RUNTIME_DIRECTORY/output.txt";',
-    '(cd "$$1" && exec "$$2" -P -c "$$3" "$$4") </dev/null 2>>"$$log"; code=$$?;',
+    f'log="$$RUNTIME_DIRECTORY/{OUTPUT}"; folder=$$1 python=$$2 base_python=$$3 mailer=$$4; shift 4;',
+    '(cd "$$folder" && exec "$$python" -P -c "$$mailer" "$$@") </dev/null 2>>"$$log"; code=$$?;',
     f"if [ $$code = 0 ] || [ $$code = {os.EX_TEMPFAIL} ]; then exit $$code; fi;",
-    'python=$$5; "$$python" -I -c "" </dev/null || python=python3;',
-    'cut -c2- | "$$python" -I - "$$6" "$$4" "$$RUNTIME_DIRECTORY"; exit 1',
+    '"$$base_python" -I -c "import ssl" </dev/null || base_python=python3;',
+    'cut -c2- | "$$base_python" -I - "$$RUNTIME_DIRECTORY" "$$1" "$$2"; exit 1',
 )
 
 
@@ -51,7 +53,15 @@ def service_unit(
     ``mail``: for the mail that says that the folder or its environment is broken. All others go by the folder's file.
     ``arguments``: for ansible-playbook, such as ``--vault-password-file``. Everybody can read a unit, so no secret.
     """
-    run = [str(folder), str(ansible_playbook), *arguments]
+    variables = [f"{name}={value}" for name, value in (environment or {}).items()]
+    command = [str(ansible_playbook), *arguments]
+    by_hand = ["env", *variables, *command] if variables else command
+    run_arguments = [*map(_argument, [str(folder), *command]), "mailops.exchange.%i"]
+    mail_arguments = [
+        *map(_argument, [str(folder), str(python), str(python.resolve()), _MAILER]),
+        "%n",
+        *map(_argument, [json.dumps(asdict(mail)), *by_hand]),
+    ]
     lines = [
         "[Unit]",
         "Description=Exchange updates: %i",
@@ -62,26 +72,15 @@ def service_unit(
         "[Service]",
         "Type=oneshot",
         f"User={account.replace('%', '%%')}",
-        *(f"Environment={_quote(f'{name}={value}')}" for name, value in (environment or {}).items()),
+        *(f"Environment={_quote(variable)}" for variable in variables),
         "SyslogIdentifier=%p-%i",
         "# Is empty when a run starts, and takes its output and its result.",
         "RuntimeDirectory=%p-%i",
         "RuntimeDirectoryMode=0700",
         "TimeoutStopSec=5min",
-        _command("ExecStart", _RUN, [*map(_argument, run), "mailops.exchange.%i"]),
+        _command("ExecStart", _RUN, run_arguments),
         "# Sends the mail, however the run has ended.",
-        _command(
-            "ExecStopPost",
-            _MAIL,
-            [
-                _argument(str(folder)),
-                _argument(str(python)),
-                _argument(_MAILER),
-                "%n",
-                _argument(str(python.resolve())),
-                _argument(json.dumps(asdict(mail))),
-            ],
-        ),
+        _command("ExecStopPost", _MAIL, mail_arguments),
         "# Sends it instead if the folder or its environment is broken.",
         *(f"StandardInputText=|{_escape(line)}" for line in _last_resort_lines()),
     ]

@@ -1,0 +1,140 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The body of a run's mail: its last lines, the cause first, then the commands.
+
+No line is wrapped or indented, because a phone wraps them to its own width, and a command must stay whole.
+"""
+
+from __future__ import annotations
+
+import re
+
+from ..record import out_of_service
+from ..record.data_format import ChangeRecord
+from ..record.expected_outages import summarise_names
+from ..record.failure import problem_lines
+from ..record.gate_summary import merge_hosts, summarise_gates
+from ..record.next_step import BY_CAUSE, Cause, NextStep
+from ..record.summary import summary
+from ..record.times import date_words
+from .commands import Service
+from .ended_run import End, EndedRun
+
+_TO_CONFIRM = re.compile(r"mailops\.exchange\.confirm -e update=([\w,.-]*\w)")
+
+
+def write_body(run: EndedRun, service: Service) -> str:
+    """Return the body."""
+    last_lines, location = _last_lines(run)
+    alarms = out_of_service.lines(run.record) if run.record else []
+    paragraphs = [
+        [*alarms, *_describe_end(run)],
+        [line for line in last_lines if line not in alarms],
+        _reservations(run.record) if run.record else [],
+        _confirmation(run.record, service) if run.record else [],
+        _next_step(run, service),
+        [*location, f"Sent by {service.unit} on {service.machine}."],
+    ]
+    return "\n\n".join("\n".join(lines).strip() for lines in paragraphs if lines) + "\n"
+
+
+def _describe_end(run: EndedRun) -> list[str]:
+    """Return what the record cannot say about the end of its run."""
+    lines = []
+    if earlier := run.left_by_earlier_run:
+        lines.append(f"OUT OF SERVICE after an earlier run: {summarise_names(earlier)}. This run has read no server.")
+    if unsure := run.possibly_out_of_service:
+        lines.append(f"Possibly OUT OF SERVICE: {summarise_names(unsure)}, where a step may have begun.")
+    match run.end:
+        case End.STOPPED:
+            lines.append(f"{run.playbook} was stopped, by systemctl stop or by a shutdown of the control node.")
+        case End.KILLED:
+            lines.append(
+                f"{run.playbook} was killed by SIG{run.signal}. This mail has the last state that it has saved."
+            )
+        case End.NOT_STARTED:
+            lines += [f"{run.playbook} could not start, and has changed no server:", *run.error]
+        case End.ABORTED:
+            lines += [f"Ansible has ended {run.playbook} with this error:", *run.error]
+        case End.UNKNOWN:
+            lines.append(
+                f"{run.playbook} has ended with exit code {run.exit_code}, and has saved no result. Check the servers."
+                " Then check that /run has free space, and that callbacks_enabled in ansible.cfg has"
+                " mailops.exchange.change_record."
+            )
+    if run.was_waiting:
+        opens = date_words(run.coming_window)
+        lines.append(f"It no longer waits for the maintenance window, which begins on {opens}.")
+    return lines
+
+
+def _last_lines(run: EndedRun) -> tuple[list[str], list[str]]:
+    """Return the last lines as the terminal has them, and separately those that name the record."""
+    if run.end is End.NOT_STARTED:
+        return [], []
+    if run.saved and run.record and run.end is not End.UNKNOWN:
+        status = run.saved.status
+        heading, *lines, location = filter(None, map(str.strip, summary(run.record, status.location, status.outlook)))
+        return _with_gaps(lines) or [heading], [heading, location] if status.location else []
+    if run.saved and run.end is End.FAILED and run.saved.record["problems"]:
+        return [line.strip() for line in problem_lines(run.saved.record["problems"])], []
+    return ["The output ends with:", *run.last_output] if run.last_output else [], []
+
+
+def _with_gaps(lines: list[str]) -> list[str]:
+    """Return the lines with an empty one before and after each list, in place of its indentation."""
+    spaced: list[str] = []
+    in_list = False
+    for line, following in zip(lines, [*lines[1:], ""], strict=False):
+        is_item = line.startswith(("- ", "What to do:"))
+        begins_list = not is_item and following.startswith("- ")
+        if spaced and not is_item and (in_list or begins_list):
+            spaced.append("")
+        spaced.append(line)
+        in_list = is_item
+    return spaced
+
+
+def _reservations(record: ChangeRecord) -> list[str]:
+    """Return what has failed nothing: the reasons of other verdicts than patched, and the warnings of ``ready``."""
+    hosts: dict[str, list[str]] = {}
+    for host, verdict in record["verdicts"].items():
+        for reason in verdict["reasons"]:
+            if not verdict["fails"]:
+                hosts.setdefault(reason["text"], []).append(host)
+    rows = [{"host": summarise_names(names), "what": text} for text, names in hosts.items()]
+    if "readiness" in record and record["readiness"]["ready"]:
+        warnings = merge_hosts(summarise_gates(record["gates"], None)["warnings"])
+        rows += [{"host": row["host"], "what": row["observed"], "remedy": row["remedy"]} for row in warnings]
+    return ["Warnings:", *(line.strip() for line in problem_lines(rows))] if rows else []
+
+
+def _confirmation(record: ChangeRecord, service: Service) -> list[str]:
+    """Return the command that confirms the release notes, if the run asks for that."""
+    if "readiness" in record:
+        updates = [each["name"] for each in record["readiness"]["confirm"]]
+    else:
+        updates = [found[1] for row in _failed_checks(record, "release_notes") if (found := _TO_CONFIRM.search(row))]
+    if not updates:
+        return []
+    heading = "When you have read the release notes, confirm it"
+    return service.describe_playbook(heading, "confirm", ["-e", f"update={','.join(updates)}"])
+
+
+def _failed_checks(record: ChangeRecord, check: str) -> list[str]:
+    """Return the remedies of a preflight check that has failed."""
+    rows = [row for row in record["gates"] if row["id"] == check]
+    return [row["remedy"] for row in summarise_gates(rows, None)["closed"]]
+
+
+def _next_step(run: EndedRun, service: Service) -> list[str]:
+    """Return the next step. The routine ones are left to the timer."""
+    step = run.saved.status.next_step if run.saved and run.record else None
+    if step and not step.is_routine and run.end is not End.UNKNOWN:
+        return service.describe_step(step)
+    if run.end is End.SUCCEEDED:
+        return []
+    cause = Cause.CUT_OFF if run.end in (End.STOPPED, End.KILLED) else Cause.PROBLEM
+    return service.describe_step(NextStep(*BY_CAUSE[cause]))

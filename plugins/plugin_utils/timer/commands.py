@@ -1,0 +1,55 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The commands in a run's mail. Each works after a fresh logon, in any folder."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from ..record.command_line import quote_word
+from ..record.next_step import APPLY, SAME, NextStep
+
+
+@dataclass(frozen=True)
+class Service:
+    """The service that has run.
+
+    ``unit``: such as exchange@apply.service. ``command``: its words before the name of the playbook.
+    """
+
+    unit: str
+    machine: str
+    account: str
+    folder: str
+    command: Sequence[str]
+
+    @property
+    def playbook(self) -> str:
+        """The playbook that it has run."""
+        return self.unit.partition("@")[2].removesuffix(".service")
+
+    def describe_step(self, step: NextStep) -> list[str]:
+        """Return the lines that tell the next step. The service runs it if it can, because then a mail follows."""
+        playbook = self.playbook if step.playbook == SAME else step.playbook
+        if step.limit or step.variables:
+            options = ["--limit", ",".join(step.limit)] if step.limit else []
+            options += [word for variable in step.variables for word in ("-e", variable)]
+            return self.describe_playbook(step.heading, playbook, options)
+        unit = f"{self.unit.partition('@')[0]}@{playbook}"
+        lines = [f"{step.heading} as root on {self.machine}:", f"systemctl start --no-block {shlex.quote(unit)}"]
+        if playbook == APPLY:
+            lines += [
+                "",
+                "Outside of the maintenance window, apply returns servers to service, and waits for the next.",
+            ]
+        return lines
+
+    def describe_playbook(self, heading: str, playbook: str, options: Sequence[str]) -> list[str]:
+        """Return the lines that tell how to run a playbook by hand."""
+        words = [*self.command, f"mailops.exchange.{playbook}", *options]
+        command = f"cd {quote_word(self.folder)} && {' '.join(map(quote_word, words))}"
+        return [f"{heading} as {self.account} on {self.machine}:", command]

@@ -1,0 +1,131 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The subject of a run's mail: the servers that need attention, then the result."""
+
+from __future__ import annotations
+
+import re
+import textwrap
+from collections.abc import Iterator, Sequence
+
+from ..record.data_format import ChangeRecord, Readiness
+from ..record.expected_outages import summarise_names
+from ..record.runbook import count
+from ..record.server_states import recorded_states
+from ..record.summary import summary
+from ..record.times import moment
+from ..record.verdicts import count_verdicts
+from ..updates.server_state import ServerState
+from .ended_run import End, EndedRun
+
+LONGEST = 160
+"""Characters. The body has the rest."""
+
+
+def write_subject(run: EndedRun) -> str:
+    """Return the subject. A phone shows only its beginning, so the most urgent part comes first."""
+    alarms = list(_alarms(run.record)) if run.record else []
+    if unsure := run.possibly_out_of_service:
+        alarms.append(f"{summarise_names(unsure)} may be OUT OF SERVICE")
+    parts = [*alarms, _result(run, is_first=not alarms)]
+    if earlier := run.left_by_earlier_run:
+        parts.insert(0, f"An earlier run has left {summarise_names(earlier)} OUT OF SERVICE")
+    return textwrap.shorten("; ".join(parts), LONGEST, placeholder=" ...")
+
+
+def _alarms(record: ChangeRecord) -> Iterator[str]:
+    status = record["standing"] or {}
+    without_mail = [*record["without_mail"], *record["without_stand_in"], *status.get("away", ())]
+    states = recorded_states(record)
+    blocked = (ServerState.MANUAL_MAINTENANCE, ServerState.ACTIVATION_BLOCKED)
+    out = [host for host, state in states.items() if host in record["out_of_service"] or state in blocked]
+    unreachable = [host for host, state in states.items() if state is ServerState.UNREACHABLE and host not in out]
+    if without_mail:
+        yield f"NO MAIL on {summarise_names(list(dict.fromkeys(without_mail)))}"
+    if out:
+        yield _say(out, "OUT OF SERVICE")
+    if dismounted := status.get("dismounted"):
+        yield _say(dismounted, "NOT MOUNTED")
+    if unreachable:
+        yield _say(unreachable, "UNREACHABLE")
+
+
+def _say(names: Sequence[str], state: str) -> str:
+    return f"{summarise_names(names)} {'is' if len(names) == 1 else 'are'} {state}"
+
+
+def _result(run: EndedRun, *, is_first: bool) -> str:
+    """Return the result. ``is_first``: no alarm before it shows that somebody has to act."""
+    record = run.record
+    if record and "readiness" in record and run.end in (End.SUCCEEDED, End.FAILED):
+        is_ready = record["readiness"]["ready"]
+        if not is_ready or run.end is End.SUCCEEDED:
+            return _readiness(record, record["readiness"])
+    if run.end is End.SUCCEEDED:
+        return _success(run)
+    return f"Action needed: {_failure(run)}" if is_first else _failure(run)
+
+
+def _readiness(record: ChangeRecord, readiness: Readiness) -> str:
+    day = f"{moment(readiness['opens']):%A}" if readiness["opens"] else ""
+    if readiness["ready"]:
+        planned = record["title"] if record["plan"].get("changes") else "nothing to install so far"
+        return f"Ready for {day or 'the update'}: {planned}"
+    downloads = [each["name"] for each in readiness["download"]]
+    # Whoever downloads an update finds its confirmation in the body.
+    confirmations = [each["name"] for each in readiness["confirm"] if each["name"] not in downloads]
+    tasks = [f"download {summarise_names(downloads)}"] if downloads else []
+    if confirmations:
+        tasks.append(f"confirm the release notes of {summarise_names(confirmations)}")
+    return f"Action needed before {day or 'the update'}: {'; '.join([*tasks, *readiness['fix']])}"
+
+
+def _success(run: EndedRun) -> str:
+    record = run.record
+    if not record:
+        if run.playbook == "catalogue":
+            return "Microsoft's list of builds was read"
+        return f"{run.playbook} has ended without an error"
+    if record["verdicts"] and record["check_mode"]:
+        return count_verdicts(record["verdicts"].values())
+    if record["outcome"] == "done" and record["changed"]:
+        return _update(record)
+    heading = next(filter(None, summary(record, "")))
+    return f"{run.playbook}: {heading.removeprefix('CHANGE RECORD')}"
+
+
+def _update(record: ChangeRecord) -> str:
+    """Return what a complete update has done. Only ``verify`` can say that the servers are patched."""
+    changed = {step["host"] for step in record["steps"] if step["changed"]}
+    updated = {turn["host"] for turn in record["turns"] if turn["install"] and turn["host"] in changed}
+    # An earlier run of the same change may have installed it.
+    for host, levels in record["hosts"].items():
+        if levels["before"].get("build") != levels["after"].get("build") or levels.get("articles"):
+            updated.add(host)
+    if not updated:
+        return "apply is done, and has installed nothing"
+    servers = {*record["hosts"], *record["server_states"]}
+    words = f"{len(updated)} of {count(len(servers), 'server')} updated"
+    return f"{words}: {record['title']}" if record["title"] else words
+
+
+def _failure(run: EndedRun) -> str:
+    playbook = run.playbook
+    if run.end in (End.STOPPED, End.KILLED):
+        words = f"{playbook} was {'stopped' if run.end is End.STOPPED else 'killed'}"
+        return f"{words} before its maintenance window, and will not update" if run.was_waiting else words
+    if run.end is End.UNKNOWN:
+        return f"the result of {playbook} is UNKNOWN"
+    if run.end is End.NOT_STARTED:
+        return ": ".join([f"{playbook} could not start", *run.error[:1]])
+    record = run.saved.record if run.saved else None
+    if run.end is End.ABORTED or not record or not record["problems"]:
+        return ": ".join([f"{playbook} failed", *run.error[:1]])
+    if record["verdicts"] and record["check_mode"]:
+        return count_verdicts(record["verdicts"].values())
+    problem = record["problems"][0]
+    sentence = re.split(r"(?<=\.)\s+(?=[A-Z])|\n", problem["what"], maxsplit=1)[0].removesuffix(".")
+    place = f" on {problem['host']}" if problem["host"] else ""
+    return f"{playbook} failed{place}: {sentence.removeprefix(problem['host'] + ': ')}"

@@ -1,0 +1,53 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The generated service sends a mail even if nothing of the installation works."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+
+import pytest
+
+from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay
+from ansible_collections.mailops.exchange.tests.unit.timer.site import Site
+
+
+@pytest.fixture
+def site(tmp_path):
+    with Relay() as relay:
+        yield Site(tmp_path, relay)
+
+
+@pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd-analyze reads the unit")
+def test_systemd_accepts_the_unit(site):
+    (site.home / "exchange@.service").write_text(site.unit("-e", "a=\n[Unit]\x1b"), encoding="utf-8")
+    command = ["systemd-analyze", "verify", site.home / "exchange@apply.service"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    # An unknown key is only a warning.
+    assert (done.returncode, done.stdout + done.stderr) == (0, "")
+
+
+@pytest.mark.parametrize("missing", [".", "venv"])
+def test_a_missing_folder_or_environment_is_mailed(site, missing):
+    unit = site.unit()
+    (site.folder / missing).rename(site.home / "elsewhere")
+    result = site.run("apply", unit)
+    assert result.subject == "Action needed: exchange@apply.service could not start"
+    assert "Exchange 100% $A ${B} %i" in result.body.splitlines()[0]
+    assert result.body.endswith("systemctl start --no-block exchange@apply.service\n")
+    assert "No such file" in result.attachments["output.txt"] and result.mailer.returncode == 1
+
+
+def test_an_environment_that_breaks_during_the_run_gives_no_false_result(site):
+    (site.folder / "venv").unlink()
+    program = site.folder / "venv/bin/ansible-playbook"
+    program.parent.mkdir(parents=True)
+    script = '#!/bin/sh\ntouch "$MAILOPS_EXCHANGE_RUN_FOLDER/started"; echo "ansible_password: hunter2"\n'
+    program.write_text(script, encoding="utf-8")
+    program.chmod(0o755)
+    result = site.run("apply", site.unit())
+    assert result.subject == "Result of exchange@apply.service is UNKNOWN: check the servers"
+    assert "hunter2" not in result.body + result.attachments["output.txt"]
+    assert (result.status, result.mailer.returncode) == (0, 1)
