@@ -80,7 +80,7 @@ unset ANSIBLE_COLLECTIONS_PATH
   ansible-galaxy collection install --force --collections-path ~/.ansible/collections "$sources" >/dev/null)
 # For the output of the first command, `begin`, which replaces the file.
 [ -e "$folder/ansible.cfg" ] || PYTHONPATH=$HOME/.ansible/collections "$folder/venv/bin/python" -c '
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import AT_FIRST
-print(AT_FIRST, end="")
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import CONFIGURATION_WITHOUT_INVENTORY
+print(CONFIGURATION_WITHOUT_INVENTORY, end="")
 ' >"$folder/ansible.cfg"
 printf 'Ready. Next:\n  cd %q && . venv/bin/activate\n' "$folder"

@@ -188,9 +188,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.host_names import (
     dns_name,
-    for_person,
     host_name,
     inventory_name,
+    printable_text,
 )
 
 ENDINGS = ("exchange_directory.yml", "exchange_directory.yaml")
@@ -355,8 +355,8 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
             self._group(host, [ALL, product, f"{product}_{reached}"])
         else:
             self.display.warning(
-                f"The directory says {for_person(server['serial_number']) or 'nothing'} of the version of"
-                f" {for_person(server['name'])}: it is in no group of a version."
+                f"The directory says {printable_text(server['serial_number']) or 'nothing'} of the version of"
+                f" {printable_text(server['name'])}: it is in no group of a version."
             )
 
     def _group(self, host: str, names: list[str]) -> None:

@@ -33,7 +33,9 @@ from ansible_collections.mailops.exchange.lab.rehearsal.run import RECORD
 from ansible_collections.mailops.exchange.lab.rehearsal.running_tasks import ATTENDANCE, RunningTasks
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.lab.world import World
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import CONFIGURED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
+    CONFIGURATION_WITH_INVENTORY,
+)
 from ansible_collections.mailops.exchange.tests.benchmarks.large_dags import large_dags
 
 ESTATE, COUNTS = (Path(__file__).resolve().with_name(name) for name in ("five_servers.yml", "counts.json"))
@@ -161,7 +163,7 @@ def measure(estate: dict[str, Any], folder: Path, extra: Sequence[str]) -> tuple
         own = OwnTime(lab.world)
         RunningTasks(folder).watch(lab.world)
         environment = playbook.environment(folder, lab.controller_address.rpartition(".")[0], alone=True)
-        (folder / playbook.CONFIGURATION).write_text(CONFIGURED, encoding="utf-8")
+        (folder / playbook.CONFIGURATION).write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
         arguments = ["-i", str(folder / INVENTORY), *(["--connection-password-file", PASSWORD] if typed(lab) else [])]
         lab.world.referee.run_started()
         processor = run([playbook.PLAYBOOK, *arguments, *extra], folder, environment)

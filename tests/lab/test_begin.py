@@ -17,7 +17,10 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.protocols.connections import LDAP_PORT, LDAPS_PORT
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import AUTHORITY
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import AT_FIRST, CONFIGURED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
+    CONFIGURATION_WITH_INVENTORY,
+    CONFIGURATION_WITHOUT_INVENTORY,
+)
 
 from ..unit.hosts.name_server import name_server
 from .support import LIMIT, serving
@@ -102,11 +105,11 @@ def test_from_an_empty_folder_to_the_inventory(tmp_path: Path, directory: dict[s
     assert (status, list(folder.iterdir())) == (0, [])
 
     # `make install` leaves this file in the folder.
-    (folder / "ansible.cfg").write_text(AT_FIRST, encoding="utf-8")
+    (folder / "ansible.cfg").write_text(CONFIGURATION_WITHOUT_INVENTORY, encoding="utf-8")
     status, said = begin(folder, directory)
     assert status == 0, said
     assert "WARNING" not in said
-    assert (folder / "ansible.cfg").read_text(encoding="utf-8") == CONFIGURED
+    assert (folder / "ansible.cfg").read_text(encoding="utf-8") == CONFIGURATION_WITH_INVENTORY
     assert f"ansible-playbook mailops.exchange.doctor --connection-password-file {tmp_path / 'typed'}\n" in said
     assert sorted(each.name for each in folder.iterdir()) == ["ansible.cfg", "inventory.yml", "packages"]
     texts = "".join(each.read_text(encoding="utf-8") for each in folder.iterdir() if each.is_file())

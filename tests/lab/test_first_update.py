@@ -12,7 +12,9 @@ from typing import Any
 
 import yaml
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import AT_FIRST
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
+    CONFIGURATION_WITHOUT_INVENTORY,
+)
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving, write
 from ansible_collections.mailops.exchange.tests.lab.test_main_job import lead_to_lab
 
@@ -44,7 +46,7 @@ INSTALLATION, PROMPT = 10, 1
 def test_the_first_update_prints_little_and_leads_from_command_to_command(tmp_path: Path) -> None:
     folder = tmp_path / "exchange"
     folder.mkdir()
-    (folder / "ansible.cfg").write_text(AT_FIRST, encoding="utf-8")
+    (folder / "ansible.cfg").write_text(CONFIGURATION_WITHOUT_INVENTORY, encoding="utf-8")
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("ANSIBLE_", "MAILOPS_"))}
     environment |= {"ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".cache/tree"), "ANSIBLE_HOME": str(tmp_path / "home")}
     environment |= {"PWD": str(folder), "no_proxy": "*"}

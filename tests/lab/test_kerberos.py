@@ -130,7 +130,7 @@ def test_another_controller_gives_the_ticket_while_one_is_away(realm: kdc.Realm,
         pytest.skip("no kinit (Debian: krb5-user)")
     served = Path(realm.environment["KRB5_CONFIG"]).read_text(encoding="ascii")
     there = served.partition("\nkdc = ")[2].splitlines()[0]
-    text = str(kerberos_file.text({"contoso.example": ["dc1.contoso.example", "dc2.contoso.example"]}, []))
+    text = str(kerberos_file.render({"contoso.example": ["dc1.contoso.example", "dc2.contoso.example"]}, []))
     text = text.replace("dc1.contoso.example", f"127.0.0.1:{free_port()}").replace("dc2.contoso.example", there)
     (tmp_path / "krb5.conf").write_text(text, encoding="ascii")
     environment = {**os.environ, "KRB5_CONFIG": f"{tmp_path}/krb5.conf", "KRB5CCNAME": f"FILE:{tmp_path}/tickets"}

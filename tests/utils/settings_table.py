@@ -40,9 +40,9 @@ def scope(name: str) -> str:
     short = name.removeprefix("mailops_exchange_")
     return (
         "run"
-        if short in scopes.RUN
+        if short in scopes.RUN_SETTINGS
         else "both"
-        if any(each.startswith(f"{short}.") for each in scopes.RUN)
+        if any(each.startswith(f"{short}.") for each in scopes.RUN_SETTINGS)
         else "server"
     )
 

@@ -27,7 +27,9 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, stand_ins
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import CONFIGURED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
+    CONFIGURATION_WITH_INVENTORY,
+)
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, write
 from ansible_collections.mailops.exchange.tests.lab.test_main_job import COLLECTION, lead_to_lab
 from ansible_collections.mailops.exchange.tests.unit.files.programs import Authority, cabinet, program
@@ -107,7 +109,7 @@ class ControlNode:
         }
         servers = {"hosts": dict.fromkeys(group["hosts"]), "vars": variables}
         write(folder, "inventory.yml", {"exchange_servers": servers})
-        (folder / "ansible.cfg").write_text(CONFIGURED, encoding="utf-8")
+        (folder / "ansible.cfg").write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
         (folder / ".vault-password").write_text("only for this year\n", encoding="utf-8")
         vault = write(folder / "group_vars/all", "vault.yml", {"vault_exadmin_password": lab.password("exsetup")})
         encrypt = [folder / "venv/bin/ansible-vault", "encrypt", "--vault-password-file", ".vault-password", vault]

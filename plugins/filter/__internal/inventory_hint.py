@@ -9,12 +9,12 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from ansible import context
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import explain_empty_group
 
 
 def inventory_hint(group: str, groups: Iterable[str]) -> str:
     """See ``settings.unreadable_inventory.hint``."""
-    return hint(group, groups, context.CLIARGS.get("inventory") or (), Path.cwd())
+    return explain_empty_group(group, groups, context.CLIARGS.get("inventory") or (), Path.cwd())
 
 
 class FilterModule:

@@ -112,7 +112,7 @@ def outside(
     hosts: Iterable[str], variables: Mapping[str, Mapping[str, Any]], servers: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Any]:
     """See ``settings.excluded_hosts``."""
-    return inventory.outside(hosts, variables, servers, setting)
+    return inventory.describe_excluded_hosts(hosts, variables, servers, setting)
 
 
 def remote_shell(

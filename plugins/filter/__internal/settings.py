@@ -37,7 +37,7 @@ def setting(value: Any, name: str) -> Any:
 def moment(written: Any) -> float:
     """Return a time as epoch seconds. Without a zone it is local time of the control node."""
     try:
-        return dates.window(written)
+        return dates.read_window_time(written)
     except dates.InvalidDate as error:
         raise AnsibleFilterError(f"{written} is not a valid time: {error}. Write it as {dates.FORM}.") from None
 

@@ -26,9 +26,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.awx impor
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.kerberos import know_realm
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.playbook_starts import PLAYBOOKS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.setting_variables import broken_credential
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.play_settings import HOSTS, WHERE_HOSTS_COUNTS
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.play_settings import HOSTS, HOSTS_REMEDY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import settings
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import explain_empty_group
 
 OURS = "mailops.exchange."
 RECORD = "mailops.exchange.change_record"
@@ -143,8 +143,11 @@ def without_servers(groups: Mapping[str, Sequence[str]], servers: str, sources: 
     """
     if _inventory(groups).get_hosts(servers):
         return ""
-    why = hint(servers, groups, sources, Path.cwd()) or "Check that its file is readable and contains the group."
-    other = f" If another group has the servers: {WHERE_HOSTS_COUNTS}" if servers == settings()[HOSTS].default else ""
+    why = (
+        explain_empty_group(servers, groups, sources, Path.cwd())
+        or "Check that its file is readable and contains the group."
+    )
+    other = f" If another group has the servers: {HOSTS_REMEDY}" if servers == settings()[HOSTS].default else ""
     return f"The inventory has no server for {servers}, so nothing was checked. {why}{other}"
 
 

@@ -20,7 +20,7 @@ def window_problem(
     now = time.time()
     resolved = window.resolve(start, stop, now)
     if resolved.closes <= now:
-        return f"The maintenance window ended at {dates.with_zone(resolved.end)}. Specify a later end."
+        return f"The maintenance window ended at {dates.format_with_zone(resolved.end)}. Specify a later end."
     confirmed = statement_text.read(str(stated), datetime.now(UTC))
     backups = [each["gate"] for each in confirmed if each["gate"] in statement_text.DATED]
     expires = float(stated_at or now) + float(backup_age) * 3600
@@ -29,8 +29,8 @@ def window_problem(
     return (
         f"The confirmation of {', '.join(backups)} is valid for {float(backup_age):g} hours"
         f" (mailops_exchange_backup_age), and expires before the maintenance window starts at"
-        f" {dates.with_zone(resolved.start)}. Launch the update closer to the window, or omit the confirmation if the"
-        " servers record their backups."
+        f" {dates.format_with_zone(resolved.start)}. Launch the update closer to the window, or omit the"
+        " confirmation if the servers record their backups."
     )
 
 

@@ -22,7 +22,7 @@ from ..exchange.catalogue.check import TASK_FILES
 from ..formats.update import Update
 from ..hosts.errors import Refused
 from ..rolling.places import BALANCER, HOOK, STEP, UPDATE, Place, Strategy, last_hooks
-from ..settings.check import Given
+from ..settings.check import GivenVariable
 from ..settings.scopes import value_of
 from . import task_files
 from .folders import control_file
@@ -68,7 +68,7 @@ class Verdict:
         return [f"{what}. {remedy}." for what, remedy in self.doubts.items() if what not in self.refusals]
 
 
-def uses_of(host: str, given: Mapping[str, Given], updates: Iterable[Update]) -> Iterator[Use]:
+def uses_of(host: str, given: Mapping[str, GivenVariable], updates: Iterable[Update]) -> Iterator[Use]:
     """Yield the task files of a server. ``given``: see ``scopes.by_setting``. ``updates``: entries of its catalogue."""
     named = [(Place(HOOK, name), files) for name, files in (value_of("hooks", given) or {}).items()]
     named += [(Place(STEP, name), files) for name, files in (value_of("step_tasks", given) or {}).items()]

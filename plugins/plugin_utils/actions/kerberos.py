@@ -73,12 +73,12 @@ def know_realm() -> None:
 def _upgrade_configuration(path: Path) -> Path:
     """Return the file, or a corrected copy of one from an earlier release, which named a single domain controller."""
     try:
-        domain = kerberos_file.domain_of_earlier(decode(limits.read(path)))
+        domain = kerberos_file.domain_in_old_file(decode(limits.read(path)))
     except OSError as error:
         raise Refused(f"{path} cannot be read: {error.strerror}") from None
     if domain is None:
         return path
-    better = kerberos_file.text({domain: []}, [domain]) if is_in_dns(domain) else None
+    better = kerberos_file.render({domain: []}, [domain]) if is_in_dns(domain) else None
     if better is None:
         Display().warning(ONE_ALONE.format(path))
         return path

@@ -23,7 +23,7 @@ from ..rolling.content import name_of, rows
 from ..rolling.data_format import ContentRow, Plan
 from ..rolling.digest import COMMANDS, PACKAGES, TASKS, canonical, sha256
 from ..rolling.places import Place
-from ..settings.check import Given
+from ..settings.check import GivenVariable
 from ..settings.scopes import value_of
 from ..settings.spec import PREFIX
 from ..updates.kinds import kind_of
@@ -64,7 +64,9 @@ class Content(NamedTuple):
 
 
 def read_content(
-    servers: Mapping[str, Mapping[str, Given]], updates_of: Callable[[dict[str, Any]], Updates], tasks: CustomTasks
+    servers: Mapping[str, Mapping[str, GivenVariable]],
+    updates_of: Callable[[dict[str, Any]], Updates],
+    tasks: CustomTasks,
 ) -> Content:
     """Return the content of a plan, and the task files in it.
 
@@ -175,7 +177,7 @@ def _package(update: Update) -> str:
     return sha256(known) if path or demanded else ""
 
 
-def _of_settings(given: Mapping[str, Given]) -> Iterator[Covered]:
+def _of_settings(given: Mapping[str, GivenVariable]) -> Iterator[Covered]:
     """Yield the command lines in the settings of a server. ``given``: see ``scopes.by_setting``."""
     for name in filter(given.__contains__, _COMMANDS):
         yield _command(PREFIX + name, value_of(name, given))

@@ -14,7 +14,7 @@ from ..rolling.content import compare_content
 from ..rolling.data_format import Plan
 from ..rolling.digest import cover
 from ..rolling.places import strategy_of
-from ..settings.check import Given
+from ..settings.check import GivenVariable
 from . import plan_content
 from .custom_tasks import CustomTasks, Verdict
 from .planned_tasks import keep_copies
@@ -36,7 +36,7 @@ def check_content(
     plan: Plan,
     approved_digest: str,
     approved: Plan | None,
-    settings_by_host: Mapping[str, Mapping[str, Given]],
+    settings_by_host: Mapping[str, Mapping[str, GivenVariable]],
     custom_tasks: CustomTasks,
     read_updates: Callable[[Mapping[str, Any]], list[Update]],
 ) -> ContentCheck:

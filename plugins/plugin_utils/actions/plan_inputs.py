@@ -29,7 +29,7 @@ from ..record.times import stamp
 from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import same_steps, verified_digests
 from ..settings import dates, window
-from ..settings.check import APPROVED
+from ..settings.check import APPROVAL_VARIABLE
 from ..settings.misspelled_approval import approves_by_mistake
 from .folders import control_file, record_folder
 from .user import user
@@ -41,7 +41,7 @@ def refuse_misspelled_approval(extra_vars: Mapping[str, Any]) -> None:
         if approves_by_mistake(name, value):
             raise Refused(
                 f"{name} approves nothing: there is no setting of that name",
-                remedy=f"Write -e {APPROVED}=DIGEST, or mailops_exchange_{APPROVED}",
+                remedy=f"Write -e {APPROVAL_VARIABLE}=DIGEST, or mailops_exchange_{APPROVAL_VARIABLE}",
             )
 
 

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ..settings.check import OWN, Given
+from ..settings.check import ROLE_PREFIX, GivenVariable
 from ..settings.spec import PREFIX, settings
 from ..settings.values import Mistake, read
 from .setting_variables import resolve_variable
@@ -56,11 +56,13 @@ def read_setting(setting: str, variables: Mapping[str, Any], templar: Any, name:
     """Return the value of a setting and the mistakes in it. ``name``: its variable, if that is not the usual one."""
     rules = settings()[PREFIX + setting]
     name = name or PREFIX + setting
-    written = resolve_variable(templar, name, variables[name], rules) if name in variables else Given(rules.name)
+    written = (
+        resolve_variable(templar, name, variables[name], rules) if name in variables else GivenVariable(rules.name)
+    )
     if written.unreadable:
         # Code that needs the password reports that it is missing. Without it, a server can still be returned to
         # service.
-        return None, [] if rules.secret else [written.no_value]
+        return None, [] if rules.secret else [written.unreadable_mistake]
     return read(rules, written.value, written.name)
 
 
@@ -68,4 +70,4 @@ def _names(setting: str, variables: Mapping[str, Any]) -> Iterator[str]:
     """Yield the names that a setting can have, beginning with that of the current role."""
     if variables.get("role_name") and variables.get("ansible_collection_name") == "mailops.exchange":
         yield f"{variables['role_name']}_{setting}"
-    yield from (OWN + setting, PREFIX + setting)
+    yield from (ROLE_PREFIX + setting, PREFIX + setting)

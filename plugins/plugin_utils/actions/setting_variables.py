@@ -17,7 +17,7 @@ from ansible.errors import AnsibleError, AnsibleUndefinedVariable
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 
-from ..settings.check import APPROVED, AS_IT_STANDS, Given, is_collection_variable, setting_of
+from ..settings.check import APPROVAL_VARIABLE, LITERAL_TEXT_REMEDY, GivenVariable, is_collection_variable, setting_of
 from ..settings.original_text import restore_original_text
 from ..settings.spec import PREFIX, Setting
 from .credential_hints import CREDENTIALS
@@ -39,10 +39,10 @@ class Variables:
         self._of_play = {
             name: value
             for name, value in task_vars.items()
-            if (name.startswith(PREFIX) or name == APPROVED) and (name not in own or own[name] != value)
+            if (name.startswith(PREFIX) or name == APPROVAL_VARIABLE) and (name not in own or own[name] != value)
         }
 
-    def of(self, host: str, only: Collection[str] = ()) -> Iterator[Given]:
+    def of(self, host: str, only: Collection[str] = ()) -> Iterator[GivenVariable]:
         """Yield the collection's variables of a host. ``only``: these settings, without their prefix."""
         own = self._of_host(host)
         templar = self._templar.copy_with_new_env(available_variables={**self._task_vars, **own})
@@ -77,13 +77,14 @@ def broken_credential(extra: Mapping[str, Any]) -> str:
         if name in CREDENTIALS and not _is_a_name(value):
             resolved = resolve_variable(templar, name, value, needed=True)
             if resolved.unreadable:
-                return f"{name}, given with -e, {resolved.unreadable}. {resolved.remedy or AS_IT_STANDS.format(name)}"
+                remedy = resolved.remedy or LITERAL_TEXT_REMEDY.format(name)
+                return f"{name}, given with -e, {resolved.unreadable}. {remedy}"
     return ""
 
 
 def resolve_variable(
     templar: Any, name: str, value: Any, setting: Setting | None = None, *, needed: bool = False
-) -> Given:
+) -> GivenVariable:
     """Return a variable with its value, or the reason why a template in it has no value.
 
     setting: the setting to which the variable belongs, if its name does not show it. needed: the value must exist now,
@@ -94,21 +95,23 @@ def resolve_variable(
         resolved = _resolve_templates(templar.template(value))
         is_list = isinstance(value, Sequence) and not isinstance(value, str | bytes)
         items = tuple(place_of(item) for item in value) if is_list else ()
-        return Given(str(name), restore_original_text(setting, resolved) if setting else resolved, place, items=items)
+        return GivenVariable(
+            str(name), restore_original_text(setting, resolved) if setting else resolved, place, items=items
+        )
     except AnsibleUndefinedVariable:
         # The value is only the name of another variable, such as a secret in a vault that is loaded only where it is
         # needed.
         if _is_a_name(value) and not needed:
-            return Given(str(name), None, place)
+            return GivenVariable(str(name), None, place)
         other = _missing_variable(templar, value)
         if other:
-            return Given(str(name), None, place, f"names {other}, which is not defined", _DEFINE.format(other))
-        return Given(str(name), None, place, "names a variable between {{ and }} that is not defined")
+            return GivenVariable(str(name), None, place, f"names {other}, which is not defined", _DEFINE.format(other))
+        return GivenVariable(str(name), None, place, "names a variable between {{ and }} that is not defined")
     except AnsibleError as error:
         if _is_encrypted(error):
-            return Given(str(name), None, place, _ENCRYPTED, _VAULT)
+            return GivenVariable(str(name), None, place, _ENCRYPTED, _VAULT)
         # Omit Ansible's own message, because it may show a password.
-        return Given(str(name), None, place, _NO_TEMPLATE)
+        return GivenVariable(str(name), None, place, _NO_TEMPLATE)
 
 
 def _is_encrypted(error: BaseException | None) -> bool:

@@ -15,7 +15,7 @@ from ..hosts.errors import Refused
 from ..settings import dates
 from ..settings.statement_text import DATED, WHAT, is_placeholder
 from ..settings.suggestions import nearest
-from ..settings.update_keys import is_newest, means
+from ..settings.update_keys import is_name_of_update, is_newest
 from ..updates.kinds import kind_of
 from ..updates.security import FOLDER, NEWEST
 from .model import Finding, Gate, gates, join_names
@@ -51,7 +51,7 @@ class Statement:
 
     def covers(self, key: str, kb: str | None) -> bool:
         """Return whether it is for the update with this key and KB article."""
-        return not self.updates or any(means(name, key, kb) for name in self.updates)
+        return not self.updates or any(is_name_of_update(name, key, kb) for name in self.updates)
 
     def record_entry(self) -> dict[str, str]:
         """Return who, when and what, and where a standing one is stored, as the change record contains them."""

@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from ..settings.host_names import for_person
+from ..settings.host_names import printable_text
 from .observed_servers import Written
 
 _WIDTH = 110
@@ -52,7 +52,7 @@ def document(estate: Written, left_out: Sequence[str], *, when: str, name: str) 
         lines += [
             "#",
             "# Differences from the real servers:",
-            *(f"# - {for_person(each, _LONGEST)}" for each in left_out),
+            *(f"# - {printable_text(each, _LONGEST)}" for each in left_out),
         ]
     lines.append("---")
     for key, value in estate.items():

@@ -13,14 +13,16 @@ from zoneinfo import ZoneInfo
 
 from .dates import InvalidDate
 from .spec import Setting, options_of
-from .values import is_truth
+from .values import is_boolean
 from .window import Recurring, read_start
 
 ROLE = "awx_setup"
-_UPDATE, _TEAMS, _SCHEDULE = f"{ROLE}_update", f"{ROLE}_teams", f"{ROLE}_schedule"
-_RULE_DAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
+_UPDATE = f"{ROLE}_update"
+_TEAMS = f"{ROLE}_teams"
+_SCHEDULE = f"{ROLE}_schedule"
+_RRULE_WEEKDAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 _EARLIEST_PATCH_TUESDAY = 8
-_EXPECTED = {
+_EXPECTED_BY_TYPE_OR_NAME = {
     "str": "a text",
     "list": "a name, or a list of names",
     "dict": "a mapping",
@@ -34,12 +36,14 @@ _EXPECTED = {
 
 def find_mistakes(variables: Mapping[str, Any]) -> list[str]:
     """Return a sentence for each mistake in the variables. No value is shown, because some are secret."""
-    return [mistake for name, value in variables.items() for mistake in _mistakes(options_of(ROLE)[name], value)]
+    return [mistake for name, value in variables.items() for mistake in _mistakes_in(options_of(ROLE)[name], value)]
 
 
 def convert(value: Any, name: str) -> Any:
     """Return a valid variable in the form that AWX takes."""
-    return _schedule_rule(str(value)) if name == _SCHEDULE and value else _convert(options_of(ROLE)[name], value)
+    if name == _SCHEDULE and value:
+        return _schedule_rule(str(value))
+    return _convert(options_of(ROLE)[name], value)
 
 
 def _schedule_rule(written: str) -> str:
@@ -50,59 +54,65 @@ def _schedule_rule(written: str) -> str:
     """
     if written.startswith("DTSTART"):
         return written
-    rule = read_start(written)
-    if not isinstance(rule, Recurring) or rule.weekday is None:
+    start_time = read_start(written)
+    if not isinstance(start_time, Recurring) or start_time.weekday is None:
         raise InvalidDate("it has no day of the week")
-    if not isinstance(rule.zone, ZoneInfo) and rule.zone != UTC:
+    if not isinstance(start_time.zone, ZoneInfo) and start_time.zone != UTC:
         raise InvalidDate("it has no name of a time zone")
-    start = f"20260101T{rule.clock:%H%M%S}"
-    first = _EARLIEST_PATCH_TUESDAY + ((rule.weekday - _RULE_DAYS.index("TU")) % 7 or 7)
-    return (
-        f"DTSTART{f':{start}Z' if rule.zone == UTC else f';TZID={rule.zone}:{start}'} RRULE:FREQ=MONTHLY;INTERVAL=1;"
-        f"BYDAY={_RULE_DAYS[rule.weekday]};BYMONTHDAY={','.join(map(str, range(first, first + 7)))}"
-    )
+    start = f"20260101T{start_time.clock:%H%M%S}"
+    start_part = f"DTSTART:{start}Z" if start_time.zone == UTC else f"DTSTART;TZID={start_time.zone}:{start}"
+    days_after_tuesday = (start_time.weekday - _RRULE_WEEKDAYS.index("TU")) % 7 or 7
+    earliest_day = _EARLIEST_PATCH_TUESDAY + days_after_tuesday
+    month_days = ",".join(str(day) for day in range(earliest_day, earliest_day + 7))
+    weekday = _RRULE_WEEKDAYS[start_time.weekday]
+    return f"{start_part} RRULE:FREQ=MONTHLY;INTERVAL=1;BYDAY={weekday};BYMONTHDAY={month_days}"
 
 
-def _mistakes(rules: Setting, value: Any) -> Iterator[str]:
-    if not value and not rules.default:
+def _mistakes_in(setting: Setting, value: Any) -> Iterator[str]:
+    if not value and not setting.default:
         return
-    if not _fits(rules, value):
-        yield f"{rules.name} is {_form(value)}; expected {_EXPECTED.get(rules.name) or _EXPECTED[rules.type]}."
-    elif rules.name == _SCHEDULE:
+    if not _has_expected_type(setting, value):
+        expected = _EXPECTED_BY_TYPE_OR_NAME.get(setting.name) or _EXPECTED_BY_TYPE_OR_NAME[setting.type]
+        yield f"{setting.name} is {_describe_type(value)}; expected {expected}."
+    elif setting.name == _SCHEDULE:
         try:
             _schedule_rule(str(value))
         except InvalidDate as error:
-            yield f"{rules.name} is invalid{f': {error}' if str(error) else ''}; expected {_EXPECTED[rules.name]}."
-    elif rules.choices and not {*_convert(rules, value)} <= {*rules.choices}:
-        yield f"{rules.name} has an unknown name; expected {', '.join(rules.choices)}."
-    elif rules.options:
-        if unknown := [str(key) for key in value if key not in rules.options]:
-            yield f"{rules.name} has {' and '.join(unknown)}; expected {', '.join(rules.options)}."
-        for key in (key for key in value if key in rules.options):
-            yield from _mistakes(rules.options[key], value[key])
+            reason = f": {error}" if str(error) else ""
+            yield f"{setting.name} is invalid{reason}; expected {_EXPECTED_BY_TYPE_OR_NAME[setting.name]}."
+    elif setting.choices and not {*_convert(setting, value)} <= {*setting.choices}:
+        yield f"{setting.name} has an unknown name; expected {', '.join(setting.choices)}."
+    elif setting.options:
+        if unknown_keys := [str(key) for key in value if key not in setting.options]:
+            yield f"{setting.name} has {' and '.join(unknown_keys)}; expected {', '.join(setting.options)}."
+        for key in value:
+            if key in setting.options:
+                yield from _mistakes_in(setting.options[key], value[key])
 
 
-def _fits(rules: Setting, value: Any) -> bool:
-    if rules.type == "dict":
+def _has_expected_type(setting: Setting, value: Any) -> bool:
+    if setting.type == "dict":
         return isinstance(value, Mapping)
-    if rules.type == "bool":
-        return is_truth(value)
-    if rules.type == "int":
+    if setting.type == "bool":
+        return is_boolean(value)
+    if setting.type == "int":
         return bool(re.fullmatch(r"[0-9]{1,9}", str(value)))
-    several = rules.type == "list" or rules.name == _UPDATE
-    return all(map(_is_text, value)) if several and _is_list(value) else _is_text(value)
+    accepts_list = setting.type == "list" or setting.name == _UPDATE
+    if accepts_list and _is_list(value):
+        return all(map(_is_text, value))
+    return _is_text(value)
 
 
-def _convert(rules: Setting, value: Any) -> Any:
-    if rules.options:
-        return {key: _convert(rules.options[key], each) for key, each in (value or {}).items()}
-    if rules.type != "list":
+def _convert(setting: Setting, value: Any) -> Any:
+    if setting.options:
+        return {key: _convert(setting.options[key], item) for key, item in (value or {}).items()}
+    if setting.type != "list":
         return ", ".join(map(str, value)) if _is_list(value) else str(value or "")
     if not _is_list(value):
-        # As the modules of awx.awx read a text. The name of a team has always been taken whole.
+        # The modules of awx.awx split a text at its commas, too. The name of a team may contain one.
         text = str(value or "")
-        value = [text] if rules.name.startswith(_TEAMS) else [each.strip() for each in text.split(",")]
-    return [str(each) for each in value if each != ""]
+        value = [text] if setting.name.startswith(_TEAMS) else [item.strip() for item in text.split(",")]
+    return [str(item) for item in value if item != ""]
 
 
 def _is_list(value: Any) -> bool:
@@ -114,11 +124,13 @@ def _is_text(value: Any) -> bool:
     return isinstance(value, str | int | float) and not isinstance(value, bool) and bool(str(value).strip())
 
 
-def _form(value: Any) -> str:
+def _describe_type(value: Any) -> str:
     if isinstance(value, Mapping):
         return "a mapping"
     if _is_list(value):
         return "a list" if all(map(_is_text, value)) else "a list with an item that is not a text"
     if isinstance(value, bool):
         return str(value).lower()
-    return "blank" if not str(value or "").strip() else "a text" if isinstance(value, str) else "a number or date"
+    if not str(value or "").strip():
+        return "blank"
+    return "a text" if isinstance(value, str) else "a number or date"

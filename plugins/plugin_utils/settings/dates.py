@@ -15,13 +15,13 @@ from zoneinfo import ZoneInfo
 from . import zones
 
 FORM = "2026-11-22 04:00 (24-hour clock), or with a time zone 2026-11-22 04:00+01:00"
-ZONE = (
+ZONE_PATTERN = (
     r"\ ?(?:(?P<utc>Z|UTC|GMT)|(?P<offset>[+-]\d\d(?::?\d\d)?)(?::00)?"
     r"|(?:UTC|GMT)\ ?(?P<from_utc>[+-](?:\d\d?(?::\d\d)?|\d{4})))?"
 )
 """Pattern for the end of a time: UTC, +01:00, or UTC+1."""
 # Python's own parser is not used: it reads 22.30 as 22:00 and a fraction of a second, and differs between releases.
-_WRITTEN = re.compile(
+_DATE_AND_TIME = re.compile(
     r"""(?P<year>\d{4})
     (?: -(?P<month>\d\d?)-(?P<day>\d\d?) | (?P<month_and_day>\d{4}) | -?W(?P<week>\d\d)-?(?P<weekday>\d) )
     (?: (?:[T_/\ ]|,\ ?) (?P<time>
@@ -29,10 +29,11 @@ _WRITTEN = re.compile(
         | \d\d? (?: [:.,H]\d\d | H )? | \d{4}        # 22:30, 22.30, 22,30, 22h30, 22h, 22, 2230
         ) (?P<fraction>[.,]\d+)?
     )?"""
-    + ZONE,
+    + ZONE_PATTERN,
     re.VERBOSE,
 )
-_WESTMOST, _EASTMOST = timedelta(hours=-12), timedelta(hours=14)
+_LOWEST_OFFSET = timedelta(hours=-12)
+_HIGHEST_OFFSET = timedelta(hours=14)
 """Limits of the time zones in use. 22:00-23:00 is a span, not a time with its offset."""
 
 
@@ -55,12 +56,13 @@ class Moment:
 
     def __str__(self) -> str:
         """Return the moment as it was understood, in the form of the manual."""
-        name = self.at.tzinfo if isinstance(self.at.tzinfo, ZoneInfo) else None
+        named_zone = self.at.tzinfo if isinstance(self.at.tzinfo, ZoneInfo) else None
         # Beside a name, only the second of two equal times needs its offset.
-        at = self.at.replace(tzinfo=None) if name and not self.at.fold else self.at
+        at = self.at.replace(tzinfo=None) if named_zone and not self.at.fold else self.at
         text = at.isoformat(" ", "seconds" if at.second else "minutes")
-        text = text.replace(" 00:00", "", 1) if self.whole_day else text
-        return f"{text} {name}" if name else text
+        if self.whole_day:
+            text = text.replace(" 00:00", "", 1)
+        return f"{text} {named_zone}" if named_zone else text
 
     def to_epoch_seconds(self) -> float:
         """Return epoch seconds. Without a time zone, it is local time of the control node.
@@ -68,7 +70,7 @@ class Moment:
         When clocks are put back, the first of the two possible times counts. Raises InvalidDate for a time that does
         not exist because clocks are put forward.
         """
-        if not exists(self.at):
+        if not time_exists(self.at):
             raise InvalidDate(f"daylight saving time starts that night, so {self.at:%H:%M} does not exist")
         return self.at.timestamp()
 
@@ -78,7 +80,7 @@ class Moment:
         return not self.at.fold and first.timestamp() < second.timestamp()
 
 
-def exists(at: datetime) -> bool:
+def time_exists(at: datetime) -> bool:
     """Return whether clocks ever show that time. They skip some when daylight saving time starts."""
     return datetime.fromtimestamp(at.timestamp(), at.tzinfo) == at
 
@@ -88,13 +90,13 @@ def read(written: Any) -> Moment:
 
     Dates without quotes, which YAML has already converted, are accepted, too. Raises InvalidDate.
     """
-    text, named = split_zone_name(written.isoformat() if isinstance(written, date) else str(written))
-    match = _WRITTEN.fullmatch(text)
-    numbers = [int(each) for each in re.findall(r"\d\d?", match["time"] or "")] if match else []
+    text, named_zone = split_zone_name(written.isoformat() if isinstance(written, date) else str(written))
+    match = _DATE_AND_TIME.fullmatch(text)
+    numbers = [int(digits) for digits in re.findall(r"\d\d?", match["time"] or "")] if match else []
     # Only seconds have a fraction: 22.5 and 22:30.5 have no certain meaning.
     if match is None or (match["fraction"] and len(numbers) < 3):
         raise InvalidDate("")
-    year, month, day = _day(match)
+    year, month, day = _read_day(match)
     hour, minute, second = [*numbers, 0, 0, 0][:3]
     if not 1 <= month <= 12:
         raise InvalidDate(f"there is no month {month}")
@@ -102,12 +104,13 @@ def read(written: Any) -> Moment:
         raise InvalidDate(f"the year is {year}")
     if not 1 <= day <= monthrange(year, month)[1]:
         raise InvalidDate(f"that month has no day {day}")
-    midnight = hour == 24 and minute == second == 0
-    if (hour > 23 and not midnight) or minute > 59 or second > 59:
+    is_end_of_day = hour == 24 and minute == second == 0
+    if (hour > 23 and not is_end_of_day) or minute > 59 or second > 59:
         raise InvalidDate("that time does not exist")
-    at = datetime(year, month, day, 0 if midnight else hour, minute, second, tzinfo=read_offset(match))
-    at += timedelta(days=midnight)
-    return Moment(_in_zone(at, named) if named else at, whole_day=not numbers)
+    at = datetime(year, month, day, 0 if is_end_of_day else hour, minute, second, tzinfo=read_offset(match))
+    if is_end_of_day:
+        at += timedelta(days=1)
+    return Moment(_in_zone(at, named_zone) if named_zone else at, whole_day=not numbers)
 
 
 def split_zone_name(written: str) -> tuple[str, ZoneInfo | None]:
@@ -118,7 +121,7 @@ def split_zone_name(written: str) -> tuple[str, ZoneInfo | None]:
         raise InvalidDate(str(error)) from None
 
 
-def window(written: Any) -> float:
+def read_window_time(written: Any) -> float:
     """Return epoch seconds of one end of a maintenance window, which needs a time of day. Raises InvalidDate."""
     moment = read(written)
     if moment.whole_day:
@@ -126,13 +129,13 @@ def window(written: Any) -> float:
     return moment.to_epoch_seconds()
 
 
-def with_zone(written: Any) -> str:
+def format_with_zone(written: Any) -> str:
     """Return a time as it was understood, with the time zone of the control node if it has none. Raises InvalidDate."""
     moment = read(written)
     return str(moment) if moment.has_zone else f"{moment} {moment.at.astimezone().tzname()}"
 
 
-def _day(match: re.Match[str]) -> tuple[int, int, int]:
+def _read_day(match: re.Match[str]) -> tuple[int, int, int]:
     """Return year, month and day, which are not checked yet."""
     year = int(match["year"])
     if match["month_and_day"]:
@@ -155,12 +158,14 @@ def _in_zone(at: datetime, zone: tzinfo) -> datetime:
 
 
 def read_offset(match: re.Match[str]) -> timezone | None:
-    """Return the time zone that the pattern ``ZONE`` has matched, if any. Raises InvalidDate."""
+    """Return the time zone that the pattern ``ZONE_PATTERN`` has matched, if any. Raises InvalidDate."""
     text = match["offset"] or match["from_utc"]
     if not text:
         return UTC if match["utc"] else None
     hours, minutes = [*map(int, re.findall(r"\d\d?", text)), 0][:2]
-    offset = timedelta(hours=hours, minutes=minutes) * (-1 if text[0] == "-" else 1)
-    if minutes > 59 or not _WESTMOST <= offset <= _EASTMOST:
+    offset = timedelta(hours=hours, minutes=minutes)
+    if text.startswith("-"):
+        offset = -offset
+    if minutes > 59 or not _LOWEST_OFFSET <= offset <= _HIGHEST_OFFSET:
         raise InvalidDate(f"there is no time zone {text}")
     return timezone(offset)

@@ -8,27 +8,29 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-Meaning = Callable[[Any, str], Any]
+SettingReader = Callable[[Any, str], Any]
+"""Returns the converted value of a setting, for the written value and the setting's name without its prefix."""
 
 
-def outside(
+def describe_excluded_hosts(
     hosts: Iterable[str],
-    variables: Mapping[str, Mapping[str, Any]],
-    servers: Mapping[str, Mapping[str, Any]],
-    meaning: Meaning,
+    variables_by_host: Mapping[str, Mapping[str, Any]],
+    directory_servers: Mapping[str, Mapping[str, Any]],
+    read_setting: SettingReader,
 ) -> dict[str, Any]:
-    """Return ``front_ends`` and ``sets`` (host -> setting), ``named`` and ``wanted`` for hosts outside the run.
+    """Return what is known of hosts outside the run.
 
-    ``named``: hosts that are front-ends according to the directory (``servers``). ``wanted``: all front-ends, according
-    to the operator, to their load-balanced set, or to the directory. ``meaning``: returns the meaning of a setting for
-    its value and name. ``variables``: host -> its variables.
+    * ``front_ends`` and ``sets``: host -> its setting ``front_end``, and its load-balanced pool.
+    * ``named``: the hosts that are front-ends according to Active Directory.
+    * ``wanted``: all front-ends, according to the operator, to their pool, or to Active Directory.
     """
-    names = {str(entry["name"]).upper() for entry in servers.values() if entry.get("front_end")}
-    front_ends, sets = {}, {}
+    front_end_computers = {str(entry["name"]).upper() for entry in directory_servers.values() if entry.get("front_end")}
+    front_end_setting = {}
+    pool_of = {}
     for host in hosts:
-        told = variables[host]
-        front_ends[host] = meaning(told.get("mailops_exchange_front_end"), "front_end")
-        sets[host] = meaning(told.get("mailops_exchange_load_balanced"), "load_balanced")
-    named = [host for host in front_ends if host.partition(".")[0].upper() in names]
-    wanted = [host for host in front_ends if front_ends[host] or sets[host] or host in named]
-    return {"front_ends": front_ends, "sets": sets, "named": named, "wanted": wanted}
+        variables = variables_by_host[host]
+        front_end_setting[host] = read_setting(variables.get("mailops_exchange_front_end"), "front_end")
+        pool_of[host] = read_setting(variables.get("mailops_exchange_load_balanced"), "load_balanced")
+    by_directory = [host for host in pool_of if host.partition(".")[0].upper() in front_end_computers]
+    front_ends = [host for host in pool_of if front_end_setting[host] or pool_of[host] or host in by_directory]
+    return {"front_ends": front_end_setting, "sets": pool_of, "named": by_directory, "wanted": front_ends}

@@ -17,12 +17,13 @@ from ..files import printable
 from ..formats.host import DirectoryServer
 
 # V: RFC 1035, for a label, and for a whole name without the dot at its end.
-_LONGEST_LABEL, _LONGEST = 63, 253
+_MAX_LABEL_LENGTH = 63
+_MAX_NAME_LENGTH = 253
 # These have another meaning in an inventory: the control node, and Ansible's own groups.
-_TAKEN = frozenset({"localhost", "all", "ungrouped"})
-_SHOWN = 60
+_RESERVED_NAMES = frozenset({"localhost", "all", "ungrouped"})
+_MAX_SHOWN_LENGTH = 60
 """Maximum length of a text from the directory in a remark."""
-_BRACES = str.maketrans("{}", "()")
+_BRACES_TO_PARENTHESES = str.maketrans("{}", "()")
 
 
 class InventoryName(NamedTuple):
@@ -38,52 +39,56 @@ class InventoryName(NamedTuple):
 
 def inventory_name(server: DirectoryServer) -> InventoryName:
     """Return the name of a server in an inventory. It is the computer name if possible."""
-    name, address = host_name(server["name"]), dns_name(server["fqdn"])
-    elsewhere = server.get("elsewhere")
-    shown, told = for_person(server["name"]), for_person(elsewhere or server["fqdn"])
-    no_address = "is not in a domain of the forest" if elsewhere else "is not a DNS name"
+    name = host_name(server["name"])
+    address = dns_name(server["fqdn"])
     if name and address:
         return InventoryName(name, address, "")
+    shown_name = printable_text(server["name"])
     if address:
-        why = f'{address} is called "{shown}" in Active Directory, which is not a valid host name.'
-        return InventoryName(address, address, why)
+        remark = f'{address} is called "{shown_name}" in Active Directory, which is not a valid host name.'
+        return InventoryName(address, address, remark)
+    foreign_address = server.get("elsewhere")
+    shown_address = printable_text(foreign_address or server["fqdn"])
+    address_fault = "is not in a domain of the forest" if foreign_address else "is not a DNS name"
     if name:
-        why = f'has "{told}" as the address of {name}, which {no_address}.' if told else f"has no address for {name}."
-        how = f"It is reached as {name}: if DNS cannot resolve that, set ansible_host."
-        if elsewhere:
-            how = f"If you know that it is correct, set it as ansible_host. Until then it is reached as {name}."
-        return InventoryName(name, None, f"Active Directory {why} {how}")
-    why = f'its address "{told}" {no_address}' if told else "it has no address there"
-    what = f'a server is called "{shown}" in Active Directory, which is not a valid host name, and {why}'
+        problem = f"has no address for {name}."
+        if shown_address:
+            problem = f'has "{shown_address}" as the address of {name}, which {address_fault}.'
+        remedy = f"It is reached as {name}: if DNS cannot resolve that, set ansible_host."
+        if foreign_address:
+            remedy = f"If you know that it is correct, set it as ansible_host. Until then it is reached as {name}."
+        return InventoryName(name, None, f"Active Directory {problem} {remedy}")
+    problem = f'its address "{shown_address}" {address_fault}' if shown_address else "it has no address there"
+    what = f'a server is called "{shown_name}" in Active Directory, which is not a valid host name, and {problem}'
     return InventoryName(None, None, f"Left out: {what}. Find out what it is; if it is yours, add it by its DNS name.")
 
 
-def host_name(told: object) -> str | None:
+def host_name(text: object) -> str | None:
     """Return a name in small letters if a computer can have it in DNS or NetBIOS, in any language, or None.
 
     It may contain digits, hyphens and underscores, and dots between its parts.
     """
-    name = str(told or "").lower()
-    if name in _TAKEN or len(name) > _LONGEST or not all(map(_is_label, name.split("."))):
+    name = str(text or "").lower()
+    if name in _RESERVED_NAMES or len(name) > _MAX_NAME_LENGTH or not all(map(_is_label, name.split("."))):
         return None
     return name
 
 
-def dns_name(told: object) -> str | None:
-    """Return the same for a DNS name. A dot at its end is removed, because certificates and Kerberos do not use it."""
-    return host_name(str(told or "").removesuffix("."))
+def dns_name(text: object) -> str | None:
+    """Return a valid DNS name in small letters, or None. Certificates and Kerberos use no dot at its end."""
+    return host_name(str(text or "").removesuffix("."))
 
 
 def _is_label(text: str) -> bool:
-    return 0 < len(text) <= _LONGEST_LABEL and text[0] != "-" and all(map(_may_be_in_a_name, text))
+    return 0 < len(text) <= _MAX_LABEL_LENGTH and text[0] != "-" and all(map(_is_name_character, text))
 
 
-def _may_be_in_a_name(character: str) -> bool:
+def _is_name_character(character: str) -> bool:
     # Letters, their marks (in Indic scripts, or an umlaut in two characters) and decimal digits.
     return character in "-_" or unicodedata.category(character)[0] in "LM" or character.isdecimal()
 
 
-def for_person(text: object, longest: int = _SHOWN) -> str:
+def printable_text(text: object, longest: int = _MAX_SHOWN_LENGTH) -> str:
     """Return a text from the directory as part of a line: no control characters, and parentheses for braces."""
-    shown = re.sub(r"\s+", " ", printable.line(str(text or ""))).strip().translate(_BRACES)
+    shown = re.sub(r"\s+", " ", printable.line(str(text or ""))).strip().translate(_BRACES_TO_PARENTHESES)
     return shown if len(shown) <= longest else f"{shown[: longest - 3]}..."

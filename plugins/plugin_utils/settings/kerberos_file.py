@@ -18,48 +18,49 @@ _HEAD = """\
 # Tickets are for a server's own name, but its address may resolve to another one, such as mail.contoso.com.
 rdns = false
 """
-_BY_DNS = """\
+_DNS_REMARK = """\
 # DNS tells Kerberos the domain controllers. If one were named here, it would ask no other, even while that restarts.
 """
-_NAMED = """\
+_REALMS_HEADING = """\
 # DNS did not tell these domain controllers to this machine. No others are asked: add those that come.
 [realms]
 """
 _REALM = re.compile(r"(?=.*[a-z])[a-z0-9.-]+")
 # The content of files from earlier releases: one controller, without any later additions.
-_EARLIER = re.compile(
+_OLD_FILE = re.compile(
     r"# Read beside /etc/krb5\.conf by the runs whose inventory lies here\.\n"
     r"\[realms\]\n(?P<realm>\S+) = \{\n  kdc = \S+\n\}\n"
     r"\[domain_realm\]\n\.(?P<domain>\S+) = (?P=realm)\n(?P=domain) = (?P=realm)\n"
 )
 
 
-def text(domains: Mapping[str, Sequence[str]], is_in_dns: Collection[str]) -> str | None:
+def render(domains: Mapping[str, Sequence[str]], domains_in_dns: Collection[str]) -> str | None:
     """Return the file for the domains of a forest, or None if none of their names can be written to it.
 
-    ``domains``: full name -> its domain controllers, the preferred one first. ``is_in_dns``: domains whose
+    ``domains``: full name -> its domain controllers, the preferred one first. ``domains_in_dns``: domains whose
     controllers are known to DNS.
     """
-    known = {name: domains[name] for name in sorted(domains) if dns_name(name) == name and _REALM.fullmatch(name)}
-    if not known:
+    valid_domains = [name for name in sorted(domains) if dns_name(name) == name and _REALM.fullmatch(name)]
+    if not valid_domains:
         return None
     lines = [_HEAD, "[domain_realm]\n"]
-    lines += [f".{name} = {name.upper()}\n{name} = {name.upper()}\n" for name in known]
-    if set(known) & set(is_in_dns):
-        lines.append(_BY_DNS)
-    named = {name: [*filter(None, map(dns_name, known[name]))] for name in known if name not in is_in_dns}
-    if any(named.values()):
-        lines.append(_NAMED)
-    for name, controllers in named.items():
-        if controllers:
-            lines += [f"{name.upper()} = {{\n", *(f"  kdc = {each}\n" for each in controllers), "}\n"]
+    lines += [f".{name} = {name.upper()}\n{name} = {name.upper()}\n" for name in valid_domains]
+    if set(valid_domains) & set(domains_in_dns):
+        lines.append(_DNS_REMARK)
+    realm_lines = []
+    for name in valid_domains:
+        controllers = [address for address in map(dns_name, domains[name]) if address]
+        if controllers and name not in domains_in_dns:
+            realm_lines += [f"{name.upper()} = {{\n", *(f"  kdc = {address}\n" for address in controllers), "}\n"]
+    if realm_lines:
+        lines += [_REALMS_HEADING, *realm_lines]
     return "".join(lines)
 
 
-def domain_of_earlier(written: str) -> str | None:
+def domain_in_old_file(content: str) -> str | None:
     """Return the domain in a file from an earlier release, with only one controller, or None for other files."""
-    found = _EARLIER.fullmatch(written)
-    return found["domain"] if found else None
+    match = _OLD_FILE.fullmatch(content)
+    return match["domain"] if match else None
 
 
 def domain_of(controller: str) -> str | None:

@@ -9,13 +9,13 @@ import re
 from difflib import SequenceMatcher
 from typing import Any
 
-from .check import APPROVED, setting_of
+from .check import APPROVAL_VARIABLE, setting_of
 
-_LIKE = (APPROVED, "planapproved", "approveddigest", "approvedplandigest", "plandigest")
-_A_SLIP = 0.93
+_APPROVAL_NAMES = (APPROVAL_VARIABLE, "planapproved", "approveddigest", "approvedplandigest", "plandigest")
+_TYPO_SIMILARITY = 0.93
 """Between the likeness of approved_plans and that of approved_plan_id, which may be a custom variable."""
 _DIGEST = re.compile(r"(?:plan)?[0-9a-f]{64}")
-_ABOUT_IT = re.compile("plan|digest|app?rov")
+_APPROVAL_WORDS = re.compile("plan|digest|app?rov")
 
 
 def approves_by_mistake(name: str, value: Any) -> bool:
@@ -26,7 +26,9 @@ def approves_by_mistake(name: str, value: Any) -> bool:
     """
     if setting_of(name) is not None or value in (None, ""):
         return False
-    plain = re.sub(r"[\W_]+", "", name).casefold()
-    if any(SequenceMatcher(None, plain, each.replace("_", "")).ratio() >= _A_SLIP for each in _LIKE):
-        return True
-    return bool(_ABOUT_IT.search(plain) and _DIGEST.fullmatch("".join(str(value).split()).casefold()))
+    bare_name = re.sub(r"[\W_]+", "", name).casefold()
+    for approval_name in _APPROVAL_NAMES:
+        if SequenceMatcher(None, bare_name, approval_name.replace("_", "")).ratio() >= _TYPO_SIMILARITY:
+            return True
+    value_without_blanks = "".join(str(value).split()).casefold()
+    return bool(_APPROVAL_WORDS.search(bare_name) and _DIGEST.fullmatch(value_without_blanks))

@@ -21,8 +21,8 @@ import yaml
 from ..files import limits
 from .spec import PREFIX, Setting
 
-_TEXTS = ("str", "path")
-_HOURS = (f"{PREFIX}backup_age",)
+_TEXT_TYPES = ("str", "path")
+_SETTINGS_IN_HOURS = (f"{PREFIX}backup_age",)
 
 
 def restore_original_text(setting: Setting, value: Any) -> Any:
@@ -30,29 +30,31 @@ def restore_original_text(setting: Setting, value: Any) -> Any:
     if isinstance(value, Mapping):
         options = setting.options
         return {
-            key: restore_original_text(options[key], each) if key in options else each for key, each in value.items()
+            key: restore_original_text(options[key], item) if key in options else item for key, item in value.items()
         }
     if isinstance(value, Sequence) and not isinstance(value, str | bytes):
-        return [restore_original_text(setting, each) for each in value] if setting.elements else value
-    if setting.name in _HOURS:
+        return [restore_original_text(setting, item) for item in value] if setting.elements else value
+    if setting.name in _SETTINGS_IN_HOURS:
         # 24:00 would be 1440 hours. As a text it is refused.
         return text_with_colons(value) or value
-    if isinstance(value, str) or (setting.elements or setting.type) not in _TEXTS:
+    if isinstance(value, str) or (setting.elements or setting.type) not in _TEXT_TYPES:
         return value
-    return next((text for text in _candidates(setting.name, value) if _is_read_as(text, value)), value)
+    return next((text for text in _possible_texts(setting.name, value) if _is_read_as(text, value)), value)
 
 
 def text_with_colons(value: Any) -> str:
     """Return the text of a number that was written as ``1:30``, which YAML reads as 90, or else an empty text."""
     if not isinstance(value, int | float):
         return ""
-    return next((text for text in _candidates("", value) if ":" in text and _is_read_as(text, value)), "")
+    return next((text for text in _possible_texts("", value) if ":" in text and _is_read_as(text, value)), "")
 
 
-def _candidates(name: str, value: Any) -> Iterator[str]:
+def _possible_texts(name: str, value: Any) -> Iterator[str]:
     """Yield texts from which YAML may have made the value."""
     yield os.environ.get(name.replace(".", "_").upper(), "")
-    for tag in (getattr(value, "_ansible_tags_mapping", None) or {}).values():
+    # One of the tags that Ansible attaches to a value has the position at which it was written.
+    tags = getattr(value, "_ansible_tags_mapping", None) or {}
+    for tag in tags.values():
         if getattr(tag, "path", None) and getattr(tag, "line_num", None):
             yield _text_at(str(tag.path), tag.line_num, tag.col_num or 1)
 
@@ -69,9 +71,9 @@ def _is_read_as(text: str, value: Any) -> bool:
 def _text_at(path: str, line: int, column: int) -> str:
     """Return the scalar at a position of a YAML file, or "" if it cannot be read."""
     with suppress(OSError, UnicodeDecodeError, IndexError, yaml.YAMLError):
-        rest = limits.read(path).decode().splitlines()[line - 1][column - 1 :]
+        rest_of_line = limits.read(path).decode().splitlines()[line - 1][column - 1 :]
         # Between brackets, a comma ends a text. Numbers and dates contain none.
-        for token in yaml.scan(f"[{rest}"):
+        for token in yaml.scan(f"[{rest_of_line}"):
             if isinstance(token, yaml.ScalarToken):
                 return str(token.value)
     return ""

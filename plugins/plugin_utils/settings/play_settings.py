@@ -7,27 +7,36 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 
-from .check import Given
+from .check import GivenVariable
 from .scopes import by_setting, value_of
 from .spec import PREFIX
 
 HOSTS = f"{PREFIX}hosts"
-WHERE_HOSTS_COUNTS = (
+HOSTS_REMEDY = (
     f"Ansible chooses the servers before it reads the inventory's variables, so pass {HOSTS} as an extra variable "
     "(-e, or the variables of a job template in AWX), or put the servers into the group exchange_servers."
 )
 
 
-def check(servers: Mapping[str, Iterable[Given]], on_default_group: Callable[[], bool]) -> list[dict[str, str]]:
+def check(servers: Mapping[str, Iterable[GivenVariable]], on_default_group: Callable[[], bool]) -> list[dict[str, str]]:
     """Return ``host``, ``what`` and ``remedy`` if the run would ignore ``mailops_exchange_hosts``.
 
     servers: the valid variables of each server of the play. on_default_group: returns whether the play has chosen its
     servers by the default of that setting.
     """
-    given = map(by_setting, servers.values())
-    other = next((own["hosts"] for own in given if value_of("hosts", own) != value_of("hosts", {})), None)
-    if not (other and on_default_group()):
+    variable = _first_other_than_default(servers)
+    if not (variable and on_default_group()):
         return []
-    place = f" ({other.place})" if other.place else ""
-    what = f"{HOSTS} is {other.value!r} in the inventory{place}, where it has no effect"
-    return [{"host": "", "what": what, "remedy": WHERE_HOSTS_COUNTS}]
+    place = f" ({variable.place})" if variable.place else ""
+    what = f"{HOSTS} is {variable.value!r} in the inventory{place}, where it has no effect"
+    return [{"host": "", "what": what, "remedy": HOSTS_REMEDY}]
+
+
+def _first_other_than_default(servers: Mapping[str, Iterable[GivenVariable]]) -> GivenVariable | None:
+    """Return ``mailops_exchange_hosts`` of the first server on which it does not have its default."""
+    default = value_of("hosts", {})
+    for variables in servers.values():
+        given = by_setting(variables)
+        if value_of("hosts", given) != default:
+            return given["hosts"]
+    return None

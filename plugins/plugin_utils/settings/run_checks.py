@@ -12,14 +12,14 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Se
 from typing import Any, Final
 
 from ..formats.update import Update
-from .check import Given, is_given
+from .check import GivenVariable, is_given
 from .original_text import text_with_colons
 from .scopes import Gap, by_setting, value_of
 from .spec import PREFIX, settings
 from .values import read
 
 Problem = dict[str, str]
-VariablesByHost = Mapping[str, Sequence[Given]]
+VariablesByHost = Mapping[str, Sequence[GivenVariable]]
 
 _FORCE_CHECK_MODE = f"{PREFIX}rehearsal"
 _ONLY_CHECK = "exchange_roll_only_check"
@@ -119,7 +119,7 @@ def _describe_problem(what: str, remedy: str) -> str:
     return f"{what}. {remedy}"
 
 
-def missing_prefix_notices(extra_vars: Iterable[str], variables: Iterable[Given]) -> Iterator[str]:
+def missing_prefix_notices(extra_vars: Iterable[str], variables: Iterable[GivenVariable]) -> Iterator[str]:
     """Yield a notice for each extra variable that is a setting without its prefix."""
     given_names = {variable.name for variable in variables}
     for name in extra_vars:
@@ -128,7 +128,7 @@ def missing_prefix_notices(extra_vars: Iterable[str], variables: Iterable[Given]
             yield f"{name} is not a setting and has no effect: use -e {full_name}=..."
 
 
-def time_like_number_notices(variables: Iterable[Given]) -> Iterator[str]:
+def time_like_number_notices(variables: Iterable[GivenVariable]) -> Iterator[str]:
     """Yield a notice for each number that was written like a time, because 1:30 may mean hours and minutes."""
     for variable in variables:
         if text := text_with_colons(variable.value):
@@ -144,7 +144,7 @@ def gap_notices(gaps: Iterable[Gap], format_hosts: Callable[[list[str]], str]) -
         yield f"{name} of {source} applies to the whole run, including {format_hosts(hosts)}."
 
 
-def with_gaps_filled(servers: VariablesByHost, gaps: Iterable[Gap]) -> dict[str, Sequence[Given]]:
+def with_gaps_filled(servers: VariablesByHost, gaps: Iterable[Gap]) -> dict[str, Sequence[GivenVariable]]:
     """Return the variables of each host, with the settings of the whole run that it gets from another one."""
     filled = dict(servers)
     for gap in gaps:
@@ -153,10 +153,10 @@ def with_gaps_filled(servers: VariablesByHost, gaps: Iterable[Gap]) -> dict[str,
     return filled
 
 
-def gap_for_result(gap: Gap, source_variables: Iterable[Given]) -> dict[str, Any]:
+def gap_for_result(gap: Gap, source_variables: Iterable[GivenVariable]) -> dict[str, Any]:
     """Return a gap in the form of the result. Ansible may show that, so a secret value is only referred to."""
-    name = gap.path.partition(".")[0]
+    setting_name = gap.path.partition(".")[0]
     target = {"host": gap.host, "variable": gap.filled.name}
-    if settings()[PREFIX + name].secret:
-        return {**target, "source": gap.source, "source_variable": by_setting(source_variables)[name].name}
+    if settings()[PREFIX + setting_name].secret:
+        return {**target, "source": gap.source, "source_variable": by_setting(source_variables)[setting_name].name}
     return {**target, "value": gap.filled.value}

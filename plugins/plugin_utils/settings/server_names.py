@@ -22,15 +22,15 @@ REMEDY = (
     "Check where the host's address leads, and the value ComputerName in the server's registry. If both are right, "
     "give the host the name of its computer in the inventory, and list no computer twice."
 )
-_NETBIOS = 15
+_NETBIOS_LENGTH = 15
 """Windows cuts a longer name to this many characters [V, Microsoft's naming conventions in Active Directory]."""
-_ADDRESS = re.compile(r"[\d.]+|.*:.*")
+_IP_ADDRESS = re.compile(r"[\d.]+|.*:.*")
 
 
 def computer_of(name: object) -> str | None:
     """Return the computer name in a host name, in capitals, or None for an IP address and a malformed name."""
     dns = dns_name(name)
-    return dns.partition(".")[0][:_NETBIOS].upper() if dns and not _ADDRESS.fullmatch(dns) else None
+    return dns.partition(".")[0][:_NETBIOS_LENGTH].upper() if dns and not _IP_ADDRESS.fullmatch(dns) else None
 
 
 def suffix_of(name: object) -> str:
@@ -38,7 +38,7 @@ def suffix_of(name: object) -> str:
     return str(dns_name(name)).partition(".")[2] if computer_of(name) else ""
 
 
-def well_formed(computer: object, inventory: Iterable[str]) -> str | None:
+def valid_computer_name(computer: object, inventory: Iterable[str]) -> str | None:
     """Return the name that a server gives if a computer can have it, or else the one in the inventory, if any."""
     if (name := host_name(computer)) and "." not in name:
         return name.upper()
@@ -47,7 +47,7 @@ def well_formed(computer: object, inventory: Iterable[str]) -> str | None:
 
 def is_confirmed(computer: str, inventory: Iterable[str]) -> bool:
     """Return whether the address or the name of a host in the inventory is that of this computer."""
-    return computer[:_NETBIOS].upper() in map(computer_of, inventory)
+    return computer[:_NETBIOS_LENGTH].upper() in map(computer_of, inventory)
 
 
 def contradiction(computer: str, names: Mapping[str, Any], servers: Collection[str]) -> str:
@@ -59,8 +59,10 @@ def contradiction(computer: str, names: Mapping[str, Any], servers: Collection[s
         return ""
     if names["taken_by"]:
         return f"it calls itself {computer}, but that is the host {names['taken_by']} of the inventory"
-    own = next((name for name in map(computer_of, names["inventory"]) if name in servers), None)
-    return f"it calls itself {computer}, but the inventory calls it {own}, which is another server" if own else ""
+    for listed_computer in map(computer_of, names["inventory"]):
+        if listed_computer and listed_computer in servers:
+            return f"it calls itself {computer}, but the inventory calls it {listed_computer}, which is another server"
+    return ""
 
 
 def confirm(exchange: Exchange, inventory: Sequence[str], domains: Collection[str], realm: str | None) -> ServerNames:
@@ -69,29 +71,35 @@ def confirm(exchange: Exchange, inventory: Sequence[str], domains: Collection[st
     ``inventory``: address and name of its host. ``domains``: other DNS domains that the operator has written.
     ``realm``: the domain of the cmdlets' account as it is written, or None if it does not log on by Kerberos.
 
-    For ``kerberos`` in the result, see ``_for_kerberos``.
+    For ``kerberos`` in the result, see ``_name_for_kerberos``.
     """
-    own, written = full_name(exchange), [str(dns_name(name)) for name in inventory if suffix_of(name)]
-    named = is_confirmed(str(exchange["computer_name"]), inventory)
+    claimed_name = full_name(exchange)
+    full_names = [str(dns_name(name)) for name in inventory if suffix_of(name)]
     # The inventory has the whole of a name that Windows has cut.
-    same = [name for name in written if computer_of(name) == computer_of(own)]
-    confirmed = [name for name in same if suffix_of(name) == exchange["domain"]]
+    names_of_computer = [name for name in full_names if computer_of(name) == computer_of(claimed_name)]
+    confirmed_name = next((name for name in names_of_computer if suffix_of(name) == exchange["domain"]), None)
+    if not confirmed_name and is_confirmed(str(exchange["computer_name"]), inventory) and exchange["domain"] in domains:
+        confirmed_name = claimed_name
     return {
         "inventory": list(inventory),
-        "confirmed": next(iter(confirmed), own if named and exchange["domain"] in domains else None),
-        "kerberos": None if realm is None else _for_kerberos(own, same, realm),
+        "confirmed": confirmed_name,
+        "kerberos": None if realm is None else _name_for_kerberos(claimed_name, names_of_computer, realm),
     }
 
 
-def _for_kerberos(own: str | None, same: Sequence[str], realm: str) -> str | None:
+def _name_for_kerberos(claimed_name: str | None, inventory_names: Sequence[str], realm: str) -> str | None:
     r"""Return the name to request a ticket for, or None. A domain controller confirms it by issuing the ticket.
 
     Kerberos cannot use an IP address or an alias. The realm of ``DOMAIN\name`` is taken from the name of the server
     (``accounts.principal``), which therefore has to contain it. A realm that is written out may have another DNS name.
-    ``same``: full names of this computer in the inventory.
     """
-    fitting = [name for name in (*same, own) if name and f".{realm}." in f".{suffix_of(name)}."]
-    return next(iter((*fitting, *same)), None if realm and "." not in realm else own)
+    for name in (*inventory_names, claimed_name):
+        if name and f".{realm}." in f".{suffix_of(name)}.":
+            return name
+    if inventory_names:
+        return inventory_names[0]
+    is_netbios_domain = bool(realm) and "." not in realm
+    return None if is_netbios_domain else claimed_name
 
 
 def full_name(exchange: Exchange) -> str | None:
@@ -105,10 +113,17 @@ def shell_address(exchange: Exchange, transport: str | None, listed: Mapping[str
 
     ``listed``: the servers of the directory, if it was read.
     """
-    own, names = full_name(exchange), exchange.get(KEY)
+    claimed_name = full_name(exchange)
+    names = exchange.get(KEY)
     if names is None:
         # The operator has written this data.
-        return own
-    known = dns_name((listed.get(exchange["computer_name"] or "") or {}).get("fqdn"))
-    by_kerberos = (known or names["kerberos"]) if transport in (None, "kerberos") and names["kerberos"] else None
-    return str(names["confirmed"] or (own if own == known else None) or by_kerberos or names["inventory"][0])
+        return claimed_name
+    if names["confirmed"]:
+        return str(names["confirmed"])
+    directory_entry = listed.get(exchange["computer_name"] or "") or {}
+    name_in_directory = dns_name(directory_entry.get("fqdn"))
+    if claimed_name and claimed_name == name_in_directory:
+        return claimed_name
+    if transport in (None, "kerberos") and names["kerberos"]:
+        return str(name_in_directory or names["kerberos"])
+    return str(names["inventory"][0])

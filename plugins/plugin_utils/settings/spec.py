@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 
 PREFIX = "mailops_exchange_"
-_ROLES = Path(__file__).parents[3] / "roles"
+_ROLES_FOLDER = Path(__file__).parents[3] / "roles"
 
 
 @dataclass(frozen=True)
@@ -36,7 +36,7 @@ class Setting:
     @property
     def secret(self) -> bool:
         """True if its value, or that of one of its keys, must not be shown."""
-        return self.no_log or any(each.secret for each in self.options.values())
+        return self.no_log or any(option.secret for option in self.options.values())
 
 
 def settings() -> dict[str, Setting]:
@@ -47,15 +47,17 @@ def settings() -> dict[str, Setting]:
 @cache
 def options_of(role: str) -> dict[str, Setting]:
     """Return the variables in the argument specs of a role, by their names."""
-    with (_ROLES / role / "meta" / "argument_specs.yml").open(encoding="utf-8") as file:
+    with (_ROLES_FOLDER / role / "meta" / "argument_specs.yml").open(encoding="utf-8") as file:
         content = yaml.load(file, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    return _options(content["argument_specs"]["main"]["options"], "")
+    return _read_options(content["argument_specs"]["main"]["options"], "")
 
 
-def _options(given: Mapping[str, Any], above: str) -> dict[str, Setting]:
+def _read_options(specs: Mapping[str, Any], parent_path: str) -> dict[str, Setting]:
+    """Return the settings for one level of argument specs. ``parent_path`` is empty at the top."""
     options = {}
-    for name, rules in given.items():
-        path = f"{above}.{name}" if above else name
-        inner = _options(rules.get("options", {}), path)
-        options[name] = Setting(**{**rules, "name": path, "choices": tuple(rules.get("choices", ())), "options": inner})
+    for name, spec in specs.items():
+        path = f"{parent_path}.{name}" if parent_path else name
+        choices = tuple(spec.get("choices", ()))
+        suboptions = _read_options(spec.get("options", {}), path)
+        options[name] = Setting(**{**spec, "name": path, "choices": choices, "options": suboptions})
     return options

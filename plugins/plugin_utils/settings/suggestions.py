@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterable
 from difflib import SequenceMatcher
 
-_ENOUGH = 0.72
+_MIN_SIMILARITY = 0.72
+"""On the scale of ``_similarity``: 0 for nothing in common, 1 for the same name."""
 
 
 def nearest(name: str, known: Iterable[str]) -> str | None:
@@ -17,8 +18,8 @@ def nearest(name: str, known: Iterable[str]) -> str | None:
 
     Capitals, separators and the order of words count little.
     """
-    likeness, best = max(((_likeness(name, each), each) for each in known), default=(0.0, ""))
-    return best if likeness >= _ENOUGH else None
+    similarity, best = max(((_similarity(name, candidate), candidate) for candidate in known), default=(0.0, ""))
+    return best if similarity >= _MIN_SIMILARITY else None
 
 
 def did_you_mean(name: str | None) -> str:
@@ -26,8 +27,13 @@ def did_you_mean(name: str | None) -> str:
     return f"Did you mean {name}? " if name else ""
 
 
-def _likeness(one: str, other: str) -> float:
-    ones, others = (re.findall(r"[^\W_]+", each.casefold()) for each in (one, other))
-    as_written = SequenceMatcher(None, "".join(ones), "".join(others)).ratio()
-    sorted_words = SequenceMatcher(None, "".join(sorted(ones)), "".join(sorted(others))).ratio()
-    return max(as_written, sorted_words)
+def _similarity(name: str, other_name: str) -> float:
+    words = _words_of(name)
+    other_words = _words_of(other_name)
+    as_written = SequenceMatcher(None, "".join(words), "".join(other_words)).ratio()
+    in_any_order = SequenceMatcher(None, "".join(sorted(words)), "".join(sorted(other_words))).ratio()
+    return max(as_written, in_any_order)
+
+
+def _words_of(name: str) -> list[str]:
+    return re.findall(r"[^\W_]+", name.casefold())

@@ -16,14 +16,14 @@ from ..files.text import SAVE_AS_UTF8, decode
 from ..files.yaml_text import YamlMistake, parse
 from .suggestions import nearest
 
-_TAB = re.compile(r"^ *\t\s*\S", re.MULTILINE)
-_TAGS = re.compile(r"!(unsafe|vault)\b")
+_TAB_INDENT = re.compile(r"^ *\t\s*\S", re.MULTILINE)
+_ANSIBLE_TAGS = re.compile(r"!(unsafe|vault)\b")
 
 
-OWN_FOLDER = "Work in a folder under your home directory: mkdir -p ~/exchange && cd ~/exchange"
+USE_HOME_FOLDER = "Work in a folder under your home directory: mkdir -p ~/exchange && cd ~/exchange"
 
 
-def ignored_configuration(folder: Path) -> str:
+def why_configuration_is_ignored(folder: Path) -> str:
     """Return why Ansible ignores the ``ansible.cfg`` of a folder, as a sentence without a full stop, or ""."""
     if os.environ.get("ANSIBLE_CONFIG") or not folder.stat().st_mode & stat.S_IWOTH:
         return ""
@@ -33,21 +33,24 @@ def ignored_configuration(folder: Path) -> str:
     )
 
 
-def hint(group: str, groups: Iterable[str], sources: Iterable[str], folder: Path) -> str:
-    """Return what is wrong, and what to do, as sentences, or "".
+def explain_empty_group(group: str, groups: Iterable[str], sources: Iterable[str], folder: Path) -> str:
+    """Return why the inventory has no server in a group, and what to do. Empty if the reason is unknown.
 
     ``sources``: the values of -i. ``folder``: the working folder.
     """
-    if (folder / "ansible.cfg").is_file() and (ignored := ignored_configuration(folder)):
-        return f"{ignored[0].upper()}{ignored[1:]}. {OWN_FOLDER}"
+    if (folder / "ansible.cfg").is_file() and (reason := why_configuration_is_ignored(folder)):
+        return f"{reason[0].upper()}{reason[1:]}. {USE_HOME_FOLDER}"
     for source in map(Path, sources):
-        if source.is_file() and source.suffix in (".yml", ".yaml", ".json") and (wrong := _wrong(source)):
-            return wrong
-    near = nearest(group, sorted(set(groups) - {group, "all", "ungrouped"}))
-    return f"It has the group {near}: rename it to {group} (names are case-sensitive)." if near else ""
+        is_yaml_file = source.is_file() and source.suffix in (".yml", ".yaml", ".json")
+        if is_yaml_file and (problem := _why_unreadable(source)):
+            return problem
+    similar_group = nearest(group, sorted(set(groups) - {group, "all", "ungrouped"}))
+    return (
+        f"It has the group {similar_group}: rename it to {group} (names are case-sensitive)." if similar_group else ""
+    )
 
 
-def _wrong(path: Path) -> str:
+def _why_unreadable(path: Path) -> str:
     """Return what prevents Ansible from reading a file that this collection can read."""
     try:
         data = limits.read(path)
@@ -56,16 +59,17 @@ def _wrong(path: Path) -> str:
     text = decode(data)
     if b"\0" in data:
         return f"{path} is written in UTF-16, which Ansible does not read. {SAVE_AS_UTF8}"
-    if tab := _TAB.search(text):
+    if tab := _TAB_INDENT.search(text):
         line = text.count("\n", 0, tab.start()) + 1
         return f"{path}, line {line}, is indented with a tab, which Ansible does not read: use spaces."
     try:
-        parse(as_yaml(text))
+        parse(without_ansible_tags(text))
     except YamlMistake as error:
-        return f"{path}{f', line {error.line}' if error.line else ''}: {error.text}."
+        place = f"{path}, line {error.line}" if error.line else str(path)
+        return f"{place}: {error.text}."
     return ""
 
 
-def as_yaml(text: str) -> str:
+def without_ansible_tags(text: str) -> str:
     """Return the text of an inventory without tags that only Ansible knows, such as ``!vault``."""
-    return _TAGS.sub("", text)
+    return _ANSIBLE_TAGS.sub("", text)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import Any
 
 from ..formats.update import Update
 from ..hosts.errors import Refused
@@ -28,88 +27,92 @@ class UnknownUpdate(Refused):
     """A name that is no usable update of the catalogue."""
 
 
-def update_keys(written: str, known: Mapping[str, Update]) -> list[str]:
+def update_keys(written: str, catalogue: Mapping[str, Update]) -> list[str]:
     """Return the keys for a name. A release of security updates has several.
 
     Raises Refused like ``update_key``, and for a release that was withdrawn.
     """
-    plain = _plain(written)
-    releases = {key: str(entry["release"]) for key, entry in known.items() if entry["release"]}
-    keys = [key for key, release in releases.items() if _plain(release) == plain]
+    bare_name = _bare(written)
+    releases = {key: str(entry["release"]) for key, entry in catalogue.items() if entry["release"]}
+    keys = [key for key, release in releases.items() if _bare(release) == bare_name]
     if is_newest(written):
         # Packages that are newer than the catalogue have no release.
-        keys = newest([entry for entry in known.values() if kind_of(entry).one_of_many])
-        if plain == FOLDER:
-            return _packaged_updates(known, keys)
-    elif not keys and (is_release(written) or _LIKE_A_RELEASE.match(plain)):
-        names = sorted(set(releases.values()))
-        near = nearest(written, _of_its_month(written, [*names, NEWEST]))
-        remedy = f"{did_you_mean(near)}The latest are {', '.join(names[-3:])}; a catalogue file can add others"
+        keys = newest([entry for entry in catalogue.values() if kind_of(entry).one_of_many])
+        if bare_name == FOLDER:
+            return _packaged_updates(catalogue, keys)
+    elif not keys and (is_release(written) or _LIKE_A_RELEASE.match(bare_name)):
+        release_names = sorted(set(releases.values()))
+        similar_release = nearest(written, _names_of_same_month(written, [*release_names, NEWEST]))
+        latest_releases = ", ".join(release_names[-3:])
+        remedy = f"{did_you_mean(similar_release)}The latest are {latest_releases}; a catalogue file can add others"
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
-    keys = keys or [update_key(written, known)]
-    for entry in (known[key] for key in keys):
+    keys = keys or [update_key(written, catalogue)]
+    for key in keys:
+        entry = catalogue[key]
         if entry.get("instead"):
             raise UnknownUpdate(f"{written} was withdrawn: {entry['why']}", remedy=f"Name {entry['instead']}")
     return keys
 
 
-def _packaged_updates(known: Mapping[str, Update], last: Iterable[str]) -> list[str]:
+def _packaged_updates(catalogue: Mapping[str, Update], newest_keys: Iterable[str]) -> list[str]:
     """Return the updates of Exchange 2013 and later that have a package, so that each server gets what fits it.
 
-    If a cumulative update has no package, and no other medium upgrades it, its newest known update is included
-    (``last``), so that the missing package is reported.
+    If a cumulative update has no package, and no other installation media upgrade it, its newest known update (one of
+    ``newest_keys``) is included, so that the missing package is reported.
     """
-    there = [key for key, entry in known.items() if kind_of(entry).by_build and package_given(entry)]
-    there = [key for key in there if not known[key].get("instead")]
-    if not there:
+    packaged = [key for key, entry in catalogue.items() if kind_of(entry).by_build and package_given(entry)]
+    chosen = [key for key in packaged if not catalogue[key].get("instead")]
+    if not chosen:
         raise Refused(
             f"{FOLDER} stands for all updates with a package, and there is none",
             remedy="Put Microsoft's downloads into a folder, and specify it in mailops_exchange_catalogue",
         )
-    whole = [known[key] for key in there if kind_of(known[key]).whole]
-    for key in last:
-        build, product = known[key]["result"]["build"], known[key]["product"]
-        served = any(for_cumulative(known[each], build) for each in there)
-        if not served and not any(
-            each["product"] == product and has_update(known[key], _build_of(each)) for each in whole
-        ):
-            there.append(key)
+    cumulative_updates = [catalogue[key] for key in chosen if kind_of(catalogue[key]).whole]
+    for key in newest_keys:
+        update = catalogue[key]
+        if any(for_cumulative(catalogue[chosen_key], _build_of(update)) for chosen_key in chosen):
+            continue
+        of_same_product = [entry for entry in cumulative_updates if entry["product"] == update["product"]]
+        if not any(has_update(update, _build_of(entry)) for entry in of_same_product):
+            chosen.append(key)
     # The order of the catalogue gives the same plan for the same updates, even if some packages are still missing.
-    return [key for key in known if key in there]
+    return [key for key in catalogue if key in chosen]
 
 
 def _build_of(update: Update) -> object:
     return update["result"]["build"]
 
 
-def update_key(written: str, known: Mapping[str, Update]) -> str:
-    """Return the key of an update in the catalogue ``known``. Raises Refused if it is unknown or ambiguous."""
-    if written in known:
+def update_key(written: str, catalogue: Mapping[str, Update]) -> str:
+    """Return the key of an update in the catalogue. Raises Refused if it is unknown or ambiguous."""
+    if written in catalogue:
         return written
-    keys = [key for key in known if _plain(key) == _plain(written)]
-    keys = keys or [key for key, entry in known.items() if means(written, key, entry["kb"])]
+    keys = [key for key in catalogue if _bare(key) == _bare(written)]
+    keys = keys or [key for key, entry in catalogue.items() if is_name_of_update(written, key, entry["kb"])]
     if len(keys) == 1:
         return keys[0]
     if keys:
-        remedy = f"Use the key of one of them: {_list(keys)}"
+        remedy = f"Use the key of one of them: {_join_sorted(keys)}"
         raise UnknownUpdate(f"{written} is the KB article of several updates", remedy=remedy)
-    like = nearest(written, _of_its_month(written, known))
-    if like is None and _plain(written)[:1] in ("k", "q"):
-        article = nearest(written, sorted({kb for entry in known.values() if (kb := entry["kb"])}))
+    similar_key = nearest(written, _names_of_same_month(written, catalogue))
+    if similar_key is None and _bare(written)[:1] in ("k", "q"):
+        article = nearest(written, sorted({kb for entry in catalogue.values() if (kb := entry["kb"])}))
         if article:
             raise UnknownUpdate(
-                f"the catalogue has no update {written}", remedy=f"{did_you_mean(article)}It knows {_list(known)}"
+                f"the catalogue has no update {written}",
+                remedy=f"{did_you_mean(article)}It knows {_join_sorted(catalogue)}",
             )
     raise UnknownUpdate(
-        f"the catalogue has no update {written}", remedy=did_you_mean(like) + _of_product(written, like, known)
+        f"the catalogue has no update {written}",
+        remedy=did_you_mean(similar_key) + _list_product_updates(written, similar_key, catalogue),
     )
 
 
-def means(written: str, key: str, kb: str | None) -> bool:
+def is_name_of_update(written: str, key: str, kb: str | None) -> bool:
     """Return whether a name means an update with this key and article. Several updates can share an article."""
-    plain = _plain(written)
-    article = _ARTICLE.fullmatch(plain)
-    return plain == _plain(key) or bool(article and _plain(kb or "") == f"kb{article[1]}")
+    bare_name = _bare(written)
+    article = _ARTICLE.fullmatch(bare_name)
+    return bare_name == _bare(key) or bool(article and _bare(kb or "") == f"kb{article[1]}")
 
 
 def article_number(written: str) -> str:
@@ -120,30 +123,33 @@ def article_number(written: str) -> str:
 
 def is_newest(written: str) -> bool:
     """Return whether a name stands for the newest updates instead of a certain one."""
-    return _plain(written) in (FOLDER, _plain(NEWEST))
+    return _bare(written) in (FOLDER, _bare(NEWEST))
 
 
-def _plain(key: str) -> str:
+def _bare(key: str) -> str:
+    """Return a name in small letters and without punctuation, so that all its spellings are equal."""
     return re.sub(r"[\W_]+", "", key.casefold())
 
 
-def _of_its_month(written: str, names: Iterable[str]) -> list[str]:
+def _names_of_same_month(written: str, names: Iterable[str]) -> list[str]:
     """Return the names that may be meant. If a month was given, similar names of other months are left out."""
     month = _MONTH.search(written)
-    return [name for name in names if month is None or _plain(month[0]) in _plain(name)]
+    if month is None:
+        return list(names)
+    return [name for name in names if _bare(month[0]) in _bare(name)]
 
 
-def _of_product(written: str, like: str | None, known: Mapping[str, Update]) -> str:
-    """Return the updates for the product that was named or is likely meant, or else all updates."""
-    named = _PRODUCT.search(written.casefold())
-    product = known[like]["product"] if like else None
-    if product is None and named:
-        product = "5.5" if named[0] in ("55", "5.5") else named[0]
-    keys = [key for key, entry in known.items() if product is not None and entry["product"] == product]
+def _list_product_updates(written: str, similar_key: str | None, catalogue: Mapping[str, Update]) -> str:
+    """Return a sentence that lists the updates of the product that is probably meant, or else all updates."""
+    product_in_name = _PRODUCT.search(written.casefold())
+    product = catalogue[similar_key]["product"] if similar_key else None
+    if product is None and product_in_name:
+        product = "5.5" if product_in_name[0] in ("55", "5.5") else product_in_name[0]
+    keys = [key for key, entry in catalogue.items() if product is not None and entry["product"] == product]
     if not keys:
-        return f"It has {_list(known)}; specify a catalogue file with your own entries"
-    return f"For Exchange {str(product).upper()} it has {_list(keys)}; a catalogue file can add others"
+        return f"It has {_join_sorted(catalogue)}; specify a catalogue file with your own entries"
+    return f"For Exchange {str(product).upper()} it has {_join_sorted(keys)}; a catalogue file can add others"
 
 
-def _list(keys: Any) -> str:
+def _join_sorted(keys: Iterable[str]) -> str:
     return ", ".join(sorted(keys))

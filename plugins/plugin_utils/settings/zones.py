@@ -11,17 +11,17 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError, available_timezones
 
 from .suggestions import nearest
 
-_NAME = re.compile(r"[A-Za-z]{1,20}(?:/[A-Za-z0-9_+-]{1,30}){1,2}")
-_WINDOWS_WORDS = 5
+_IANA_NAME = re.compile(r"[A-Za-z]{1,20}(?:/[A-Za-z0-9_+-]{1,30}){1,2}")
+_MAX_WORDS_IN_WINDOWS_NAME = 5
 """The most words in one of Windows' names."""
-EUROPEAN = {
+UNAMBIGUOUS_ABBREVIATIONS = {
     **dict.fromkeys(("CET", "CEST"), "Europe/Berlin"),
     **dict.fromkeys(("EET", "EEST"), "Europe/Athens"),
     **dict.fromkeys(("WET", "WEST"), "Europe/Lisbon"),
 }
 """Abbreviations with only one meaning, each with a time zone that uses it."""
 _ABBREVIATIONS = {
-    **EUROPEAN,
+    **UNAMBIGUOUS_ABBREVIATIONS,
     **dict.fromkeys(("MEZ", "MESZ"), "Europe/Berlin"),
     **dict.fromkeys(("ET", "EST", "EDT"), "America/New_York"),
     **dict.fromkeys(("CT", "CST", "CDT"), "America/Chicago"),
@@ -42,13 +42,14 @@ class UnknownZone(ValueError):
 def split_name(written: str) -> tuple[str, ZoneInfo | None]:
     """Return a text in capitals without the name of a time zone at its end, and that zone. Raises UnknownZone."""
     words = written.split()
-    if len(words) > 1 and _NAME.fullmatch(words[-1]):
+    if len(words) > 1 and _IANA_NAME.fullmatch(words[-1]):
         return " ".join(words[:-1]).upper(), load(words[-1])
     # Windows' shorter names, such as UTC-02, are offsets.
-    for length in range(min(_WINDOWS_WORDS, len(words) - 1), 2, -1):
-        wanted = _letters(" ".join(words[-length:]))
-        if name := next((zone for each, zone in _windows_table().items() if _letters(each) == wanted), ""):
-            return " ".join(words[:-length]).upper(), load(name)
+    for word_count in range(min(_MAX_WORDS_IN_WINDOWS_NAME, len(words) - 1), 2, -1):
+        last_words = _normalise(" ".join(words[-word_count:]))
+        for windows_name, name in _windows_zone_names().items():
+            if _normalise(windows_name) == last_words:
+                return " ".join(words[:-word_count]).upper(), load(name)
     return " ".join(words).upper(), None
 
 
@@ -57,42 +58,50 @@ def load(name: str) -> ZoneInfo:
     try:
         return ZoneInfo(name)
     except (ZoneInfoNotFoundError, ValueError, OSError):
-        known = {each.casefold(): each for each in sorted(available_timezones())}
-    if name.casefold() in known:
-        return ZoneInfo(known[name.casefold()])
+        available = {zone_name.casefold(): zone_name for zone_name in sorted(available_timezones())}
+    if name.casefold() in available:
+        return ZoneInfo(available[name.casefold()])
     # Some distributions leave out older names, which Windows' table has: Asia/Calcutta.
-    if not known or name in _windows_table().values():
+    if not available or name in _windows_zone_names().values():
         raise UnknownZone(f"the control node has no data on the time zone {name} (pip install tzdata)")
-    similar = nearest(name, known.values())
-    raise UnknownZone(f"there is no time zone {name}" + (f", but {similar}" if similar else ""))
+    raise UnknownZone(_no_such_zone(name, nearest(name, available.values())))
 
 
-def explain(text: str) -> str:
+def explain_unknown_zone(text: str) -> str:
     """Return why a text is not accepted as a time zone, with the nearest one that is."""
-    if meant := _ABBREVIATIONS.get(text.upper()):
+    if suggestion := _ABBREVIATIONS.get(text.upper()):
         return (
             f"{text} is an abbreviation, which leaves open whether daylight saving time applies. Write the name of"
-            f" the time zone, such as {meant}"
+            f" the time zone, such as {suggestion}"
         )
-    if re.search(r"(?i)\b(standard|daylight) time\b", text) and not _windows_table():
+    if re.search(r"(?i)\b(standard|daylight) time\b", text) and not _windows_zone_names():
         return f"the control node needs a library to read Windows' names such as {text} (pip install tzlocal)"
-    cities = {_letters(name.rpartition("/")[2]): name for name in sorted(available_timezones()) if _is_city(name)}
+    zone_of_city = {
+        _normalise(name.rpartition("/")[2]): name for name in sorted(available_timezones()) if _is_city(name)
+    }
     # Windows' settings show "(UTC+01:00) Amsterdam, Berlin, Bern".
-    city = next((cities[part] for part in map(_letters, re.split(r"[,()]", text)) if part in cities), None)
-    similar = city or nearest(text, _windows_table()) or nearest(text, cities.values())
-    return f"there is no time zone {text}" + (f", but {similar}" if similar else "")
+    city = next(
+        (zone_of_city[part] for part in map(_normalise, re.split(r"[,()]", text)) if part in zone_of_city), None
+    )
+    similar_name = city or nearest(text, _windows_zone_names()) or nearest(text, zone_of_city.values())
+    return _no_such_zone(text, similar_name)
+
+
+def _no_such_zone(name: str, similar_name: str | None) -> str:
+    message = f"there is no time zone {name}"
+    return f"{message}, but {similar_name}" if similar_name else message
 
 
 def _is_city(name: str) -> bool:
     return "/" in name and not name.startswith("Etc/")
 
 
-def _letters(name: str) -> str:
+def _normalise(name: str) -> str:
     """Return a name without what people leave out or add: capitals, full stops and brackets."""
     return " ".join(re.findall(r"[^\W_]+", name.casefold()))
 
 
-def _windows_table() -> Mapping[str, str]:
+def _windows_zone_names() -> Mapping[str, str]:
     """Return Windows' names, as Get-TimeZone shows them -> the usual ones. Empty without the library."""
     try:
         from tzlocal.windows_tz import win_tz

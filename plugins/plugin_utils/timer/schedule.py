@@ -122,6 +122,6 @@ def _avoid_skipped_hour(monthly: MonthlyTime, now: datetime) -> MonthlyTime:
 
     An early ``apply`` waits for its window.
     """
-    while not all(map(dates.exists, islice(monthly.occurrences(now), _MONTHS_CHECKED))):
+    while not all(map(dates.time_exists, islice(monthly.occurrences(now), _MONTHS_CHECKED))):
         monthly = replace(monthly, offset=monthly.offset - _HOUR)
     return monthly

@@ -14,7 +14,7 @@ from ansible import constants
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar, trust_as_template
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import unmasked_results
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import Given
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import GivenVariable
 
 RESULT: dict[str, Any] = {"changed": True, "digest": "3f91c", "port": 25, "msg": "1 server, as S3cret or Zirkel-17"}
 
@@ -76,9 +76,9 @@ def test_the_notice_names_what_need_not_be_encrypted(folder: Path, monkeypatch: 
     vault.write_text("$ANSIBLE_VAULT;1.1;AES256\n00\n", encoding="utf-8")
     open_file.write_text("a: 1\n", encoding="utf-8")
     settings = [
-        Given("mailops_exchange_mail_port", 25, f"{vault}, line 1"),
-        Given("mailops_exchange_lanes", 1, f"{open_file}, line 1"),
-        Given("mailops_exchange_share_password", "1", f"{vault}, line 2"),
+        GivenVariable("mailops_exchange_mail_port", 25, f"{vault}, line 1"),
+        GivenVariable("mailops_exchange_lanes", 1, f"{open_file}, line 1"),
+        GivenVariable("mailops_exchange_share_password", "1", f"{vault}, line 2"),
     ]
     assert unmasked_results.masking_notice(settings).endswith("encrypted files, and not mailops_exchange_mail_port.")
     monkeypatch.setattr(unmasked_results, "mask_secrets", str)

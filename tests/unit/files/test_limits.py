@@ -35,7 +35,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record import reh
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder, read_json
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import find_approved, same, unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import values
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import hint
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import explain_empty_group
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
 
 ALIASES = "a0: &a0 {x: y}\n" + "".join(f"a{n + 1}: &a{n + 1} [{f'*a{n}, ' * 9}]\n" for n in range(9))
@@ -75,7 +75,7 @@ def test_an_image_or_a_pipe_is_refused(tmp_path: Path, reader: str, make: Callab
 
 def test_an_image_is_neither_an_inventory_nor_a_capture(tmp_path: Path) -> None:
     image(file := tmp_path / "hosts.yml")
-    assert "larger than 4 MB" in hint("exchange", [], [str(file)], tmp_path)
+    assert "larger than 4 MB" in explain_empty_group("exchange", [], [str(file)], tmp_path)
 
     def check() -> None:
         with pytest.raises(Refused, match="is not a capture"):
@@ -215,7 +215,7 @@ def test_an_image_is_no_file_with_custom_tasks(tmp_path: Path) -> None:
 
 def test_a_setting_that_is_given_as_yaml_has_the_same_limits() -> None:
     with pytest.raises(Exception, match="more than 250,000 keys and values"):
-        values._from_text(ALIASES)
+        values._parse_collection(ALIASES)
 
 
 class Server:

@@ -57,6 +57,6 @@ def at(clock: str) -> str:
     ],
 )
 def test_until_when_a_run_waits_that_began_at_ten(start: str, stop: str, timeout: int, until: str) -> None:
-    began = dates.window(at("10:00"))
-    expected = dates.window(at(until)) if until else None
+    began = dates.read_window_time(at("10:00"))
+    expected = dates.read_window_time(at(until)) if until else None
     assert deadline(window.resolve(at(start), at(stop), began), began, timeout) == expected

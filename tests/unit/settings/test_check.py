@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import (
-    Given,
+    GivenVariable,
     check,
     is_collection_variable,
 )
@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.values i
 
 
 def one(name: str, value: object = "x", place: str = "") -> dict[str, str]:
-    (found,) = check({"mbx1": [Given(name, value, place)]})
+    (found,) = check({"mbx1": [GivenVariable(name, value, place)]})
     return found
 
 
@@ -58,7 +58,10 @@ def test_only_our_variables_are_looked_at() -> None:
 
 
 def test_a_mistake_of_several_hosts_is_reported_once() -> None:
-    wrong, right = [Given("mailops_exchange_home", "west", "a.yml")], [Given("mailops_exchange_home", "stay")]
+    wrong, right = (
+        [GivenVariable("mailops_exchange_home", "west", "a.yml")],
+        [GivenVariable("mailops_exchange_home", "stay")],
+    )
     assert [found["what"] for found in check({"n1": wrong, "n2": wrong})] == ["mailops_exchange_home is 'west' (a.yml)"]
     (some,) = check({"n1": wrong, "n2": wrong, "n3": right})
     assert (some["host"], some["what"]) == ("", "mailops_exchange_home is 'west' (a.yml, for n1, n2)")
@@ -74,7 +77,7 @@ def test_a_setting_is_called_as_it_was_given() -> None:
 
 
 def test_a_template_that_is_none_names_the_variable_and_how_to_write_it() -> None:
-    (found,) = check({"n1": [Given("mailops_exchange_setup_password", None, "", "holds {{")]})
+    (found,) = check({"n1": [GivenVariable("mailops_exchange_setup_password", None, "", "holds {{")]})
     assert found["what"] == "mailops_exchange_setup_password holds {{" and "{% raw %}" in found["remedy"]
 
 
@@ -86,9 +89,9 @@ def test_only_valid_values_are_checked_in_combination() -> None:
         return [("mailops_exchange_lanes", Mistake("no lanes", "Give some."))]
 
     variables = [
-        Given("mailops_exchange_lanes", "3", "a.yml"),
-        Given("mailops_exchange_home", "west"),
-        Given("mailops_exchange_canary", ""),
+        GivenVariable("mailops_exchange_lanes", "3", "a.yml"),
+        GivenVariable("mailops_exchange_home", "west"),
+        GivenVariable("mailops_exchange_canary", ""),
     ]
     found = check({"n1": variables}, meaning)
     assert asked == [{"mailops_exchange_lanes": 3}]
@@ -111,7 +114,7 @@ def test_each_mistake_in_a_list_is_reported_with_its_line() -> None:
         asked.append(values[name])
         return [(name, Mistake(f"{name}[1]: there is no preflight check no_gate", "Name one."))]
 
-    found = check({"n1": [Given(name, rows, "a.yml, line 3", items=lines)]}, meaning)
+    found = check({"n1": [GivenVariable(name, rows, "a.yml, line 3", items=lines)]}, meaning)
     assert asked == [[None, {"gate": "no_gate", "reason": "x"}, None]]
     places = [(each["what"].split()[0], each["what"].split("line ")[1][0]) for each in found]
     assert places == [(f"{name}[0].who", "4"), (f"{name}[0].when", "4"), (f"{name}[2]", "9"), (f"{name}[1]:", "7")]

@@ -51,7 +51,7 @@ def in_rome(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     ],
 )
 def test_one_moment_in_many_spellings(written: object) -> None:
-    assert dates.window(written) == datetime(2026, 11, 22, 3, tzinfo=UTC).timestamp()
+    assert dates.read_window_time(written) == datetime(2026, 11, 22, 3, tzinfo=UTC).timestamp()
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_one_moment_in_many_spellings(written: object) -> None:
     ],
 )
 def test_24_hours_are_the_beginning_of_the_next_day(written: str, means: str) -> None:
-    assert dates.window(written) == dates.window(means)
+    assert dates.read_window_time(written) == dates.read_window_time(means)
 
 
 @pytest.mark.parametrize(
@@ -98,12 +98,12 @@ def test_24_hours_are_the_beginning_of_the_next_day(written: str, means: str) ->
 )
 def test_an_impossible_date_is_refused(written: object, why: str) -> None:
     with pytest.raises(dates.InvalidDate) as caught:
-        dates.window(written)
+        dates.read_window_time(written)
     assert why in str(caught.value)
 
 
 def test_a_time_that_comes_twice_is_the_first_one() -> None:
-    assert dates.window("2026-10-25 02:30") == dates.window("2026-10-25 02:30+02:00")
+    assert dates.read_window_time("2026-10-25 02:30") == dates.read_window_time("2026-10-25 02:30+02:00")
     assert dates.read("2026-10-25 02:30").is_ambiguous()
     assert not dates.read("2026-10-25 02:30+01:00").is_ambiguous()
     assert not dates.read("2026-03-29 02:30").is_ambiguous()
@@ -123,7 +123,7 @@ def test_machine_written_dates_are_parsed(moment: datetime, form: str) -> None:
 )
 def test_any_text_gives_a_date_or_an_invalid_date_error(text: str) -> None:
     with suppress(dates.InvalidDate):
-        assert isinstance(dates.window(text), float)
+        assert isinstance(dates.read_window_time(text), float)
 
 
 @given(
@@ -168,4 +168,4 @@ def test_settings_hand_a_time_on_as_it_was_understood(written: object, shown: st
     for name in ("start_after", "stop_after"):
         assert values.read(spec.settings()[spec.PREFIX + name], written) == (shown, [])
     assert values.read(spec.settings()[f"{spec.PREFIX}statements"].options["when"], written) == (shown, [])
-    assert dates.with_zone(written).startswith(shown)
+    assert dates.format_with_zone(written).startswith(shown)

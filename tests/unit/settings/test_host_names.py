@@ -11,9 +11,9 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.host_names import (
     dns_name,
-    for_person,
     host_name,
     inventory_name,
+    printable_text,
 )
 
 
@@ -71,6 +71,6 @@ def test_an_address_outside_the_forest_is_reported_and_not_used() -> None:
 @settings(max_examples=200)
 @given(st.text(max_size=100), st.none() | st.text(max_size=100))
 def test_a_remark_is_one_plain_line(name: str, fqdn: str | None) -> None:
-    for text in (inventory_name({"name": name, "fqdn": fqdn}).remark, for_person(name)):
+    for text in (inventory_name({"name": name, "fqdn": fqdn}).remark, printable_text(name)):
         assert text.isprintable() and not {*"{}"} & {*text}
-    assert len(for_person(name)) <= 60
+    assert len(printable_text(name)) <= 60

@@ -19,7 +19,7 @@ FOREST = {
 
 def settings(domains: dict[str, list[str]], *told: str) -> list[str]:
     """Return the lines that Kerberos reads."""
-    text = kerberos_file.text(domains, told)
+    text = kerberos_file.render(domains, told)
     assert text is not None
     return [line for line in text.splitlines() if not line.startswith("#")]
 
@@ -43,7 +43,7 @@ def test_else_all_are_named_in_their_order() -> None:
 
 @pytest.mark.parametrize("name", ["dc1\n}\n[plugins]\n x", "dc 1", "{{ 7 * 6 }}", "dc1}", "-dc1", "dc1;"])
 def test_a_name_that_is_none_writes_no_line(name: str) -> None:
-    assert kerberos_file.text({name: ["dc1.contoso.example"]}, []) is None
+    assert kerberos_file.render({name: ["dc1.contoso.example"]}, []) is None
     found = settings({"contoso.example": [f"{name}.contoso.example", "DC1.contoso.example."]})
     assert [line for line in found if "kdc" in line] == ["  kdc = dc1.contoso.example"]
     assert kerberos_file.domain_of(f"{name}.contoso.example") is None
@@ -68,9 +68,9 @@ contoso.example = CONTOSO.EXAMPLE
 
 
 def test_a_file_of_an_earlier_release_is_known_unless_a_person_has_changed_it() -> None:
-    assert kerberos_file.domain_of_earlier(EARLIER) == "contoso.example"
-    assert kerberos_file.domain_of_earlier(re.sub(r"(  kdc.*\n)", r"\1\1", EARLIER)) is None
+    assert kerberos_file.domain_in_old_file(EARLIER) == "contoso.example"
+    assert kerberos_file.domain_in_old_file(re.sub(r"(  kdc.*\n)", r"\1\1", EARLIER)) is None
     assert (
-        kerberos_file.domain_of_earlier(str(kerberos_file.text({"contoso.example": ["dc1.contoso.example"]}, [])))
+        kerberos_file.domain_in_old_file(str(kerberos_file.render({"contoso.example": ["dc1.contoso.example"]}, [])))
         is None
     )

@@ -16,7 +16,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import stand_ins
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import scopes
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import Given, check
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import GivenVariable, check
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, Setting, settings
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
@@ -43,7 +43,7 @@ def other_value(setting: Setting) -> Any:
     return {"bool": not setting.default, "int": 3, "float": 3, "list": [one]}.get(setting.type, one)
 
 
-def refusals(**servers: Given | None) -> list[str]:
+def refusals(**servers: GivenVariable | None) -> list[str]:
     """Return what is refused if the servers have these variables."""
     given = {host: [each] if each else [] for host, each in servers.items()}
     assert check(given) == []
@@ -52,42 +52,44 @@ def refusals(**servers: Given | None) -> list[str]:
 
 @pytest.mark.parametrize("name", sorted(set(settings()) - {f"{PREFIX}hooks"}))
 def test_only_given_values_that_differ_are_refused(name: str) -> None:
-    own = Given(name, other_value(settings()[name]), "host_vars/ex2.yml, line 1")
+    own = GivenVariable(name, other_value(settings()[name]), "host_vars/ex2.yml, line 1")
     assert refusals(ex1=own, ex2=own) == []
-    assert refusals(ex1=None, ex2=own) == refusals(ex2=own, ex1=Given(name, "")) == []
-    if name.removeprefix(PREFIX) in scopes.RUN and settings()[name].default not in (None, []):
-        (text,) = refusals(ex1=Given(name, settings()[name].default), ex2=own)
+    assert refusals(ex1=None, ex2=own) == refusals(ex2=own, ex1=GivenVariable(name, "")) == []
+    if name.removeprefix(PREFIX) in scopes.RUN_SETTINGS and settings()[name].default not in (None, []):
+        (text,) = refusals(ex1=GivenVariable(name, settings()[name].default), ex2=own)
         assert text.startswith(f"{name} is ") and f"for ex2 ({own.place})" in text and "for ex1" in text
 
 
 @pytest.mark.parametrize("name", sorted(set(settings()) - {f"{PREFIX}hooks"}))
 def test_only_a_setting_of_the_run_is_given_to_the_servers_that_lack_it(name: str) -> None:
-    own, short = Given(name, other_value(settings()[name])), name.removeprefix(PREFIX)
-    gaps = [*scopes.find_gaps({"ex1": [], "ex2": [own], "ex3": [Given(name, "")], "ex4": [own]})]
-    assert [gap.host for gap in gaps] == (["ex1", "ex3"] if short in scopes.RUN else [])
+    own, short = GivenVariable(name, other_value(settings()[name])), name.removeprefix(PREFIX)
+    gaps = [*scopes.find_gaps({"ex1": [], "ex2": [own], "ex3": [GivenVariable(name, "")], "ex4": [own]})]
+    assert [gap.host for gap in gaps] == (["ex1", "ex3"] if short in scopes.RUN_SETTINGS else [])
     assert all(scopes.value_of(short, {short: gap.filled}) == scopes.value_of(short, {short: own}) for gap in gaps)
 
 
 def test_different_secrets_are_refused_and_not_shown() -> None:
-    one, other = (Given(f"{PREFIX}directory", {"uri": "ldap://dc1", "password": f"hidden{end}"}) for end in "12")
+    one, other = (
+        GivenVariable(f"{PREFIX}directory", {"uri": "ldap://dc1", "password": f"hidden{end}"}) for end in "12"
+    )
     assert refusals(ex1=one, ex2=None, ex3=other) == [f"{PREFIX}directory is given for ex1 and given for ex3"]
 
 
-@pytest.mark.parametrize("other", [Given(f"{PREFIX}lanes", 3), Given(f"{PREFIX}lanes", "many")])
-def test_nothing_is_filled_in_from_different_or_invalid_values(other: Given) -> None:
-    assert [*scopes.find_gaps({"ex1": [], "ex2": [Given(f"{PREFIX}lanes", 2)], "ex3": [other]})] == []
+@pytest.mark.parametrize("other", [GivenVariable(f"{PREFIX}lanes", 3), GivenVariable(f"{PREFIX}lanes", "many")])
+def test_nothing_is_filled_in_from_different_or_invalid_values(other: GivenVariable) -> None:
+    assert [*scopes.find_gaps({"ex1": [], "ex2": [GivenVariable(f"{PREFIX}lanes", 2)], "ex3": [other]})] == []
 
 
 @pytest.mark.parametrize("place", HOOKS)
 def test_only_hooks_of_the_run_and_its_waves_count_for_all_servers(place: str) -> None:
-    one, other = (Given(f"{PREFIX}hooks", {place: file}) for file in ("one.yml", "other.yml"))
+    one, other = (GivenVariable(f"{PREFIX}hooks", {place: file}) for file in ("one.yml", "other.yml"))
     for_all = place == "always" or place.endswith(("_run", "_wave"))
     assert bool(refusals(ex1=one, ex2=other)) == bool([*scopes.find_gaps({"ex1": [], "ex2": [one]})]) == for_all
 
 
 def test_values_are_compared_by_their_meaning_under_any_name() -> None:
-    assert refusals(ex1=Given(f"{PREFIX}lanes", "2"), ex2=Given("exchange_roll_lanes", 2)) == []
-    told = refusals(ex1=Given(f"{PREFIX}lanes", 0), ex2=Given("exchange_roll_lanes", 2))
+    assert refusals(ex1=GivenVariable(f"{PREFIX}lanes", "2"), ex2=GivenVariable("exchange_roll_lanes", 2)) == []
+    told = refusals(ex1=GivenVariable(f"{PREFIX}lanes", 0), ex2=GivenVariable("exchange_roll_lanes", 2))
     assert told == [f"{PREFIX}lanes is 0 for ex1 and 2 for ex2"]
 
 
@@ -107,7 +109,7 @@ READ_ONCE = {
     # The address is only shown, and it gets the custom tasks of all servers.
     "rolling_plan": ("mail_test", "step_tasks"),
     # It only sums up what it has found on each server.
-    "connection_doctor": scopes.SERVER,
+    "connection_doctor": scopes.SERVER_SETTINGS,
 }
 
 
@@ -143,7 +145,7 @@ def test_a_task_for_all_servers_uses_no_setting_of_one_server() -> None:
                 defaults = stand_ins(module.rpartition(".")[2])
                 found |= {setting for option, setting in defaults.items() if option not in (task[module] or {})}
             # The catalogues of all servers are compared, and hooks of the whole run are among its settings.
-            found &= scopes.SERVER - {"catalogue", "hooks", *READ_ONCE.get(module.rpartition(".")[2], ())}
+            found &= scopes.SERVER_SETTINGS - {"catalogue", "hooks", *READ_ONCE.get(module.rpartition(".")[2], ())}
             if found:
                 used[task["name"]] = found
     assert used == {}

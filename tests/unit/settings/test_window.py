@@ -33,7 +33,7 @@ CLOCKS = st.builds("{:02}:{:02}".format, st.integers(0, 3) | st.integers(0, 23),
 
 
 def resolved(start, stop, now):
-    found = window.resolve(start, stop, dates.window(now))
+    found = window.resolve(start, stop, dates.read_window_time(now))
     return tuple(str(each or "").removesuffix(" Europe/Berlin") for each in (found.start, found.end))
 
 
@@ -138,11 +138,11 @@ def test_a_time_is_read_as_people_type_it(typed, understood):
     [("22:00", "03:30", "5 h 30 min"), ("22:00", "22:01:01", "1 min 1 s"), ("22:00", "", ""), ("", "04:00", "")],
 )
 def test_only_a_window_with_both_ends_has_a_length(start, stop, length):
-    assert window.resolve(start, stop, dates.window("2026-11-12 09:00")).length == length
+    assert window.resolve(start, stop, dates.read_window_time("2026-11-12 09:00")).length == length
 
 
 def test_a_window_without_one_of_its_ends_is_open_on_that_side():
-    now = dates.window("2026-11-12 09:00")
+    now = dates.read_window_time("2026-11-12 09:00")
     until, since = window.resolve("", "2026-11-01 04:00", now), window.resolve("22:00", "", now)
     assert until.opens < 0 < until.closes < now < since.opens < 2 * now < since.closes
     assert [list(map(bool, each.texts())) for each in (until, since)] == [[False, True, False], [True, False, False]]
@@ -152,7 +152,7 @@ def test_a_window_without_one_of_its_ends_is_open_on_that_side():
     ("start", "zone"), [("", None), ("22:00", None), (SATURDAY, ZoneInfo("Europe/Berlin")), ("22:00 UTC", UTC)]
 )
 def test_the_clock_of_a_window_is_that_of_the_control_node_unless_it_names_another(start, zone):
-    assert str(window.resolve(start, "", dates.window("2026-11-12 09:00")).zone) == str(zone)
+    assert str(window.resolve(start, "", dates.read_window_time("2026-11-12 09:00")).zone) == str(zone)
 
 
 @pytest.mark.parametrize(
@@ -244,7 +244,7 @@ def test_a_window_is_the_same_for_every_run_until_it_ends(now, zone, day, clock,
     assert before < written <= after and f"{written:%A} ".startswith(day)
     # No window was passed over, unless clocks skip it.
     previous = (written - timedelta(days=7 if day else 1)).replace(tzinfo=ZoneInfo(zone))
-    assert previous.timestamp() <= now or not dates.exists(previous)
+    assert previous.timestamp() <= now or not dates.time_exists(previous)
 
 
 @given(
