@@ -12,7 +12,9 @@ from dataclasses import dataclass
 from email.message import EmailMessage
 from pathlib import Path
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import CONFIGURED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
+    CONFIGURATION_WITH_INVENTORY,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.mail_settings import (
     MAIL_FILE,
     mail_file_text,
@@ -57,7 +59,7 @@ class Site:
         (self.folder / "timer").mkdir(parents=True)
         (self.folder / "venv").symlink_to(sys.prefix)
         (self.folder / MAIL_FILE).write_text(mail_file_text(self._mail), encoding="utf-8")
-        (self.folder / "ansible.cfg").write_text(CONFIGURED, encoding="utf-8")
+        (self.folder / "ansible.cfg").write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
         self.environment = {"HOME": str(home), "no_proxy": "*"}
         self.environment |= {name: os.environ[name] for name in ("PYTHONPYCACHEPREFIX",) if name in os.environ}
 
