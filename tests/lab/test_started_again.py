@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import standing_lines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import estate_status_lines
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import QUICK
 
@@ -38,7 +38,7 @@ def test_an_installer_that_hangs_on_the_only_server_is_waited_for_again(tmp_path
             # Each run waits once for two hours. Then an operator has to know that there is no mail.
             assert lab.world.clock.time - begun < 2.8 * 3600
             if attempt == "first":
-                assert "NO MAIL: ex1." in standing_lines(run.record["standing"])[0]
+                assert "NO MAIL: ex1." in estate_status_lines(run.record["standing"])[0]
         # The server was restarted, but the services are still as the installer has left them.
         lab.world.hosts["ex1"].crash()
         lab.settle()
@@ -66,7 +66,7 @@ def test_an_updated_but_unhealthy_server_is_reported_on_every_rerun(tmp_path: Pa
     with bench(complete(ill), tmp_path, extra=QUICK) as lab:
         run = lab.run()
         assert run.outcome == "stopped" and "less healthy than before" in told(run), told(run)
-        first = standing_lines(run.record["standing"])[0]
+        first = estate_status_lines(run.record["standing"])[0]
         assert first.endswith("Mail is available. CLIENT ACCESS IS IMPAIRED: ex1."), first
         assert any("Not done yet: ex2. Updated, but unhealthy: ex1." in line for line in run.said), run.said
         # The next run updates the other server, but still reports this one, and so does "verify".

@@ -27,7 +27,7 @@ from ..hosts.libraries import LIBRARIES, installing, version_of
 from ..hosts.session import Session
 from ..hosts.winrm.diagnosis import kerberos
 from ..hosts.winrm.winrm_errors import WITHOUT_NTLM
-from ..record.runbook import count
+from ..record.runbook import format_count
 from ..settings.server_names import shell_address
 from ..updates.downloads import to_download
 from ..updates.kinds import kind_of
@@ -304,7 +304,9 @@ def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Findin
         remedy = f"Check that {asked.user} can read the whole Exchange configuration."
         seen = f"{options['uri']} has an Exchange organization without any server"
         return Finding("directory", "Directory", "failed", seen, remedy)
-    return Finding("directory", "Directory", "ok", f"{options['uri']} shows {count(len(servers), 'Exchange server')}")
+    return Finding(
+        "directory", "Directory", "ok", f"{options['uri']} shows {format_count(len(servers), 'Exchange server')}"
+    )
 
 
 def is_refusal(finding: Finding | None) -> bool:

@@ -13,7 +13,7 @@ from dataclasses import replace
 from ..dag.names import wrap_keeping_names
 from ..hosts.diagnosis import Finding
 from ..record.expected_outages import summarise_names
-from ..record.runbook import count
+from ..record.runbook import format_count
 
 WIDTH = 110
 _RESULT, _TITLE = 8, 22
@@ -48,7 +48,7 @@ def _remedy(finding: Finding, width: int, indent: str) -> list[str]:
 def status(findings: Sequence[Finding]) -> str:
     """Return whether a server is ready, with its version of Exchange if that was read."""
     results = Counter(each.result for each in findings)
-    warnings = f" with {count(results['warning'], 'warning')}" if results["warning"] else ""
+    warnings = f" with {format_count(results['warning'], 'warning')}" if results["warning"] else ""
     version = [each.seen for each in findings if each.id == "exchange" and each.result == "ok"]
     return ", ".join(["NOT READY" if results["failed"] else f"ready{warnings}", *version])
 
@@ -78,10 +78,10 @@ def report(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> list
         for host, of_server in servers.items()
         if not of_server or any(each.result == "failed" for each in of_server)
     ]
-    ready = f"{len(servers) - len(bad)} of {count(len(servers), 'server')} ready"
-    counts = [f"{count(results['ok'], 'check')} passed"]
+    ready = f"{len(servers) - len(bad)} of {format_count(len(servers), 'server')} ready"
+    counts = [f"{format_count(results['ok'], 'check')} passed"]
     counts += [f"{results['failed']} failed"] if results["failed"] else []
-    counts += [count(results["warning"], "warning")] if results["warning"] else []
+    counts += [format_count(results["warning"], "warning")] if results["warning"] else []
     counts += [f"{results['skipped']} skipped"] if results["skipped"] else []
     listed = problems(servers, width)
     result = wrap_keeping_names(f"DOCTOR  {ready}: {', '.join(counts)} (-v lists them).", width)
@@ -91,4 +91,4 @@ def report(servers: Mapping[str, Sequence[Finding]], width: int = WIDTH) -> list
 def verdict(failed: Sequence[Finding]) -> str:
     """Return in a sentence or two what failed."""
     first = failed[0].seen.rstrip(".")
-    return f"{count(len(failed), 'check')} failed: {', '.join(each.id for each in failed)}. The first: {first}."
+    return f"{format_count(len(failed), 'check')} failed: {', '.join(each.id for each in failed)}. The first: {first}."

@@ -24,8 +24,8 @@ from ..record.data_format import Schedule, WindowFit
 from ..record.durations import median_durations
 from ..record.folder import WRONG_FORM
 from ..record.rehearsal_report import Report
-from ..record.saved_plans import find_approved, plan_files, shown_before, unpack
-from ..record.times import stamp
+from ..record.saved_plans import describe_if_already_shown, find_approved, plan_files, unpack
+from ..record.times import to_timestamp
 from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import same_steps, verified_digests
 from ..settings import dates, window
@@ -161,7 +161,7 @@ def fit_into_window(plan: Plan, schedule: Schedule, options: Mapping[str, Any]) 
     seconds_available = next_window.closes - start if next_window.end else None
     started_hosts = [name for name, facts in options["estate"]["hosts"].items() if facts.get("under_way")]
     start_time = datetime.fromtimestamp(start, next_window.zone)
-    return window_fit.fit(plan, schedule, next_window.texts(), start_time, seconds_available, started_hosts)
+    return window_fit.fit_into_window(plan, schedule, next_window.texts(), start_time, seconds_available, started_hosts)
 
 
 def reminder_of_same_plan(plan: Plan, schedule: Schedule) -> str:
@@ -169,7 +169,7 @@ def reminder_of_same_plan(plan: Plan, schedule: Schedule) -> str:
     if not plan["changes"]:
         return ""
     with suppress(Refused):
-        return shown_before(record_folder(), plan, schedule, user(), stamp(datetime.now(UTC)))
+        return describe_if_already_shown(record_folder(), plan, schedule, user(), to_timestamp(datetime.now(UTC)))
     return ""
 
 
@@ -178,5 +178,5 @@ def find_last_rehearsal(digest: str, given_report: Report, *, shared: bool) -> R
     if same_steps(given_report.get("digest"), digest):
         return given_report
     with suppress(Refused):
-        return rehearsal_report.last_of(record_folder(), digest, shared=shared)
+        return rehearsal_report.load_last_report(record_folder(), digest, shared=shared)
     return {}

@@ -14,7 +14,7 @@ from ..formats.results import Result
 from ..hosts import redaction
 from ..hosts.caller import Expected
 from ..hosts.clock import Clock, RehearsalClock
-from ..record.times import stamp
+from ..record.times import to_timestamp
 from ..rolling.data_format import Step, read_step
 
 RECORDED: Final = (
@@ -50,7 +50,7 @@ def plain(value: Any) -> Any:
     if isinstance(value, float):
         return float(value)
     if isinstance(value, date):
-        return stamp(value) if isinstance(value, datetime) and value.tzinfo else value.isoformat()
+        return to_timestamp(value) if isinstance(value, datetime) and value.tzinfo else value.isoformat()
     if isinstance(value, Mapping):
         return {plain(key): plain(inner) for key, inner in value.items()}
     if isinstance(value, Sequence | set | frozenset) and not isinstance(value, bytes | bytearray):

@@ -19,11 +19,18 @@ from ..updates.rollback import rollback_plans
 from ..updates.task_updates import WINDOWS_UPDATES
 from . import rehearsal_report, window_fit
 from .data_format import Schedule
-from .expected_outages import events, format_estimate, format_offset, outages, persons, summarise_names
+from .expected_outages import (
+    expected_outages,
+    format_estimate,
+    format_offset,
+    manual_steps,
+    outage_events,
+    summarise_names,
+)
 from .manual_tasks import warn_of_uncalled_operator
 from .rehearsal_report import Report
-from .rollback import receivers
-from .service_gaps import without_server
+from .rollback import planned_hosts_by_update
+from .service_gaps import tools_only_hosts
 
 
 def request_approval(
@@ -37,8 +44,8 @@ def request_approval(
 ) -> list[str]:
     """Return the lines. Empty if there is nothing to approve.
 
-    gates: results of the gates. rehearsal: report of the dress rehearsal. window: start and end of the maintenance
-    window with their time zone, or empty texts, and the seconds between them.
+    gates: results of the preflight checks. rehearsal: report of the dress rehearsal. window: start and end of the
+    maintenance window with their time zone, or empty texts, and the seconds between them.
     """
     if not plan["changes"]:
         return []
@@ -54,12 +61,15 @@ def request_approval(
         *_describe_window(plan, schedule, *window),
         *_list_manual_steps(plan, schedule),
         *_describe_impact(plan, schedule),
-        f"  Rehearsal: {rehearsal_report.in_words(rehearsal)}",
+        f"  Rehearsal: {rehearsal_report.describe_last_rehearsal(rehearsal)}",
         *_list_unverified(gates),
     ]
-    failed = [row for row in gates if row["result"] == "failed" and not row.get("overridden")]
-    lines += [f"  WILL NOT START: a preflight check failed: {row['title']} ({row['host'] or 'all'})" for row in failed]
-    if rehearsal_required and not plan["resumes"] and not (rehearsal and rehearsal_report.has_succeeded(rehearsal)):
+    failed = [check for check in gates if check["result"] == "failed" and not check.get("overridden")]
+    lines += [
+        f"  WILL NOT START: a preflight check failed: {check['title']} ({check['host'] or 'all'})" for check in failed
+    ]
+    was_rehearsed = bool(rehearsal) and rehearsal_report.has_succeeded(rehearsal)
+    if rehearsal_required and not plan["resumes"] and not was_rehearsed:
         lines.append("  WILL NOT START: mailops_exchange_rehearsed requires a successful rehearsal. Deny this request.")
     # Whoever launches the workflow has written parts of these lines, and must not be able to add others.
     return [printable.line(line) for line in lines]
@@ -67,37 +77,42 @@ def request_approval(
 
 def _list_articles(plan: Plan) -> list[str]:
     """Return the KB articles with the servers that get them, and the updates of Exchange that they will still lack."""
+    lines = []
     own_articles = {entry["id"]: Article(kb=entry.get("kb", ""), title=entry["title"]) for entry in plan["entries"]}
-    installing = [step for step in plan["steps"] if step["step"] == "install_update"]
-    hosts: dict[str, list[str]] = {}
-    for step in installing:
-        for each in step.get("articles") or [own_articles[step["object"]]]:
-            kb, title = each["kb"], each["title"]
-            hosts.setdefault(title if kb in title else f"{kb}: {title}", []).append(step["host"])
-    lines = [f"  - {what} ({summarise_names(sorted({*names}))})" for what, names in sorted(hosts.items())]
-    if any(step["object"] == WINDOWS_UPDATES for step in installing):
+    installations = [step for step in plan["steps"] if step["step"] == "install_update"]
+    hosts_by_article: dict[str, set[str]] = {}
+    for step in installations:
+        for article in step.get("articles") or [own_articles[step["object"]]]:
+            title = article["title"]
+            if article["kb"] not in title:
+                title = f"{article['kb']}: {title}"
+            hosts_by_article.setdefault(title, set()).add(step["host"])
+    if hosts_by_article:
+        lines.append("  To be installed:")
+    for title, receivers_of_article in sorted(hosts_by_article.items()):
+        lines.append(f"  - {title} ({summarise_names(sorted(receivers_of_article))})")
+    if any(step["object"] == WINDOWS_UPDATES for step in installations):
         lines.append("  Windows is asked again in the maintenance window. What it offers by then is installed, too.")
-    lacking: dict[str, list[str]] = {}
-    for host, names in (plan.get("newer") or {}).items():
-        lacking.setdefault(", ".join(names), []).append(host)
-    return [
-        *(["  To be installed:", *lines] if lines else []),
-        *(f"  Newer, and NOT in this plan: {what} ({summarise_names(names)})" for what, names in lacking.items()),
-    ]
+    hosts_by_newer_updates: dict[str, list[str]] = {}
+    for host, newer_updates in (plan.get("newer") or {}).items():
+        hosts_by_newer_updates.setdefault(", ".join(newer_updates), []).append(host)
+    for updates, hosts in hosts_by_newer_updates.items():
+        lines.append(f"  Newer, and NOT in this plan: {updates} ({summarise_names(hosts)})")
+    return lines
 
 
-def _describe_window(plan: Plan, schedule: Schedule, start: str, end: str, length: float) -> Iterator[str]:
+def _describe_window(plan: Plan, schedule: Schedule, start: str, end: str, window_seconds: float) -> Iterator[str]:
     """Yield when the update runs, and what a late approval does."""
     yield f"  Start: {start or 'as soon as you approve'}"
     yield f"  Duration: about {format_estimate(schedule['seconds'])}"
     if end:
-        late = window_fit.find_late_servers(plan, schedule, length)
-        postponed = f" Probably left for the next window: {summarise_names(late)}." if late else ""
+        late_servers = window_fit.find_late_servers(plan, schedule, window_seconds)
+        postponed = f" Probably left for the next window: {summarise_names(late_servers)}." if late_servers else ""
         yield f"  End: {end}. No server's update starts after that, even if you approve later.{postponed}"
+    elif start:
+        yield "  End: none. However late you approve, the update starts immediately once the start time has passed."
     else:
-        yield "  End: none. However late you approve, the update starts immediately" + (
-            " once the start time has passed." if start else "."
-        )
+        yield "  End: none. However late you approve, the update starts immediately."
     if start:
         yield "  While the approved job waits for the start, other updates stay pending in AWX."
 
@@ -107,28 +122,31 @@ def _list_manual_steps(plan: Plan, schedule: Schedule) -> Iterator[str]:
     if not schedule["persons"]:
         return
     yield "  A PERSON IS NEEDED for manual steps (hours:minutes after the start):"
-    yield from (f"  - {format_offset(step['at'])}  {step['words']}." for step in persons(plan, schedule))
+    yield from (f"  - {format_offset(step['at'])}  {step['words']}." for step in manual_steps(plan, schedule))
     yield "  The estimates assume that this person acts at once. Whatever is offline stays so while the job waits."
     yield f"  {warn_of_uncalled_operator(plan, schedule) or 'The hook attention runs when such a step is waiting.'}"
 
 
 def _describe_impact(plan: Plan, schedule: Schedule) -> Iterator[str]:
     """Yield the user downtime and what cannot be undone, in the words of the plan."""
-    downtime = events(outages(plan, schedule))
+    downtime = outage_events(expected_outages(plan, schedule))
     yield "  User downtime (hours:minutes after the start):" if downtime else "  User downtime: none expected"
-    yield from (f"  - {format_offset(each['from'])}  {each['words']}" for each in downtime)
-    for way in rollback_plans(plan["entries"], receivers(plan), without_server(plan)):
-        yield f"  {'Cannot be undone' if way.restoring else 'Rollback'}: {way.short} {way.lost}".rstrip()
+    yield from (f"  - {format_offset(outage['from'])}  {outage['words']}" for outage in downtime)
+    for rollback in rollback_plans(plan["entries"], planned_hosts_by_update(plan), tools_only_hosts(plan)):
+        yield f"  {'Cannot be undone' if rollback.restoring else 'Rollback'}: {rollback.short} {rollback.lost}".rstrip()
 
 
 def _list_unverified(gates: Sequence[CheckResult]) -> list[str]:
     """Return the confirmations and overrides, each with the servers for which it counts."""
-    told: dict[str, list[str]] = {}
-    for row in gates:
-        for each in row.get("statement") or ():
-            how = f" in advance, by a standing confirmation in {each['stored']}" if each.get("stored") else ""
-            told.setdefault(f"{row['title']}, confirmed by {each['who']}{how}", []).append(row["host"] or "all")
-        if row.get("overridden"):
-            told.setdefault(f"{row['title']}, overridden: {row['overridden']}", []).append(row["host"] or "all")
-    lines = [f"  - {what} ({summarise_names(list(dict.fromkeys(hosts)))})" for what, hosts in told.items()]
+    hosts_by_text: dict[str, list[str]] = {}
+    for check in gates:
+        host = check["host"] or "all"
+        for confirmation in check.get("statement") or ():
+            text = f"{check['title']}, confirmed by {confirmation['who']}"
+            if confirmation.get("stored"):
+                text += f" in advance, by a standing confirmation in {confirmation['stored']}"
+            hosts_by_text.setdefault(text, []).append(host)
+        if check.get("overridden"):
+            hosts_by_text.setdefault(f"{check['title']}, overridden: {check['overridden']}", []).append(host)
+    lines = [f"  - {text} ({summarise_names(list(dict.fromkeys(hosts)))})" for text, hosts in hosts_by_text.items()]
     return ["  Not verified on the servers:", *lines] if lines else []

@@ -11,9 +11,9 @@ from typing import Literal
 
 from ..rolling.steps import DATABASE_MOVES, MOVES
 from .data_format import Availability, ChangeRecord, ObservedServer, RecordedOutage, RecordedStep
-from .service_gaps import BACK, STOPPING, Gap, common_gaps
+from .service_gaps import END_MAINTENANCE, STOPPING_STEPS, Gap, common_gaps
 from .times import seconds_between
-from .unplanned_restarts import TOLERANCE
+from .unplanned_restarts import START_TOLERANCE_SECONDS
 
 NO_RECORD = "an earlier part of the change has no record"
 OLD_RECORD = "the record of an earlier release does not have it"
@@ -24,14 +24,14 @@ CHANGED_UNSEEN = "a server was updated or restarted while no run was watching"
 MOVED_UNSEEN = "it has moved, and no run has timed that"
 LOST_CONTACT = "a run lost contact with a server"
 
-_UNDATED_STOPS = (STOPPING | {"optimize"}) - {"begin_maintenance"}
+_UNDATED_STOPS = (STOPPING_STEPS | {"optimize"}) - {"begin_maintenance"}
 """Steps that stop a server, and do not save on it when they did."""
 _INTERRUPTING = MOVES | DATABASE_MOVES | {"take_offline"}
 """Steps that interrupt a database or a virtual server."""
 
 
 @dataclass
-class Track:
+class OutageHistory:
     """The outages of a server, a pool, a database or a virtual server."""
 
     outages: list[RecordedOutage] = field(default_factory=list)
@@ -52,26 +52,26 @@ class Track:
         times = (seconds_between(outage["from"], outage["to"] or self.seen_until) for outage in self.outages)
         return self.undated_seconds + sum(times)
 
-    def doubt(self, reason: str) -> None:
+    def mark_incomplete(self, reason: str) -> None:
         """Mark the outages as incomplete. The first reason stays."""
         self.not_known = self.not_known or reason
 
-    def add_run(self, run: ChangeRecord, outages: Iterable[RecordedOutage], *, found_out: bool) -> None:
-        """Add the outages of the next run. found_out: its first one had begun before that run."""
+    def add_run(self, run: ChangeRecord, outages: Iterable[RecordedOutage], *, began_earlier: bool) -> None:
+        """Add the outages of the next run. began_earlier: its first one had begun before that run."""
         added = [outage.copy() for outage in outages]
-        if self.is_out and found_out and added:
+        if self.is_out and began_earlier and added:
             self.outages[-1] |= {**added.pop(0), "from": self.outages[-1]["from"]}
         elif self.is_out:
             self.outages[-1]["to"] = max(self.seen_until, self.outages[-1]["from"])
             self.outages[-1]["end_unknown"] = True
-        elif found_out and added and self.outages and added[0]["from"] < str(self.outages[-1]["to"]):
+        elif began_earlier and added and self.outages and added[0]["from"] < str(self.outages[-1]["to"]):
             # The state file is older than a return to service that a run has seen.
             added[0]["from"] = run["started"]
-            self.doubt(BEGIN_NOT_SEEN)
+            self.mark_incomplete(BEGIN_NOT_SEEN)
         self.outages += added
         self.seen_until = last_seen(run)
         if any(outage.get("end_unknown") for outage in self.outages):
-            self.doubt(END_NOT_SEEN)
+            self.mark_incomplete(END_NOT_SEEN)
 
 
 def last_seen(run: ChangeRecord) -> str:
@@ -87,26 +87,26 @@ def has_lost_contact(run: ChangeRecord, host: str) -> bool:
     return bool(status.get("problem"))
 
 
-def track_server(host: str, runs: Sequence[ChangeRecord]) -> Track:
+def track_server(host: str, runs: Sequence[ChangeRecord]) -> OutageHistory:
     """Return when a server was out of service."""
-    track = Track()
+    track = OutageHistory()
     previous: ChangeRecord | None = None
     for run in runs:
         if not run["observed"] and host in run["hosts"]:
             _add_old_record(track, host, run)
-        elif seen := observed_server(run, host):
-            if previous and not (track.is_out or seen["found_out"]) and _has_changed_between(host, previous, run):
-                track.doubt(CHANGED_UNSEEN)
-            _add_observed(track, seen, run)
+        elif observed := observed_server(run, host):
+            if previous and not (track.is_out or observed["found_out"]) and _has_changed_between(host, previous, run):
+                track.mark_incomplete(CHANGED_UNSEEN)
+            _add_observed(track, observed, run)
         else:
             continue
         if has_lost_contact(run, host) and not track.is_out:
-            track.doubt(LOST_CONTACT)
+            track.mark_incomplete(LOST_CONTACT)
         previous = run
     last = observed_server(runs[-1], host)
     if last and not track.is_out and {"begin_maintenance", "leave_rotation"} & set(last["next_steps"]):
         # Only the next run reads on the server whether that step took effect.
-        track.doubt(NO_RESULT)
+        track.mark_incomplete(NO_RESULT)
     return track
 
 
@@ -115,81 +115,89 @@ def observed_server(run: ChangeRecord, host: str) -> ObservedServer | None:
     return run["observed"]["servers"].get(host) if run["observed"] else None
 
 
-def _add_observed(track: Track, seen: ObservedServer, run: ChangeRecord) -> None:
-    if not (seen["was_read"] or run["digest"] or seen["outages"]):
-        if seen["returned"] and track.is_out:
-            track.outages[-1]["to"] = seen["returned"]
-        elif seen["returned"]:
-            track.doubt(BEGIN_NOT_SEEN)
+def _add_observed(track: OutageHistory, observed: ObservedServer, run: ChangeRecord) -> None:
+    # A run that has not read the server, and has no plan, knows at most when the server returned.
+    if not (observed["was_read"] or run["digest"] or observed["outages"]):
+        if observed["returned"] and track.is_out:
+            track.outages[-1]["to"] = observed["returned"]
+        elif observed["returned"]:
+            track.mark_incomplete(BEGIN_NOT_SEEN)
         return
-    found = seen["found_out"]
-    if found and not found["since"] and not track.is_out:
-        track.doubt(BEGIN_NOT_SEEN)
-    if found and found["partly_returned"]:
-        track.doubt(END_NOT_SEEN)
-    track.add_run(run, seen["outages"], found_out=bool(found))
-    if not track.is_out and _UNDATED_STOPS & set(seen["next_steps"]):
-        track.doubt(NO_RESULT)
+    found_outage = observed["found_out"]
+    if found_outage and not found_outage["since"] and not track.is_out:
+        track.mark_incomplete(BEGIN_NOT_SEEN)
+    if found_outage and found_outage["partly_returned"]:
+        track.mark_incomplete(END_NOT_SEEN)
+    track.add_run(run, observed["outages"], began_earlier=bool(found_outage))
+    if not track.is_out and _UNDATED_STOPS & set(observed["next_steps"]):
+        track.mark_incomplete(NO_RESULT)
 
 
-def _add_old_record(track: Track, host: str, run: ChangeRecord) -> None:
+def _add_old_record(track: OutageHistory, host: str, run: ChangeRecord) -> None:
     """Add a run of a release up to 1.3.0, which has dated outages only for standalone servers."""
     final = run["closing"]["servers"].get(host) if run["closing"] else None
     if host in run["servers"] and run["servers"][host]["outages"]:
-        track.add_run(run, run["servers"][host]["outages"], found_out=False)
+        track.add_run(run, run["servers"][host]["outages"], began_earlier=False)
     elif since := run["out_of_service"].get(host):
-        track.add_run(run, [{"from": since, "to": None}], found_out=True)
+        track.add_run(run, [{"from": since, "to": None}], began_earlier=True)
     elif final and final["in_service"] and (final["away"] or run["ended"]):
         track.undated_seconds += final["away"]
     else:
-        track.doubt(OLD_RECORD)
+        track.mark_incomplete(OLD_RECORD)
 
 
 def _has_changed_between(host: str, earlier: ChangeRecord, later: ChangeRecord) -> bool:
     """Return whether a run has found a server with another build, or restarted."""
     if earlier["hosts"][host]["after"].get("build") != later["hosts"][host]["before"].get("build"):
         return True
-    left = observed_server(earlier, host)
-    found = observed_server(later, host)
-    if not (left and found and left["starts"] and found["starts"]):
+    before = observed_server(earlier, host)
+    after = observed_server(later, host)
+    if not (before and after and before["starts"] and after["starts"]):
         return False
-    return found["starts"][0] > left["starts"][-1] + TOLERANCE
+    return after["starts"][0] > before["starts"][-1] + START_TOLERANCE_SECONDS
 
 
-def track_pool(members: Iterable[str], servers: Mapping[str, Track]) -> Track:
+def track_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> OutageHistory:
     """Return when no member of a pool was in service."""
-    tracks = [servers.get(host, Track()) for host in members]
+    tracks = [servers.get(host, OutageHistory()) for host in members]
     gaps = common_gaps([[Gap(outage["from"], outage["to"]) for outage in track.outages] for track in tracks])
-    pool = Track([{"from": gap.begin, "to": gap.end} for gap in gaps])
+    pool = OutageHistory([{"from": gap.begin, "to": gap.end} for gap in gaps])
     for track in tracks:
-        pool.doubt(OLD_RECORD if track.undated_seconds else track.not_known)
+        pool.mark_incomplete(OLD_RECORD if track.undated_seconds else track.not_known)
     return pool
 
 
 def track_movable(
-    kind: Literal["databases", "virtual_servers"], name: str, runs: Sequence[ChangeRecord], servers: Mapping[str, Track]
-) -> Track:
+    kind: Literal["databases", "virtual_servers"],
+    name: str,
+    runs: Sequence[ChangeRecord],
+    servers: Mapping[str, OutageHistory],
+) -> OutageHistory:
     """Return when a database of a DAG, or a virtual server, was offline."""
     runs = [run for run in runs if name in run[kind]]
     only_on = runs[-1]["plan"].get("databases", {}).get(name, {}).get("only_on", "")
     if only_on in servers and not servers[only_on].undated_seconds:
-        return Track([{**outage, "phase": "update"} for outage in servers[only_on].outages], servers[only_on].not_known)
-    track = Track()
-    left_on = None
+        return OutageHistory(
+            [{**outage, "phase": "update"} for outage in servers[only_on].outages], servers[only_on].not_known
+        )
+    track = OutageHistory()
+    last_location = None
     for run in runs:
         outages = run[kind][name]["outages"]
-        found_out = kind == "virtual_servers" and bool(outages) and _was_found_offline(outages[0], run)
-        if found_out and not track.is_out and run is not runs[0]:
-            track.doubt(BEGIN_NOT_SEEN)
+        began_earlier = kind == "virtual_servers" and bool(outages) and _was_found_offline(outages[0], run)
+        if began_earlier and not track.is_out and run is not runs[0]:
+            track.mark_incomplete(BEGIN_NOT_SEEN)
         location = run["observed"]["locations"].get(name) if run["observed"] else None
-        if location and left_on not in (None, location["first"]) and not (found_out and track.is_out):
-            track.doubt(MOVED_UNSEEN)
-        left_on = location["last"] if location else None
-        track.add_run(run, outages, found_out=found_out)
+        has_moved = location and last_location not in (None, location["first"])
+        continues_outage = began_earlier and track.is_out
+        if has_moved and not continues_outage:
+            track.mark_incomplete(MOVED_UNSEEN)
+        last_location = location["last"] if location else None
+        track.add_run(run, outages, began_earlier=began_earlier)
         if not run["observed"] and not run["ended"]:
-            track.doubt(OLD_RECORD)
+            track.mark_incomplete(OLD_RECORD)
         if not track.is_out:
-            track.doubt(_find_doubt_in_group(name, run, servers, is_last=run is runs[-1]))
+            track.mark_incomplete(_find_doubt_in_group(name, run, servers, is_last=run is runs[-1]))
     return track
 
 
@@ -198,20 +206,21 @@ def _was_found_offline(outage: RecordedOutage, run: ChangeRecord) -> bool:
     return outage["from"] <= run["started"]
 
 
-def _find_doubt_in_group(name: str, run: ChangeRecord, servers: Mapping[str, Track], *, is_last: bool) -> str:
+def _find_doubt_in_group(name: str, run: ChangeRecord, servers: Mapping[str, OutageHistory], *, is_last: bool) -> str:
     """Return why something in a DAG or cluster may have been offline without a step that says so, or ""."""
     members = run["observed"]["servers"] if run["observed"] else {}
     location = run["observed"]["locations"].get(name) if run["observed"] else None
-    owners = {turn["host"] for turn in run["turns"] if location and str(turn["node"]).upper() == location["last"]}
-    for host, seen in members.items():
-        if seen["group"] != name.partition("/")[0]:
+    last_node = location["last"] if location else None
+    owners = {turn["host"] for turn in run["turns"] if str(turn["node"]).upper() == last_node}
+    for host, observed in members.items():
+        if observed["group"] != name.partition("/")[0]:
             continue
         if servers[host].not_known in (LOST_CONTACT, CHANGED_UNSEEN):
             return servers[host].not_known
-        if host in owners and _UNDATED_STOPS & set(seen["next_steps"]):
+        if host in owners and _UNDATED_STOPS & set(observed["next_steps"]):
             # Exchange 5.5 is installed on the active node.
             return NO_RESULT
-        if is_last and _INTERRUPTING & set(seen["next_steps"]):
+        if is_last and _INTERRUPTING & set(observed["next_steps"]):
             return NO_RESULT
     return ""
 
@@ -220,17 +229,17 @@ def with_user_downtime(outage: RecordedOutage, switches: Iterable[RecordedStep])
     """Return a server's outage with the part that users noticed. switches: its steps that have ``switched``."""
     result = outage.copy()
     for step in switches:
-        at = step["switched"]
-        if not outage["from"] <= at <= (outage["to"] or at):
+        switched_at = step["switched"]
+        if not outage["from"] <= switched_at <= (outage["to"] or switched_at):
             continue
-        if step["step"] != BACK:
-            result.setdefault("missed_from", at)
+        if step["step"] != END_MAINTENANCE:
+            result.setdefault("missed_from", switched_at)
         elif outage["to"]:
-            result["missed_to"] = at
+            result["missed_to"] = switched_at
     return result
 
 
-def join_availability(entries: Sequence[Availability], track: Track) -> Availability:
+def join_availability(entries: Sequence[Availability], track: OutageHistory) -> Availability:
     """Return one entry of the record from those of the runs."""
     joined: Availability = {"outages": []}
     for entry in entries:

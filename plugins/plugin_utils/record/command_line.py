@@ -13,13 +13,15 @@ from pathlib import PurePath
 from .next_step import CONFIRM, SAME, NextStep
 from .scrub import names_secret
 
-_OURS = re.compile(r"(mailops\.exchange\.|.*/mailops/exchange/playbooks/)(\w+)(\.yml)?")
-_LIMIT, _USER, _CHECK = ("-l", "--limit"), ("-u", "--user"), ("-C", "--check")
-_VARIABLES = ("-e", "--extra-vars")
+_COLLECTION_PLAYBOOK = re.compile(r"(mailops\.exchange\.|.*/mailops/exchange/playbooks/)(\w+)(\.yml)?")
+_LIMIT = ("-l", "--limit")
+_USER = ("-u", "--user")
+_CHECK = ("-C", "--check")
+_EXTRA_VARS = ("-e", "--extra-vars")
 _STATED = re.compile(r"^((?:-e|--extra-vars=)?stated=.*?)('?)$")
 # Options that were only for one playbook. The doctor starts with a single server. From `begin` on, the accounts are in
 # the inventory.
-_DROPPED = {"begin": _USER, "doctor": _LIMIT}
+_OWN_OPTIONS = {"begin": _USER, "doctor": _LIMIT}
 _OWN_VARIABLES = {
     "begin": ("controller", "server", "trust"),
     "doctor": ("capture",),
@@ -33,28 +35,37 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
 
     It is empty for a routine step after a user's own playbook, or after several, because these have their own order.
     """
-    arguments = _with_statement(typed, step.to_confirm) if step.to_confirm else list(typed)
+    arguments = _with_confirmation(typed, step.to_confirm) if step.to_confirm else list(typed)
     if step.playbook == SAME:
         return command(arguments)
-    places = [place for place, word in enumerate(arguments) if place and (word in playbooks or _OURS.fullmatch(word))]
-    ours = _OURS.fullmatch(arguments[places[0]]) if len(places) == 1 else None
-    if not places or (step.is_routine and not ours):
+    playbook_positions = [
+        position
+        for position, word in enumerate(arguments[1:], 1)
+        if word in playbooks or _COLLECTION_PLAYBOOK.fullmatch(word)
+    ]
+    collection_playbook = (
+        _COLLECTION_PLAYBOOK.fullmatch(arguments[playbook_positions[0]]) if len(playbook_positions) == 1 else None
+    )
+    if not playbook_positions or (step.is_routine and not collection_playbook):
         return ""
-    prefix, current, suffix = ours.groups("") if ours else ("mailops.exchange.", "", "")
-    arguments[places[0]] = f"{prefix}{step.playbook}{suffix}"
-    arguments = [word for place, word in enumerate(arguments) if place not in places[1:]]
+    prefix, typed_playbook, suffix = (
+        collection_playbook.groups("") if collection_playbook else ("mailops.exchange.", "", "")
+    )
+    arguments[playbook_positions[0]] = f"{prefix}{step.playbook}{suffix}"
+    arguments = [word for position, word in enumerate(arguments) if position not in playbook_positions[1:]]
 
-    dropped_options = [*_CHECK, *_DROPPED.get(current, ())]
+    dropped_options = [*_CHECK, *_OWN_OPTIONS.get(typed_playbook, ())]
     if step.limit is not None:
         dropped_options += _LIMIT
-    dropped_variables = [*_OWN_VARIABLES.get(current, ()), *(each.partition("=")[0] for each in step.variables)]
+    dropped_variables = list(_OWN_VARIABLES.get(typed_playbook, ()))
+    dropped_variables += [variable.partition("=")[0] for variable in step.variables]
     if step.playbook in ("doctor", CONFIRM):
         # A confirmation is for one update.
         dropped_variables.append("stated")
     if step.playbook == CONFIRM:
         # It logs on to no server.
         arguments = [word for word in arguments if word not in ("-k", "--ask-pass")]
-    arguments = list(_without(arguments, dropped_options, dropped_variables))
+    arguments = list(_without_options(arguments, dropped_options, dropped_variables))
 
     if step.limit:
         arguments += ["--limit", ",".join(step.limit)]
@@ -65,42 +76,42 @@ def command_for(step: NextStep, typed: Sequence[str], playbooks: Collection[str]
     return command(arguments)
 
 
-def _with_statement(arguments: Sequence[str], gates: Sequence[str]) -> list[str]:
-    """Return the arguments with a statement on these gates. If there is one already, it is extended."""
-    named = " ".join(gates)
-    if any(_STATED.search(each) for each in arguments):
-        return [_STATED.sub(rf"\1 {named}\2", each) for each in arguments]
-    return [*arguments, "-e", f"stated='YOUR NAME: {named}'"]
+def _with_confirmation(arguments: Sequence[str], checks: Sequence[str]) -> list[str]:
+    """Return the arguments with a confirmation of these preflight checks. If there is one already, it is extended."""
+    check_names = " ".join(checks)
+    if any(_STATED.search(argument) for argument in arguments):
+        return [_STATED.sub(rf"\1 {check_names}\2", argument) for argument in arguments]
+    return [*arguments, "-e", f"stated='YOUR NAME: {check_names}'"]
 
 
-def _without(arguments: Sequence[str], dropped: Sequence[str], variables: Sequence[str] = ()) -> Iterator[str]:
+def _without_options(arguments: Sequence[str], options: Sequence[str], variables: Sequence[str] = ()) -> Iterator[str]:
     """Yield the arguments without these options and their values, and without these variables."""
     words = iter(arguments)
     for word in words:
-        if _CHECK[0] in dropped and _is(word, _CHECK):
-            if word.startswith("--") or word == _CHECK[0]:
+        if "-C" in options and _turns_on_check_mode(word):
+            if word in _CHECK:
                 continue
             word = word.replace("C", "")
-        name, separator, value = _split_option(word)
-        if name not in (*dropped, *_VARIABLES):
+        name, has_value, value = _split_option(word)
+        if name not in (*options, *_EXTRA_VARS):
             yield word
             continue
-        given = value if separator else next(words, "")
-        if name in _VARIABLES and given.partition("=")[0] not in variables:
-            yield from [word] if separator else [word, given]
+        option_value = value if has_value else next(words, "")
+        if name in _EXTRA_VARS and option_value.partition("=")[0] not in variables:
+            yield from [word] if has_value else [word, option_value]
 
 
 def _split_option(word: str) -> tuple[str, bool, str]:
-    """Return an option and its value, if both are in the same word: --limit=ex1, -lex1."""
+    """Return an option, whether its value is in the same word, and that value: --limit=ex1, -lex1."""
     if word.startswith("--"):
         name, separator, value = word.partition("=")
         return name, bool(separator), value
     return word[:2], len(word) > 2, word[2:]
 
 
-def _is(word: str, option: tuple[str, str]) -> bool:
-    """Return whether a word is this option without a value, alone or among others: -kC."""
-    return word == option[1] or re.fullmatch(rf"-[bCDkKJv]*{option[0][1]}[bCDkKJv]*", word) is not None
+def _turns_on_check_mode(word: str) -> bool:
+    """Return whether a word is --check or -C, alone or among other options without a value: -kC."""
+    return word == "--check" or re.fullmatch(r"-[bCDkKJv]*C[bCDkKJv]*", word) is not None
 
 
 def quote_word(word: str) -> str:
@@ -110,9 +121,12 @@ def quote_word(word: str) -> str:
 
 def command(arguments: Sequence[str]) -> str:
     """Return a command line to copy. Variables with the name of a secret are replaced by ``...``."""
-    shown, variables = [PurePath(arguments[0]).name], False
+    words = [PurePath(arguments[0]).name]
+    follows_extra_vars = False
     for argument in arguments[1:]:
-        given = variables or argument.startswith((f"{_VARIABLES[1]}=", _VARIABLES[0]))
-        shown.append("..." if given and names_secret(argument) and "@" not in argument[:4] else quote_word(argument))
-        variables = argument in _VARIABLES
-    return " ".join(shown)
+        sets_variables = follows_extra_vars or argument.startswith(("--extra-vars=", "-e"))
+        names_file = "@" in argument[:4]
+        is_secret = sets_variables and names_secret(argument) and not names_file
+        words.append("..." if is_secret else quote_word(argument))
+        follows_extra_vars = argument in _EXTRA_VARS
+    return " ".join(words)

@@ -70,7 +70,9 @@ class Schedule(TypedDict):
     servers: dict[str, list[ScheduledOutage]]
     """By server outside of clusters."""
     sets: dict[str, list[ScheduledOutage]]
+    """By load-balanced pool."""
     persons: list[OperatorTime]
+    """The manual steps."""
     done: list[Completion]
     seconds: float
     measured: bool
@@ -86,6 +88,7 @@ class CheckSummary(TypedDict):
     at: str | None
     passed: int
     closed: list[dict[str, str]]
+    """The checks that have failed."""
     warnings: list[dict[str, str]]
     overridden: list[dict[str, str]]
 
@@ -143,7 +146,7 @@ class RecordedStep(TypedDict, total=False):
 
 
 class RecordedTurn(TypedDict):
-    """A turn in short."""
+    """The update of a server in short."""
 
     host: str
     cluster: str | None
@@ -184,7 +187,7 @@ _Times = TypedDict("_Times", {"from": str, "to": str | None})
 
 
 class Downtime(TypedDict, total=False):
-    """The part of an outage in which users missed the server."""
+    """The part of an outage that was user downtime."""
 
     missed_from: str
     missed_to: str
@@ -231,8 +234,11 @@ class ServerStatus(TypedDict, total=False):
     problem: str
     service: str | None
     by_hand: list[str]
+    """The commands that return it to service."""
     missing: list[str]
+    """The stopped services without which there is no mail."""
     unreached: list[str]
+    """The web pages of Exchange that clients cannot reach."""
 
 
 class GroupStatus(TypedDict):
@@ -247,6 +253,7 @@ class EstateStatus(TypedDict, total=False):
 
     at: str | None
     away: list[str]
+    """The servers, virtual servers and pools whose users have no mail."""
     unknown: list[str]
     dismounted: list[str]
     none_mounted: bool
@@ -260,8 +267,11 @@ class FinalServer(TypedDict):
 
     in_service: bool | None
     away: float
+    """Its seconds out of service."""
     protocols: dict[str, str] | None
+    """Web page of Exchange -> why clients cannot reach it, or "". None if that was not tested."""
     lacks: list[str]
+    """The planned updates that it has not got."""
     newer: NotRequired[list[str]]
     not_known: NotRequired[str]
     """Why ``away`` is not the whole time."""
@@ -423,7 +433,7 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart, ReadinessPart):
     ended: str | None
     digest: str | None
     plan: dict[str, Any]
-    """The ``record.PLAN_KEYS`` of the plan."""
+    """The plan in short: its keys that ``record.PLAN_KEYS`` lists."""
     installs: list[str]
     """The keys of the updates that servers get by the plan."""
     plan_text: str
@@ -431,18 +441,30 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart, ReadinessPart):
     hosts: dict[str, RecordedHost]
     mail: dict[str, MailTest]
     due: list[str]
+    """The follow-up tasks."""
     rollback: list[str]
     problems: list[dict[str, str]]
     standing: EstateStatus | None
+    """The status of the servers after a stop."""
     next_step: str | None
     """What to do after a stop, or about a server that is not in service, in one sentence."""
     closing: Closing | None
+    """The final state of each server and database."""
     verdicts: dict[str, Verdict]
     """Empty unless the run has made a patch report, as ``verify`` does, and has changed nothing since."""
 
 
 def read_record(value: Mapping[str, object], where: str) -> ChangeRecord:
     """Return a saved record, with empty values for the keys it lacks. Raises WrongForm."""
-    texts = ("outcome", "started", "run_id", "ansible_version", "workflow", "schedule", "approved_digest", "plan_text")
-    defaults = {"format": 1, "check_mode": False, "changed": False, **dict.fromkeys(texts, "")}
+    text_keys = (
+        "outcome",
+        "started",
+        "run_id",
+        "ansible_version",
+        "workflow",
+        "schedule",
+        "approved_digest",
+        "plan_text",
+    )
+    defaults = {"format": 1, "check_mode": False, "changed": False, **dict.fromkeys(text_keys, "")}
     return read_as(ChangeRecord, {**defaults, **value}, where)

@@ -17,21 +17,21 @@ from ..rolling.data_format import Step
 from ..rolling.steps import duration
 from .times import seconds_between
 
-OF_AN_UPDATE = frozenset({"install_update", "stage_package", "upgrade_connector", "update_addon"})
+_DEPEND_ON_UPDATE = frozenset({"install_update", "stage_package", "upgrade_connector", "update_addon"})
 """Steps whose duration depends on the update. They are measured for each update."""
 
 Durations = dict[str, float]
-"""``key`` of a step -> seconds."""
+"""``duration_key`` of a step -> seconds."""
 
 
-def key(word: str, obj: str, *, upgrades: bool = False) -> str:
-    """Return the key of a measured duration: the step word, with the update if the duration depends on it.
+def duration_key(step_name: str, step_object: str, *, upgrades: bool = False) -> str:
+    """Return the key of a measured duration: the name of the step, with the update if the duration depends on it.
 
     upgrades: whether a virtual server and its databases are upgraded with the step, which takes longer.
     """
     if upgrades:
-        return f"{word}, upgrading"
-    return f"{word} {obj}" if word in OF_AN_UPDATE else word
+        return f"{step_name}, upgrading"
+    return f"{step_name} {step_object}" if step_name in _DEPEND_ON_UPDATE else step_name
 
 
 def median_durations(records: Iterable[Mapping[str, Any]]) -> Durations:
@@ -46,21 +46,25 @@ def median_durations(records: Iterable[Mapping[str, Any]]) -> Durations:
             continue
         for step in record["steps"]:
             if step.get("changed") and step.get("status") == "ok" and step.get("started") and step.get("ended"):
-                took = seconds_between(str(step["started"]), str(step["ended"]))
-                name = key(str(step["step"]), str(step["object"]), upgrades=bool(step.get("upgrades")))
-                measured.setdefault(name, []).append(took)
-    return {name: float(median(values)) for name, values in sorted(measured.items())}
+                seconds = seconds_between(str(step["started"]), str(step["ended"]))
+                key = duration_key(str(step["step"]), str(step["object"]), upgrades=bool(step.get("upgrades")))
+                measured.setdefault(key, []).append(seconds)
+    return {key: float(median(values)) for key, values in sorted(measured.items())}
 
 
-def estimate(step: Step, minutes: Mapping[str, float], known: Mapping[str, float]) -> float:
+def estimate_seconds(
+    step: Step, installer_minutes: Mapping[str, float], measured_durations: Mapping[str, float]
+) -> float:
     """Return the expected duration of a step in seconds.
 
-    minutes: update -> minutes of its installer, from the catalogue. known: result of ``median_durations``.
+    installer_minutes: by update, from the catalogue. measured_durations: the result of ``median_durations``.
     """
-    word, obj = str(step["step"]), str(step["object"])
-    name = key(word, obj, upgrades=bool(step.get("upgrades")))
-    if name in known and (step.get("upgrades") or not step.get("seconds")):
-        return known[name]
-    if word == "install_update" and minutes.get(obj):
-        return float(minutes[obj]) * 60
+    step_name = str(step["step"])
+    step_object = str(step["object"])
+    key = duration_key(step_name, step_object, upgrades=bool(step.get("upgrades")))
+    has_own_estimate = step.get("seconds") and not step.get("upgrades")
+    if key in measured_durations and not has_own_estimate:
+        return measured_durations[key]
+    if step_name == "install_update" and installer_minutes.get(step_object):
+        return float(installer_minutes[step_object]) * 60
     return float(duration(step))

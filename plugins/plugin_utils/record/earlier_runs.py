@@ -19,7 +19,7 @@ from .final_state import has_servers_left
 from .folder import WRONG_FORM
 from .report import render
 from .rollback import BACKUPS
-from .times import moment, seconds_between
+from .times import parse_time, seconds_between
 from .whole_change import join_runs, update_keys
 
 _DAY = 24 * 3600
@@ -46,43 +46,47 @@ class History:
         self.approved_title = ""
         """Title of the approved plan, if a part of that plan was installed before this run."""
 
-    def complete(self, own: ChangeRecord, status: Closing) -> ChangeRecord:
+    def complete(self, this_run: ChangeRecord, status: Closing) -> ChangeRecord:
         """Return the record of the whole change. status: the servers and databases as this run knows them."""
-        if not own["digest"] or own["other_runs"]:
-            return join_runs([], own, status)
+        if not this_run["digest"] or this_run["other_runs"]:
+            return join_runs([], this_run, status)
         # If somebody has edited a saved record, this run must still get its own.
         with suppress(*_DAMAGED):
             if self._past is None:
-                self._past = _find_past(own, self._read_saved())
+                self._past = _find_past(this_run, self._read_saved())
                 if self._past.runs:
-                    render(self._join(self._past, own, status))
-            return self._join(self._past, own, status)
+                    render(self._join(self._past, this_run, status))
+            return self._join(self._past, this_run, status)
         self._past = _Past()
-        return self._join(self._past, own, status)
+        return self._join(self._past, this_run, status)
 
-    def _join(self, past: _Past, own: ChangeRecord, status: Closing) -> ChangeRecord:
+    def _join(self, past: _Past, this_run: ChangeRecord, status: Closing) -> ChangeRecord:
         missing_before = past.missing_before
-        resumes = own["plan"].get("resumes") and not past.follows_unfinished_change
+        resumes = this_run["plan"].get("resumes") and not past.follows_unfinished_change
         if not past.runs and (resumes or self.approved_title):
-            missing_before = own["started"]
-        return join_runs(past.runs, own, status, missing_before=missing_before, title=self.approved_title)
+            missing_before = this_run["started"]
+        return join_runs(past.runs, this_run, status, missing_before=missing_before, title=self.approved_title)
 
 
-def _find_past(own: ChangeRecord, saved: Iterable[ChangeRecord]) -> _Past:
+def _find_past(this_run: ChangeRecord, saved: Iterable[ChangeRecord]) -> _Past:
     """Return the runs of the last change on these servers, if this run continues it."""
     runs_between: list[ChangeRecord] = []
     for record in saved:
-        if record["run_id"] == own["run_id"] or record["check_mode"] or _servers(record).isdisjoint(_servers(own)):
+        if (
+            record["run_id"] == this_run["run_id"]
+            or record["check_mode"]
+            or _servers(record).isdisjoint(_servers(this_run))
+        ):
             continue
         if not record["digest"] or record["outcome"] not in ("stopped", "done"):
             # A refused rerun, or the playbook maintenance. One that another run has locked out saw only its work.
             if not record["other_runs"]:
-                runs_between.insert(0, _own_part(record))
+                runs_between.insert(0, _last_run_alone(record))
         elif record["outcome"] == "done" and not has_servers_left(record):
             break
-        elif _continues(own, record):
+        elif _continues(this_run, record):
             before = [read_record(run, "earlier_runs") for run in record["earlier_runs"]]
-            return _Past([*before, _own_part(record), *runs_between], _missing_before(record))
+            return _Past([*before, _last_run_alone(record), *runs_between], _missing_before(record))
         else:
             return _Past(follows_unfinished_change=True)
     return _Past()
@@ -94,22 +98,22 @@ def _servers(record: ChangeRecord) -> set[str]:
     return servers | {turn["host"] for run in record["earlier_runs"] for turn in run.get("turns", ())}
 
 
-def _continues(own: ChangeRecord, last: ChangeRecord) -> bool:
+def _continues(this_run: ChangeRecord, previous_run: ChangeRecord) -> bool:
     """Return whether a run continues an unfinished change. A digest does not tell: next month's may be the same."""
-    if own["workflow"] and own["workflow"] == last["workflow"]:
+    if this_run["workflow"] and this_run["workflow"] == previous_run["workflow"]:
         return True
-    updates = set(update_keys(own))
-    earlier_updates = set(update_keys(last))
+    updates = set(update_keys(this_run))
+    earlier_updates = set(update_keys(previous_run))
     # An operator may add an update to the rerun, or leave one out.
     if not (updates <= earlier_updates or earlier_updates <= updates):
         return False
-    if _is_same_patch_month(last["ended"] or last["started"], own["started"]):
+    if _is_same_patch_month(previous_run["ended"] or previous_run["started"], this_run["started"]):
         return True
-    if not own["installs"]:
-        return bool(own["plan"].get("resumes"))
+    if not this_run["installs"]:
+        return bool(this_run["plan"].get("resumes"))
     # windows-updates means other updates by now, but a package is still the same.
-    entries = own["observed"]["updates"] if own["observed"] else []
-    packages = {entry["id"] for entry in entries if entry["id"] in own["installs"] and kind_of(entry).has_package}
+    entries = this_run["observed"]["updates"] if this_run["observed"] else []
+    packages = {entry["id"] for entry in entries if entry["id"] in this_run["installs"] and kind_of(entry).has_package}
     return bool(packages) and packages <= earlier_updates
 
 
@@ -117,7 +121,7 @@ def _is_same_patch_month(earlier: str, later: str) -> bool:
     """Return whether no Patch Tuesday separates two times. A night that leads into one is not split."""
     if seconds_between(earlier, later) < _DAY:
         return True
-    return last_patch_tuesday(moment(earlier).date()) == last_patch_tuesday(moment(later).date())
+    return last_patch_tuesday(parse_time(earlier).date()) == last_patch_tuesday(parse_time(later).date())
 
 
 def _missing_before(record: ChangeRecord) -> str | None:
@@ -127,7 +131,7 @@ def _missing_before(record: ChangeRecord) -> str | None:
     return record["missing_before"]
 
 
-def _own_part(record: ChangeRecord) -> ChangeRecord:
+def _last_run_alone(record: ChangeRecord) -> ChangeRecord:
     """Return the record of the last run of a change alone, without the long parts that every run repeats."""
     gates = [
         gate

@@ -7,16 +7,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import NotRequired, TypedDict
+from typing import NamedTuple, NotRequired, TypedDict
 
 from ..rolling.data_format import Plan, Step
 from ..updates.procedures import ADDONS, PROCEDURES
 from .data_format import OperatorTime, Period, Schedule, ScheduledOutage
-from .times import duration
+from .times import format_duration
 
-MANY = 6
+_MOST_NAMES = 6
 """If there are more names than this, the others are counted."""
-MOVING = "no mailbox access during the switchover"
+_SWITCHOVER_IMPACT = "no mailbox access during the switchover"
 
 
 class Affected(TypedDict):
@@ -42,95 +42,112 @@ class ManualStep(OperatorTime):
     words: str
 
 
-def outages(plan: Plan, schedule: Schedule) -> list[Affected]:
+def expected_outages(plan: Plan, schedule: Schedule) -> list[Affected]:
     """Return the expected outages in the order of their beginning.
 
-    A load-balanced set of which a member always serves has a row without outages.
+    A load-balanced pool of which a member is always in service has a row without outages.
     """
     rows: list[Affected] = []
     for name, periods in schedule["sets"].items():
         members = plan["load_balanced"][name]
-        what = f"{_web(plan, members)}: the whole load-balanced pool is being updated"
-        rows.append({"name": f"{name} ({summarise_names(members)})", "what": what, "outages": periods})
+        impact = f"{_describe_web_impact(plan, members)}: the whole load-balanced pool is being updated"
+        rows.append({"name": f"{name} ({summarise_names(members)})", "what": impact, "outages": periods})
     for name, periods in schedule["servers"].items():
-        front = plan["turns"][name]["role"].endswith("_frontend")
-        what = f"{_web(plan, [name])} through it" if front else "no mail: the Exchange services are stopped"
+        if plan["turns"][name]["role"].endswith("_frontend"):
+            impact = f"{_describe_web_impact(plan, [name])} through it"
+        else:
+            impact = "no mail: the Exchange services are stopped"
         if periods:
-            rows.append({"name": name, "what": what, "outages": periods})
+            rows.append({"name": name, "what": impact, "outages": periods})
     for name, periods in schedule["outages"].items():
         if periods:
             rows.append({"name": name, "what": "no mail: the virtual server is offline", "outages": periods})
     for name, periods in schedule["databases"].items():
         if periods:
-            alone = (plan["databases"][name]).get("only_on")
-            what = f"no mail: the only copy of the database is on {alone}" if alone else MOVING
-            rows.append({"name": name, "what": what, "outages": [{**each, "part": "update"} for each in periods]})
+            only_on = plan["databases"][name].get("only_on")
+            impact = f"no mail: the only copy of the database is on {only_on}" if only_on else _SWITCHOVER_IMPACT
+            rows.append({"name": name, "what": impact, "outages": [{**period, "part": "update"} for period in periods]})
     for row in rows:
-        row["seconds"] = sum(each["to"] - each["from"] for each in row["outages"])
-    return sorted(rows, key=lambda row: min((each["from"] for each in row["outages"]), default=float("inf")))
+        row["seconds"] = sum(period["to"] - period["from"] for period in row["outages"])
+    return sorted(rows, key=_start_of_first_outage)
 
 
-def _web(plan: Plan, members: Sequence[str]) -> str:
+def _start_of_first_outage(row: Affected) -> float:
+    return min((period["from"] for period in row["outages"]), default=float("inf"))
+
+
+def _describe_web_impact(plan: Plan, members: Sequence[str]) -> str:
     """Return what users miss without front-ends."""
     roles = {plan["turns"][host]["role"] for host in members if host in plan["turns"]}
-    mobile = any(procedure.mobile and procedure.front_end in roles for procedure in PROCEDURES.values())
-    return f"no Outlook Web Access{' and no mobile access' if mobile else ''}"
+    has_mobile_access = any(procedure.mobile and procedure.front_end in roles for procedure in PROCEDURES.values())
+    return f"no Outlook Web Access{' and no mobile access' if has_mobile_access else ''}"
 
 
-def events(rows: Sequence[Affected]) -> list[OutageEvent]:
+def outage_events(rows: Sequence[Affected]) -> list[OutageEvent]:
     """Return single outages in the order of their beginning.
 
-    Servers that are away for the same reason at the same time are one event, and so are databases that move directly
-    one after the other.
+    Servers that are unavailable for the same reason at the same time are one event, and so are switchovers that
+    directly follow each other.
     """
-    together: dict[tuple[float, float, str], list[str]] = {}
+    names_by_outage: dict[tuple[float, float, str], list[str]] = {}
     for row in rows:
-        if row["what"] == MOVING:
+        if row["what"] == _SWITCHOVER_IMPACT:
             continue
-        for each in row["outages"]:
-            test = " (failover test, failback)" if each["part"] == "finish" else ""
-            together.setdefault((each["from"], each["to"], row["what"] + test), []).append(row["name"])
+        for period in row["outages"]:
+            remark = " (failover test, failback)" if period["part"] == "finish" else ""
+            names_by_outage.setdefault((period["from"], period["to"], row["what"] + remark), []).append(row["name"])
     combined: list[OutageEvent] = [
         {
             "from": begin,
             "to": end,
-            "words": f"{summarise_names(names)}, for {format_estimate(end - begin)}: {what.replace(':', ',')}",
+            "words": f"{summarise_names(names)}, for {format_estimate(end - begin)}: {impact.replace(':', ',')}",
         }
-        for (begin, end, what), names in together.items()
+        for (begin, end, impact), names in names_by_outage.items()
     ]
-    return sorted([*combined, *_moving(rows)], key=lambda event: (event["from"], event["to"], event["words"]))
+    return sorted(
+        [*combined, *_switchover_events(rows)], key=lambda event: (event["from"], event["to"], event["words"])
+    )
 
 
-def _moving(rows: Sequence[Affected]) -> Iterator[OutageEvent]:
-    """Yield the moves of databases. Moves in the same group that directly follow each other are one event."""
-    moves = [
-        (row["name"].partition("/")[0], each["from"], each["to"], row["name"])
-        for row in rows
-        if row["what"] == MOVING
-        for each in row["outages"]
-    ]
-    runs: list[tuple[str, list[tuple[str, float, float, str]]]] = []
-    for move in sorted(moves):
-        if runs and runs[-1][0] == move[0] and runs[-1][1][-1][2] >= move[1]:
-            runs[-1][1].append(move)
+class _Switchover(NamedTuple):
+    dag: str
+    begin: float
+    end: float
+    database: str
+
+
+def _switchover_events(rows: Sequence[Affected]) -> Iterator[OutageEvent]:
+    """Yield the switchovers. Those of the same DAG that directly follow each other are one event."""
+    switchovers = []
+    for row in rows:
+        if row["what"] == _SWITCHOVER_IMPACT:
+            dag = row["name"].partition("/")[0]
+            switchovers += [_Switchover(dag, period["from"], period["to"], row["name"]) for period in row["outages"]]
+    all_series: list[list[_Switchover]] = []
+    for switchover in sorted(switchovers):
+        previous = all_series[-1][-1] if all_series else None
+        if previous and previous.dag == switchover.dag and previous.end >= switchover.begin:
+            all_series[-1].append(switchover)
         else:
-            runs.append((move[0], [move]))
-    for unused, run in runs:
-        longest = max(end - begin for unused_group, begin, end, unused_name in run)
-        each = "" if len(run) == 1 else " each"
-        took = format_estimate(longest) if longest >= 60 else "under 1 min"
-        words = f"{summarise_names([name for *unused_times, name in run])}, for {took}{each}: {MOVING}"
-        yield {"from": run[0][1], "to": run[-1][2], "words": words}
+            all_series.append([switchover])
+    for series in all_series:
+        longest = max(switchover.end - switchover.begin for switchover in series)
+        downtime = format_estimate(longest) if longest >= 60 else "under 1 min"
+        if len(series) > 1:
+            downtime += " each"
+        databases = summarise_names([switchover.database for switchover in series])
+        words = f"{databases}, for {downtime}: {_SWITCHOVER_IMPACT}"
+        yield {"from": series[0].begin, "to": series[-1].end, "words": words}
 
 
-def persons(plan: Plan, schedule: Schedule) -> Iterator[ManualStep]:
-    """Yield the work of the operator."""
+def manual_steps(plan: Plan, schedule: Schedule) -> Iterator[ManualStep]:
+    """Yield the steps that an operator has to do."""
     titles = {entry["id"]: entry["title"] for entry in plan["entries"]}
-    for person in schedule["persons"]:
-        yield {**person, "words": _by_hand(plan["steps"][person["index"]], titles)}
+    for manual_step in schedule["persons"]:
+        yield {**manual_step, "words": _describe_manual_step(plan["steps"][manual_step["index"]], titles)}
 
 
-def _by_hand(step: Step, titles: Mapping[str, str]) -> str:
+def _describe_manual_step(step: Step, titles: Mapping[str, str]) -> str:
     if step["step"] == "upgrade_virtual_server":
         group = step["object"]
         return f'In Cluster Administrator on {step["node"]}: "Upgrade Exchange Virtual Server" on the group {group}'
@@ -140,13 +157,13 @@ def _by_hand(step: Step, titles: Mapping[str, str]) -> str:
     if step["step"] == "prepare_directory":
         update = titles.get(step["object"], step["object"])
         return f"Prepare Active Directory for {update}, as a member of {step['rights']}"
-    what = {**ADDONS, **titles}.get(step["object"], step["object"])
-    return f"Run the setup of {what} on {step['host']}"
+    product = {**ADDONS, **titles}.get(step["object"], step["object"])
+    return f"Run the setup of {product} on {step['host']}"
 
 
 def summarise_names(names: Sequence[str]) -> str:
     """Return names for a sentence. Of many names it has the first ones, and the number of the others."""
-    return ", ".join(names) if len(names) <= MANY else f"{', '.join(names[:3])} and {len(names) - 3} others"
+    return ", ".join(names) if len(names) <= _MOST_NAMES else f"{', '.join(names[:3])} and {len(names) - 3} others"
 
 
 def format_offset(seconds: float) -> str:
@@ -157,4 +174,4 @@ def format_offset(seconds: float) -> str:
 
 def format_estimate(seconds: float) -> str:
     """Return an expected duration in whole minutes."""
-    return duration(max(60, round(seconds / 60) * 60))
+    return format_duration(max(60, round(seconds / 60) * 60))

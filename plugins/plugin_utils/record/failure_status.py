@@ -10,15 +10,15 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from .data_format import EstateStatus, GroupStatus, ServerStatus
-from .times import clock
+from .times import format_time_of_day
 
 PUT_BACK = "put_back"
-"""Phase of the steps with which a failed turn restores what it has taken away. No plan has them."""
+"""Phase of the steps with which a server is restored after its update has failed. No plan has them."""
 UNKNOWN = "unknown"
-LOST = "The run had lost contact with it."
-MANY = 8
+_LOST_CONTACT = "The run had lost contact with it."
+_MOST_NAMES = 8
 """If more servers than this have the same status, they are counted."""
-_EXCHANGE = {
+_EXCHANGE_STATUS_TEXTS = {
     "running": "Exchange is running",
     "starting": "Exchange is starting",
     "partly": "Exchange is partly running",
@@ -28,164 +28,211 @@ _EXCHANGE = {
 }
 
 
-class Standing:
+class StatusCollector:
     """Collects the status of the servers. ``to_dict`` combines them."""
 
     def __init__(self) -> None:
-        self._answers: dict[str, dict[str, Any]] = {}
-        self._at = ""
+        self._statuses: dict[str, dict[str, Any]] = {}
+        self._last_read_at = ""
 
     def add_status(self, host: str, status: Mapping[str, Any], at: str) -> None:
         """Add the status of a server, or the reason why it could not be read (``problem``)."""
-        self._answers[host] = dict(status)
-        self._at = max(self._at, at)
+        self._statuses[host] = dict(status)
+        self._last_read_at = max(self._last_read_at, at)
 
     def forget(self, host: str) -> None:
         """Forget the status of a server that was changed after it was read."""
-        self._answers.pop(host, None)
+        self._statuses.pop(host, None)
 
     def to_dict(
         self,
         hosts: Iterable[str],
         virtual_servers: Iterable[str],
-        sets: Mapping[str, Iterable[str]],
+        pools: Mapping[str, Iterable[str]],
         nodes: Collection[str] = (),
-        by_hand: Mapping[str, list[str]] | None = None,
+        manual_commands: Mapping[str, list[str]] | None = None,
     ) -> EstateStatus | None:
         """Return the status of all of these, or None if no server was read.
 
-        hosts: all servers of the run. virtual_servers: "CLUSTER/GROUP". sets: load-balanced set -> members. nodes:
-        nodes of clusters and members of availability groups. Their mail depends on virtual servers, or on databases
-        that can be active elsewhere. by_hand: commands for the servers that a run has left in maintenance mode, in case
-        they cannot be read.
+        * hosts: all servers of the run.
+        * virtual_servers: their names, as "CLUSTER/GROUP".
+        * pools: load-balanced pool -> its members.
+        * nodes: the cluster nodes and DAG members. Their mail depends on virtual servers, or on databases that can be
+          active elsewhere.
+        * manual_commands: for the servers that a run has left in maintenance mode, in case they cannot be read.
         """
-        if not self._answers:
+        if not self._statuses:
             return None
-        servers = {name: self._server(name) for name in sorted({*hosts, *self._answers})}
-        for name, commands in (by_hand or {}).items():
+        servers = {name: self._server_status(name) for name in sorted({*hosts, *self._statuses})}
+        for name, commands in (manual_commands or {}).items():
             if name in servers and servers[name]["problem"] and not servers[name]["by_hand"]:
                 servers[name]["by_hand"] = commands
-        groups: dict[str, GroupStatus] = {name: {"owner": None, "state": UNKNOWN} for name in virtual_servers}
-        for answer in self._answers.values():
-            cluster = answer.get("cluster") or {}
-            groups |= {f"{cluster['name']}/{name}": {**each} for name, each in _groups(cluster).items()}
-        away = [name for name, each in sorted(groups.items()) if each["state"] not in ("online", UNKNOWN)]
-        # The databases of a member of an availability group are on other members.
-        stopped = [name for name, each in servers.items() if each["exchange"] in ("stopped", "starting")]
-        away += [name for name in stopped if name not in nodes]
-        silent = [name for name, each in servers.items() if each["service"] == "out" or each["missing"]]
-        away += [name for name in silent if name not in [*nodes, *away]]
-        away += [name for name, each in sorted(sets.items()) if not any(_serves(servers, host) for host in each)]
-        databases = self._databases()
+        groups = self._virtual_server_statuses(virtual_servers)
+        # The users of a node do not depend on it alone.
+        standalone = {name: server for name, server in servers.items() if name not in nodes}
+
+        without_mail = [name for name, group in groups.items() if group["state"] not in ("online", UNKNOWN)]
+        without_mail += [name for name, server in standalone.items() if server["exchange"] in ("stopped", "starting")]
+        for name, server in standalone.items():
+            if (server["service"] == "out" or server["missing"]) and name not in without_mail:
+                without_mail.append(name)
+        for name, members in sorted(pools.items()):
+            if not any(_may_be_in_service(servers, host) for host in members):
+                without_mail.append(name)
+
+        unknown = [name for name, group in groups.items() if group["state"] == UNKNOWN]
+        unknown += [name for name, server in standalone.items() if server["problem"] and name not in without_mail]
+        databases = self._mounted_by_database()
         dismounted = sorted(name for name, mounted in databases.items() if mounted is False)
         return {
-            "at": self._at,
-            "away": away,
-            "unknown": [
-                *(name for name, each in sorted(groups.items()) if each["state"] == UNKNOWN),
-                *(name for name, each in servers.items() if each["problem"] and name not in [*nodes, *away]),
-            ],
+            "at": self._last_read_at,
+            "away": without_mail,
+            "unknown": unknown,
             "dismounted": dismounted,
             "none_mounted": bool(dismounted) and len(dismounted) == len(databases),
-            "virtual_servers": {name: groups[name] for name in sorted(groups)},
+            "virtual_servers": groups,
             "servers": servers,
         }
 
-    def _databases(self) -> dict[str, bool | None]:
+    def _virtual_server_statuses(self, names: Iterable[str]) -> dict[str, GroupStatus]:
+        """Return these virtual servers, and all others that a node has reported, sorted by name."""
+        groups: dict[str, GroupStatus] = {name: {"owner": None, "state": UNKNOWN} for name in names}
+        for status in self._statuses.values():
+            cluster = status.get("cluster") or {}
+            for name, group in _virtual_servers_of(cluster).items():
+                groups[f"{cluster['name']}/{name}"] = {**group}
+        return dict(sorted(groups.items()))
+
+    def _mounted_by_database(self) -> dict[str, bool | None]:
         """Return whether each database is mounted, by the last server that has reported it."""
         mounted_by_name: dict[str, bool | None] = {}
-        for answer in self._answers.values():
-            told = (answer.get("today") or {}).get("databases") or {}
-            mounted_by_name |= {
-                name: mounted for name, mounted in told.items() if mounted is not None or name not in mounted_by_name
-            }
+        for status in self._statuses.values():
+            reported = (status.get("today") or {}).get("databases") or {}
+            for name, mounted in reported.items():
+                if mounted is not None or name not in mounted_by_name:
+                    mounted_by_name[name] = mounted
         return mounted_by_name
 
-    def _server(self, name: str) -> ServerStatus:
-        answer = self._answers.get(name, {"problem": LOST})
-        cluster, today = answer.get("cluster"), answer.get("today") or {}
+    def _server_status(self, name: str) -> ServerStatus:
+        status = self._statuses.get(name, {"problem": _LOST_CONTACT})
+        cluster = status.get("cluster")
+        modern_status = status.get("today") or {}
         return {
-            "exchange": answer.get("exchange"),
-            "rotation": answer.get("rotation"),
+            "exchange": status.get("exchange"),
+            "rotation": status.get("rotation"),
             "cluster_service": cluster["service"] if cluster else None,
-            "service": today.get("service"),
-            "by_hand": list(today.get("by_hand") or []),
-            "missing": list(today.get("missing") or []),
-            "unreached": list(today.get("unreached") or []),
-            "stopped": list(answer.get("stopped") or []),
-            "problem": str(answer.get("problem") or ""),
+            "service": modern_status.get("service"),
+            "by_hand": list(modern_status.get("by_hand") or []),
+            "missing": list(modern_status.get("missing") or []),
+            "unreached": list(modern_status.get("unreached") or []),
+            "stopped": list(status.get("stopped") or []),
+            "problem": str(status.get("problem") or ""),
         }
 
 
-def _groups(cluster: Mapping[str, Any]) -> Mapping[str, GroupStatus]:
-    return cluster.get("virtual_servers") or {} if cluster.get("name") else {}
+def _virtual_servers_of(cluster: Mapping[str, Any]) -> Mapping[str, GroupStatus]:
+    if not cluster.get("name"):
+        return {}
+    return cluster.get("virtual_servers") or {}
 
 
-def _serves(servers: Mapping[str, ServerStatus], host: str) -> bool:
-    """Return whether a member of a load-balanced set serves users, as far as that is known."""
+def _may_be_in_service(servers: Mapping[str, ServerStatus], host: str) -> bool:
+    """Return whether a member of a load-balanced pool is in service, or could not be read."""
     server = servers.get(host)
     if server is None or server["problem"]:
         return True
-    return (server["exchange"], server["rotation"] == "out", server["service"] == "out") == ("running", False, False)
+    return server["exchange"] == "running" and server["rotation"] != "out" and server["service"] != "out"
 
 
-def standing_lines(standing: EstateStatus | None) -> list[str]:
+def estate_status_lines(status: EstateStatus | None) -> list[str]:
     """Return the status as lines, first whether there is mail. Empty if no server was read."""
-    if not standing:
+    if not status:
         return []
-    servers, dismounted = standing["servers"], standing.get("dismounted") or []
-    told = [f"NO MAIL: {_join_names(standing['away'])}."] if standing["away"] else []
-    told += [f"NOT MOUNTED: {_join_names(dismounted)}."] if dismounted else []
-    told += [f"UNKNOWN: {_join_names(standing['unknown'])}."] if standing["unknown"] else []
-    elsewhere = " elsewhere" if told else ""
-    # These databases are mounted, but the next failure would dismount them.
-    alone = standing.get("one_copy") or []
-    told += [f"DOWN TO ONE HEALTHY COPY: {_join_names(alone)}."] if alone else []
-    serves = any(each["state"] == "online" for each in standing["virtual_servers"].values())
-    serves = serves or any(
-        # A server that was read only in part may be out of service.
-        each["exchange"] == "running" and not (each["problem"] or each.get("service") == "out" or each.get("missing"))
-        for each in servers.values()
-    )
-    if servers and all(each["exchange"] == "tools" for each in servers.values()):
-        told.append("The run had no Exchange server.")
-    elif (serves and not standing.get("none_mounted")) or not told:
-        told.append(f"Mail is available{elsewhere}.")
-    ill = [name for name, each in servers.items() if each.get("unreached")]
-    told += [f"CLIENT ACCESS IS IMPAIRED: {_join_names(ill)}."] if ill else []
-    lines = [f"Status at {clock(str(standing['at']))}: {' '.join(told)}"]
-    for name, group in standing["virtual_servers"].items():
-        where = f" on {group['owner']}" if group["owner"] else ""
-        lines.append(f"{name}: {group['state'].replace('_', ' ')}{where}")
-    same: dict[str, list[str]] = {}
-    for name, each in servers.items():
-        same.setdefault(_words(each), []).append(name)
-    lines += [f"{_join_names(names)}: {words}" for words, names in same.items()]
-    for name, each in servers.items():
-        if each.get("by_hand"):
-            # An installer that hangs or was interrupted keeps the services from running.
-            first = ", once its services run" if each["exchange"] == "stopped" else ""
-            first = first if each["exchange"] else ", once it is up and no installer runs there"
-            lines.append(f"To return {name} to service manually{first}: {'; '.join(each['by_hand'])}")
+    lines = [f"Status at {format_time_of_day(str(status['at']))}: {' '.join(_describe_mail(status))}"]
+    for name, group in status["virtual_servers"].items():
+        on_node = f" on {group['owner']}" if group["owner"] else ""
+        lines.append(f"{name}: {group['state'].replace('_', ' ')}{on_node}")
+    servers_by_text: dict[str, list[str]] = {}
+    for name, server in status["servers"].items():
+        servers_by_text.setdefault(_describe_server(server), []).append(name)
+    lines += [f"{_join_names(names)}: {text}" for text, names in servers_by_text.items()]
+    for name, server in status["servers"].items():
+        if server.get("by_hand"):
+            commands = "; ".join(server["by_hand"])
+            lines.append(f"To return {name} to service manually{_condition_for_commands(server)}: {commands}")
     return lines
 
 
-def _words(server: ServerStatus) -> str:
+def _describe_mail(status: EstateStatus) -> list[str]:
+    """Return sentences on whether users have mail."""
+    servers = status["servers"]
+    sentences = []
+    if status["away"]:
+        sentences.append(f"NO MAIL: {_join_names(status['away'])}.")
+    if status.get("dismounted"):
+        sentences.append(f"NOT MOUNTED: {_join_names(status['dismounted'])}.")
+    if status["unknown"]:
+        sentences.append(f"UNKNOWN: {_join_names(status['unknown'])}.")
+    elsewhere = " elsewhere" if sentences else ""
+    if status.get("one_copy"):
+        # These databases are mounted, but the next failure would dismount them.
+        sentences.append(f"DOWN TO ONE HEALTHY COPY: {_join_names(status['one_copy'])}.")
+    if servers and all(server["exchange"] == "tools" for server in servers.values()):
+        sentences.append("The run had no Exchange server.")
+    elif _has_mail_anywhere(status) or not sentences:
+        sentences.append(f"Mail is available{elsewhere}.")
+    if impaired := [name for name, server in servers.items() if server.get("unreached")]:
+        sentences.append(f"CLIENT ACCESS IS IMPAIRED: {_join_names(impaired)}.")
+    return sentences
+
+
+def _has_mail_anywhere(status: EstateStatus) -> bool:
+    if status.get("none_mounted"):
+        return False
+    if any(group["state"] == "online" for group in status["virtual_servers"].values()):
+        return True
+    return any(_is_known_in_service(server) for server in status["servers"].values())
+
+
+def _is_known_in_service(server: ServerStatus) -> bool:
+    # A server that was read only in part may be out of service.
+    if server["exchange"] != "running" or server["problem"]:
+        return False
+    return server.get("service") != "out" and not server.get("missing")
+
+
+def _condition_for_commands(server: ServerStatus) -> str:
+    """Return what has to happen before the commands work. An installer that hangs keeps the services from running."""
+    if not server["exchange"]:
+        return ", once it is up and no installer runs there"
+    if server["exchange"] == "stopped":
+        return ", once its services run"
+    return ""
+
+
+def _describe_server(server: ServerStatus) -> str:
     problem = server["problem"].rstrip(".")
     if problem and not server["exchange"]:
         return f"could not be read: {problem}"
-    service = server["cluster_service"]
-    if service is None:
-        said = [_EXCHANGE[server["exchange"]]]
+    cluster_service = server["cluster_service"]
+    if cluster_service is None:
+        parts = [_EXCHANGE_STATUS_TEXTS[server["exchange"]]]
+    elif cluster_service == "running":
+        parts = ["in the cluster"]
     else:
-        said = ["in the cluster" if service == "running" else f"NOT IN THE CLUSTER, the Cluster service is {service}"]
-    said += ["IN MAINTENANCE MODE"] if server.get("service") == "out" else []
-    said += [f"clients cannot reach {', '.join(server['unreached'])}"] if server.get("unreached") else []
-    said += ["out of the rotation"] if server["rotation"] == "out" else []
-    said += [f"still stopped: {', '.join(server['stopped'])}"] if server["stopped"] else []
-    said += [problem] if problem else []
-    return "; ".join(said)
+        parts = [f"NOT IN THE CLUSTER, the Cluster service is {cluster_service}"]
+    if server.get("service") == "out":
+        parts.append("IN MAINTENANCE MODE")
+    if server.get("unreached"):
+        parts.append(f"clients cannot reach {', '.join(server['unreached'])}")
+    if server["rotation"] == "out":
+        parts.append("out of the rotation")
+    if server["stopped"]:
+        parts.append(f"still stopped: {', '.join(server['stopped'])}")
+    if problem:
+        parts.append(problem)
+    return "; ".join(parts)
 
 
 def _join_names(names: list[str]) -> str:
-    return ", ".join(names) if len(names) <= MANY else f"{names[0]} and {len(names) - 1} others"
+    return ", ".join(names) if len(names) <= _MOST_NAMES else f"{names[0]} and {len(names) - 1} others"

@@ -8,21 +8,22 @@ from __future__ import annotations
 
 from ..rolling.steps import MOVES
 from .data_format import ChangeRecord, RecordedStep
-from .databases import active_again
+from .databases import describe_failbacks
 from .unplanned_switchovers import describe_unplanned_switchovers
 
 
 def list_final_locations(record: ChangeRecord) -> list[str]:
     """Return lines with the node of each group that was moved at the end, then with the moved databases."""
-    last: dict[str, RecordedStep] = {}
+    last_moves: dict[str, RecordedStep] = {}
     for step in record["steps"]:
         if step.get("phase") == "finish" and step["step"] in MOVES and step["status"] == "ok":
-            last[f"{step['cluster']}/{step['object']}"] = step
+            last_moves[f"{step['cluster']}/{step['object']}"] = step
     lines = []
-    for where, step in sorted(last.items()):
+    for group, step in sorted(last_moves.items()):
         owner = (step.get("after") or {}).get("owner")
         # In the plan, the reason continues with the test that the move also was.
-        why = str(step.get("reason") or "").partition(";")[0].rstrip(".")
+        reason = str(step.get("reason") or "").partition(";")[0].rstrip(".")
         if owner:
-            lines.append(f"{where} is on {owner}{f': {why}' if why else ''}")
-    return lines + describe_unplanned_switchovers(record["steps"]) + active_again(record["steps"])
+            location = f"{group} is on {owner}"
+            lines.append(f"{location}: {reason}" if reason else location)
+    return lines + describe_unplanned_switchovers(record["steps"]) + describe_failbacks(record["steps"])

@@ -10,81 +10,82 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ..rolling.data_format import Plan
-from ..updates.task_updates import names
+from ..updates.task_updates import names as article_names
 from .data_format import ChangeRecord, EstateStatus, FinalDatabase, FinalServer, RecordedHost, RecordedStep
 from .service_gaps import Gap
-from .times import duration, seconds_between
+from .times import format_duration, seconds_between
 
-WEB = "web"
-_ANSWERS = {True: "yes", False: "NO", None: "unknown"}
+_WEB_KEY = "web"
+_YES_OR_NO = {True: "yes", False: "NO", None: "unknown"}
 
 
-def protocols(facts: Mapping[str, Any]) -> dict[str, str] | None:
+def read_client_access(check_result: Mapping[str, Any]) -> dict[str, str] | None:
     """Return what clients reach over the web on a server: page -> problem, or empty. None if that is unknown."""
-    pages = (facts.get("found") or {}).get(WEB)
-    return {str(name): str(why) for name, why in pages.items()} if isinstance(pages, Mapping) else None
+    pages = (check_result.get("found") or {}).get(_WEB_KEY)
+    return {str(name): str(problem) for name, problem in pages.items()} if isinstance(pages, Mapping) else None
 
 
-def databases(copies: Mapping[str, Any]) -> dict[str, FinalDatabase]:
+def final_database_states(copies: Mapping[str, Any]) -> dict[str, FinalDatabase]:
     """Return the databases with the keys of the record."""
     return {
         str(name): {
-            "active": each.get("active"),
-            "mounted": each.get("mounted"),
-            "copies": each.get("copies"),
-            "healthy": each.get("healthy"),
+            "active": database.get("active"),
+            "mounted": database.get("mounted"),
+            "copies": database.get("copies"),
+            "healthy": database.get("healthy"),
         }
-        for name, each in copies.items()
-        if isinstance(each, Mapping)
+        for name, database in copies.items()
+        if isinstance(database, Mapping)
     }
 
 
-def lacking(plan: Plan, steps: Iterable[RecordedStep]) -> dict[str, list[str]]:
+def missing_updates_by_host(plan: Plan, steps: Iterable[RecordedStep]) -> dict[str, list[str]]:
     """Return host -> updates of the plan that have not been installed on it."""
-    done = {(step["host"], step["object"]) for step in steps if _is_installed(step)}
-    lacks: dict[str, list[str]] = {}
+    installed = {(step["host"], step["object"]) for step in steps if _is_installed(step)}
+    missing: dict[str, list[str]] = {}
     for step in plan["steps"]:
-        if step["step"] == "install_update" and (step["host"], step["object"]) not in done:
-            lacks.setdefault(step["host"], []).append(step["object"])
-    return lacks
+        if step["step"] == "install_update" and (step["host"], step["object"]) not in installed:
+            missing.setdefault(step["host"], []).append(step["object"])
+    return missing
 
 
 def _is_installed(step: RecordedStep) -> bool:
-    return (step["step"], step["status"]) == ("install_update", "ok")
+    return step["step"] == "install_update" and step["status"] == "ok"
 
 
-def servers(
+def final_server_states(
     hosts: Iterable[str],
-    away: Mapping[str, Sequence[Gap]],
-    web: Mapping[str, dict[str, str] | None],
-    lacks: Mapping[str, list[str]],
-    standing: EstateStatus | None,
+    outages: Mapping[str, Sequence[Gap]],
+    client_access: Mapping[str, dict[str, str] | None],
+    missing_updates: Mapping[str, list[str]],
+    estate_status: EstateStatus | None,
     now: str,
 ) -> dict[str, FinalServer]:
-    """Return host -> ``in_service``, ``away`` (seconds), ``protocols`` and ``lacks``.
+    """Return the final state of each host.
 
-    away: outages of each host. One without an end still lasts at the time ``now``. standing: the status that a stopped
-    run has read at its end.
+    An outage without an end still lasts at the time ``now``. estate_status: what a stopped run has read at its end.
     """
-    asked = (standing or {}).get("servers") or {}
-    final: dict[str, FinalServer] = {}
+    statuses = (estate_status or {}).get("servers") or {}
+    states: dict[str, FinalServer] = {}
     for host in hosts:
-        gaps = away.get(host, ())
-        stands = asked.get(host) or {}
-        out = stands.get("service") == "out" or stands.get("exchange") == "stopped"
-        final[host] = {
-            "in_service": not out and all(gap.end is not None for gap in gaps),
+        gaps = outages.get(host, ())
+        status = statuses.get(host) or {}
+        was_read_as_out = status.get("service") == "out" or status.get("exchange") == "stopped"
+        states[host] = {
+            "in_service": not was_read_as_out and all(gap.end is not None for gap in gaps),
             "away": round(sum(seconds_between(gap.begin, gap.end or now) for gap in gaps)),
-            "protocols": web.get(host),
-            "lacks": lacks.get(host, []),
+            "protocols": client_access.get(host),
+            "lacks": missing_updates.get(host, []),
         }
-    return final
+    return states
 
 
 def new_articles(host: RecordedHost) -> list[str]:
     """Return the KB articles that are new on a host of the record: those that it lists, or its tasks have reported."""
-    before, after = host["before"].get("hotfixes") or [], (host.get("predicted") or host["after"]).get("hotfixes") or []
-    return list(dict.fromkeys([*(fix for fix in after if fix not in before), *names(host.get("articles") or ())]))
+    before = host["before"].get("hotfixes") or []
+    after = (host.get("predicted") or host["after"]).get("hotfixes") or []
+    new_hotfixes = [hotfix for hotfix in after if hotfix not in before]
+    return list(dict.fromkeys([*new_hotfixes, *article_names(host.get("articles") or ())]))
 
 
 def has_servers_left(record: ChangeRecord) -> bool:
@@ -95,25 +96,32 @@ def has_servers_left(record: ChangeRecord) -> bool:
     return any(final["lacks"] for host, final in record["closing"]["servers"].items() if host not in of_last_run)
 
 
-def one_copy(final: Mapping[str, FinalDatabase]) -> list[str]:
+def databases_without_spare_copy(databases: Mapping[str, FinalDatabase]) -> list[str]:
     """Return the databases with several copies of which no other one could take over."""
-    return [name for name, each in final.items() if len(each["copies"] or []) > 1 and len(each["healthy"] or []) < 2]
+    return [
+        name
+        for name, database in databases.items()
+        if len(database["copies"] or []) > 1 and len(database["healthy"] or []) < 2
+    ]
 
 
 def server_rows(record: ChangeRecord, versions: Mapping[str, str]) -> list[dict[str, str]]:
     """Return the servers as rows of a page. versions: host -> text of its level."""
+    if not record["closing"]:
+        return []
     rows = []
-    for name, each in record["closing"]["servers"].items() if record["closing"] else ():
+    for name, server in record["closing"]["servers"].items():
+        newest_update = [f"{update} (newer)" for update in server.get("newer", [])[-1:]]
         restarted = any(restart["host"] == name for restart in record["restarts"])
         rows.append(
             {
                 "name": name,
                 "version": versions.get(name, ""),
-                "serves": _ANSWERS[each["in_service"]],
-                "protocols": _describe_client_access(each["protocols"]),
-                "away": "unknown: it restarted unexpectedly" if restarted else _describe_time_away(each),
-                "not_known": each.get("not_known", ""),
-                "lacks": ", ".join([*each["lacks"], *(f"{newer} (newer)" for newer in each.get("newer", [])[-1:])]),
+                "serves": _YES_OR_NO[server["in_service"]],
+                "protocols": _describe_client_access(server["protocols"]),
+                "away": "unknown: it restarted unexpectedly" if restarted else _describe_downtime(server),
+                "not_known": server.get("not_known", ""),
+                "lacks": ", ".join([*server["lacks"], *newest_update]),
             }
         )
     return rows
@@ -126,22 +134,24 @@ def _describe_client_access(pages: Mapping[str, str] | None) -> str:
     return f"not {', '.join(failing)}" if failing else "all"
 
 
-def _describe_time_away(server: FinalServer) -> str:
+def _describe_downtime(server: FinalServer) -> str:
     if server.get("not_known"):
         return "unknown"
     if server["away"]:
-        return duration(server["away"])
+        return format_duration(server["away"])
     return "never" if server["in_service"] else "unknown"
 
 
 def database_rows(record: ChangeRecord) -> list[dict[str, str]]:
     """Return the databases as rows of a page."""
+    if not record["closing"]:
+        return []
     return [
         {
             "name": name,
-            "active": each["active"] or "unknown",
-            "mounted": _ANSWERS.get(each["mounted"], "unknown"),
-            "copies": f"{len(each['healthy'] or [])} of {len(each['copies'] or [])}",
+            "active": database["active"] or "unknown",
+            "mounted": _YES_OR_NO.get(database["mounted"], "unknown"),
+            "copies": f"{len(database['healthy'] or [])} of {len(database['copies'] or [])}",
         }
-        for name, each in (record["closing"]["databases"].items() if record["closing"] else ())
+        for name, database in record["closing"]["databases"].items()
     ]

@@ -27,20 +27,24 @@ from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import verified_digests
 from ..updates.server_state import ServerState
 from .data_format import ChangeRecord, read_record
-from .gate_summary import summarise_gates, verdict_words
+from .gate_summary import describe_checks, summarise_gates
 from .server_states import recorded_states
-from .times import iso, moment
+from .times import parse_time, timestamp_or_default
 
-RECORD, PAGE, PLAN, PLAN_PAGE = "record.json", "record.html", "plan.json", "plan.html"
-_RECORD, _CHECKED = "record", "checked"
+RECORD = "record.json"
+PAGE = "record.html"
+PLAN = "plan.json"
+PLAN_PAGE = "plan.html"
+_RECORD_STEM = "record"
+_CHECKED_STEM = "checked"
 RECORDS_SEARCHED = 20
-"""How many records are searched for the last results of the gates, and for the earlier runs of a change."""
-PATIENCE = 5.0
+"""How many records are searched for the last preflight checks, and for the earlier runs of a change."""
+LOCK_TIMEOUT = 5.0
 """Seconds to wait while another run uses the folder. It only writes a few files."""
-_PAUSE = 0.02
+_LOCK_POLL_SECONDS = 0.02
 WRONG_FORM = (LookupError, TypeError, ValueError, AttributeError, ArithmeticError)
 """Errors of code that uses a file whose fields are missing, or of another type."""
-_LISTS = {"steps": dict, "nights": dict, "earlier_digests": str}
+_ITEM_TYPES = {"steps": dict, "nights": dict, "earlier_digests": str}
 """Lists in the files of this folder -> type of their items."""
 
 
@@ -53,41 +57,43 @@ class RecordFolder:
     """
 
     def __init__(self, path: str) -> None:
-        self._given = path
-        self._waiting: dict[str, str] = {}
+        self._given_path = path
+        self._unwritten: dict[str, str] = {}
         self._written: dict[str, str] = {}
-        self._name = ""
-        self._seen: tuple[int, int] | None = None
-        self._another_plan = False
-        self._why = ""
-        self._patience = PATIENCE
+        self._stem = ""
+        """The name of this run's record, without a suffix. Empty until it is first written."""
+        self._record_identity: tuple[int, int] | None = None
+        """The identity of the file that this run has written last. It shows whether another run has replaced it."""
+        self._must_rename_plan = False
+        self._error = ""
+        self._lock_timeout = LOCK_TIMEOUT
 
     @property
     def path(self) -> Path:
         """Absolute path of the folder, or the given path if that cannot be found out."""
         try:
-            return Path(self._given).expanduser().absolute()
+            return Path(self._given_path).expanduser().absolute()
         except (OSError, RuntimeError):
             # There is no home directory, or the working directory was deleted.
-            return Path(self._given)
+            return Path(self._given_path)
 
     @property
     def owner(self) -> str:
         """Owner of a folder that already existed. Empty if it belongs to this user or to root."""
         try:
-            number = self.path.stat().st_uid
+            uid = self.path.stat().st_uid
         except OSError:
             return ""
-        if number in (os.geteuid(), 0):
+        if uid in (os.geteuid(), 0):
             return ""
         with contextlib.suppress(KeyError):
-            return pwd.getpwuid(number).pw_name
-        return f"user {number}"
+            return pwd.getpwuid(uid).pw_name
+        return f"user {uid}"
 
     @property
     def complete(self) -> bool:
         """True if every file has been written."""
-        return not self._waiting
+        return not self._unwritten
 
     def write(
         self, files: Mapping[str, str], *, another_plan: bool = False, changed: bool = True, complete: bool = False
@@ -97,67 +103,78 @@ class RecordFolder:
         another_plan: also rename the existing plan, because it is a different one. changed: whether this run has
         changed anything. complete: whether it has found everything done.
         """
-        self._waiting |= files
-        self._another_plan = self._another_plan or another_plan
+        self._unwritten |= files
+        self._must_rename_plan = self._must_rename_plan or another_plan
         folder = self.path
         try:
             if is_of_windows(folder.name):
                 raise ValueError("this is a Windows path, but the record is stored on the control node")
             folder.mkdir(parents=True, exist_ok=True)
-            with lock_folder(folder, self._patience) as alone:
+            with lock_folder(folder, self._lock_timeout) as has_lock:
                 # If another process keeps the lock, the run waits for it only once, not for each file.
-                self._patience = PATIENCE if alone else 0.0
+                self._lock_timeout = LOCK_TIMEOUT if has_lock else 0.0
                 self._write(folder, changed, complete)
         except (OSError, ValueError) as error:
-            self._why = _reason(folder, error)
+            self._error = _describe_error(folder, error)
 
     def _write(self, folder: Path, changed: bool, complete: bool) -> None:
-        if {RECORD, PAGE} & set(self._waiting):
-            there = {} if changed else read_json(folder / RECORD)
-            changed = changed or (complete and there.get("outcome") == "stopped")
-            self._take_name(folder, changed, free=changed or not has_changed(there))
-        if self._another_plan:
-            keep_earlier(folder, "plan", ("json", "md", "html"), "made")
-            self._another_plan = False
-        for name in list(self._waiting):
+        if {RECORD, PAGE} & set(self._unwritten):
+            existing = {} if changed else read_json(folder / RECORD)
+            # A run that finds everything done completes the change that a stopped one has begun.
+            changed = changed or (complete and existing.get("outcome") == "stopped")
+            self._choose_stem(folder, changed, may_replace_record=changed or not has_changed(existing))
+        if self._must_rename_plan:
+            _rename_earlier_files(folder, "plan", ("json", "md", "html"), "made")
+            self._must_rename_plan = False
+        for name in list(self._unwritten):
             # An obstacle for one file is none for the others.
-            path = self._place(name)
+            path = self._path_of(name)
             try:
-                atomic_files.write(path, self._waiting[name])
-                self._written[name] = self._waiting.pop(name)
+                atomic_files.write(path, self._unwritten[name])
+                self._written[name] = self._unwritten.pop(name)
                 if name == RECORD:
-                    self._seen = _identity(path)
+                    self._record_identity = _identity(path)
             except (OSError, ValueError) as error:
-                self._why = _reason(path if path.is_dir() else folder, error)
+                self._error = _describe_error(path if path.is_dir() else folder, error)
 
-    def _take_name(self, folder: Path, changed: bool, *, free: bool) -> None:
+    def _choose_stem(self, folder: Path, changed: bool, *, may_replace_record: bool) -> None:
         """Find the name for the record of this run, and rename the files that an earlier run has left under it."""
         self._follow_renaming(folder)
-        if not self._name or (self._name.startswith(_CHECKED) and changed):
-            old, self._name = self._name, _RECORD if free else _CHECKED
-            keep_earlier(folder, self._name, ("json", "html"), "started")
-            if old:
+        if not self._stem or (self._stem.startswith(_CHECKED_STEM) and changed):
+            old_stem = self._stem
+            self._stem = _RECORD_STEM if may_replace_record else _CHECKED_STEM
+            _rename_earlier_files(folder, self._stem, ("json", "html"), "started")
+            if old_stem:
                 for suffix in ("json", "html"):
-                    (folder / f"{old}.{suffix}").unlink(missing_ok=True)
-                self._waiting = {name: text for name, text in self._written.items() if _ours(name)} | self._waiting
-            self._seen = None
+                    (folder / f"{old_stem}.{suffix}").unlink(missing_ok=True)
+                to_write_again = {name: text for name, text in self._written.items() if _is_record_file(name)}
+                self._unwritten = to_write_again | self._unwritten
+            self._record_identity = None
 
     def _follow_renaming(self, folder: Path) -> None:
         """Take the new name of this record, if another run has begun in the folder and has renamed it."""
-        if self._name and self._seen and _identity(self._place(RECORD)) not in (None, self._seen):
-            self._name = self._find_renamed_record(folder)
+        if (
+            self._stem
+            and self._record_identity
+            and _identity(self._path_of(RECORD)) not in (None, self._record_identity)
+        ):
+            self._stem = self._find_renamed_record(folder)
 
     def _find_renamed_record(self, folder: Path) -> str:
         """Return the name that another run has given to this record, or a new one if the record is missing."""
-        own = json.loads(self._written[RECORD])
-        for file in folder.glob(f"{self._name}-*.json"):
-            if own.get("run_id") and read_json(file).get("run_id") == own["run_id"]:
+        own_record = json.loads(self._written[RECORD])
+        for file in folder.glob(f"{self._stem}-*.json"):
+            if own_record.get("run_id") and read_json(file).get("run_id") == own_record["run_id"]:
                 return file.stem
-        return _free(folder, self._name, ("json", "html"), _time(own.get("started"), datetime.now(UTC)))
+        return _unused_name(
+            folder, self._stem, ("json", "html"), _time_or_default(own_record.get("started"), datetime.now(UTC))
+        )
 
-    def _place(self, name: str) -> Path:
+    def _path_of(self, name: str) -> Path:
         """Return the path of a file."""
-        return self.path / (name.replace(_RECORD, self._name or _RECORD, 1) if _ours(name) else name)
+        if self._stem and _is_record_file(name):
+            return self.path / name.replace(_RECORD_STEM, self._stem, 1)
+        return self.path / name
 
     def plan(self) -> Plan | None:
         """Return the existing plan. None if there is none, or if it cannot be read.
@@ -165,8 +182,8 @@ class RecordFolder:
         The next plan continues its digests. So if another user can have written the file, it keeps only the digest that
         its content proves.
         """
-        plan, ours = load_plan(self.path / PLAN)
-        if ours or not plan:
+        plan, is_trusted = load_plan(self.path / PLAN)
+        if is_trusted or not plan:
             return plan
         if not verified_digests(plan):
             plan.pop("digest", None)
@@ -180,18 +197,18 @@ class RecordFolder:
         may belong to another change.
         """
         files = []
-        for name in (_RECORD, _CHECKED):
+        for name in (_RECORD_STEM, _CHECKED_STEM):
             files += sorted(self.path.glob(f"{name}*.json"), key=_modification_time)[-RECORDS_SEARCHED:]
         for file in sorted(files, key=_modification_time, reverse=True):
-            content, ours = read_believed(file)
+            content, is_trusted = read_with_trust(file)
             if content.get("check_mode"):
                 continue
             record = None
             with contextlib.suppress(WrongForm):
-                record = read_record(content, file.name) if ours and content else None
+                record = read_record(content, file.name) if is_trusted and content else None
             if record:
                 yield record
-            elif file.name.startswith(_RECORD):
+            elif file.name.startswith(_RECORD_STEM):
                 return
 
     def left_out(self) -> dict[str, str]:
@@ -199,7 +216,10 @@ class RecordFolder:
 
         A killed run may not have recorded them all. So those that a read-only run has found since then count, too.
         """
-        return {host: since for file in self._latest_files() for host, since in _out_of_service(file).items()}
+        out_since: dict[str, str] = {}
+        for file in self._latest_files():
+            out_since |= _out_of_service(file)
+        return out_since
 
     def states_of_left_out(self) -> dict[str, ServerState]:
         """Return the states of the servers in ``left_out``, as far as the records are undamaged."""
@@ -207,65 +227,69 @@ class RecordFolder:
         for file in self._latest_files():
             out = _out_of_service(file)
             with contextlib.suppress(*WRONG_FORM):
-                recorded = recorded_states(read_believed(file)[0]) if out else {}
+                recorded = recorded_states(read_with_trust(file)[0]) if out else {}
                 states |= {host: recorded[host] for host in out if recorded[host] is not ServerState.IN_SERVICE}
         return states
 
     def _latest_files(self) -> list[Path]:
         record = self.path / RECORD
-        checked = self.path / f"{_CHECKED}.json"
+        checked = self.path / f"{_CHECKED_STEM}.json"
         return [record, checked] if _modification_time(checked) > _modification_time(record) else [record]
 
     def gates(
         self, update: Any, hosts: Collection[str], *, asked: Sequence[str] | None = None, title: str = ""
     ) -> tuple[list[CheckResult], str | None]:
-        """Return the last recorded results of the gates for these servers and this update, and when they were judged.
+        """Return the last recorded preflight checks for these servers and this update, and when they ran.
 
         Empty if there are none. A plan for approval shows them, so files that another user can have written do not
         count. asked, title: the updates as the operator has specified them, and their title. A record without a plan
         has only these, and ``exchange-newest-su`` has another title each month.
         """
-        named = asked[0] if asked and len(asked) == 1 else asked
-        files = [file for name in (_RECORD, _CHECKED) for file in self.path.glob(f"{name}*.json")]
+        specified = asked[0] if asked and len(asked) == 1 else asked
+        files = [file for name in (_RECORD_STEM, _CHECKED_STEM) for file in self.path.glob(f"{name}*.json")]
         for file in sorted(files, key=_modification_time, reverse=True)[:RECORDS_SEARCHED]:
-            record, ours = read_believed(file)
+            record, is_trusted = read_with_trust(file)
             gates = record.get("gates")
-            alike = bool(named) and (record.get("update"), record.get("title")) == (named, title)
-            if not (ours and gates and (alike or record.get("update") == update)):
+            has_same_request = bool(specified) and (record.get("update"), record.get("title")) == (specified, title)
+            if not (is_trusted and gates and (has_same_request or record.get("update") == update)):
                 continue
             with contextlib.suppress(*WRONG_FORM):
                 if set(hosts) <= {row.get("host") for row in gates}:
                     at = record.get("ended") or record.get("started")
-                    verdict_words(summarise_gates(gates, at))  # raises an error unless they can be shown
+                    describe_checks(summarise_gates(gates, at))  # raises an error unless they can be shown
                     return gates, at
         return [], None
 
     def describe_location(self) -> str:
         """Return where the record is, or why it is missing or incomplete."""
         self._follow_renaming(self.path)
-        page = self._place(PAGE if PAGE in self._written or RECORD not in self._written else RECORD)
+        page = self._path_of(PAGE if PAGE in self._written or RECORD not in self._written else RECORD)
         if self.complete:
             return str(page)
-        if not {RECORD, PAGE} & set(self._waiting):
-            return f"{page}; {', '.join(self._waiting)} could not be written: {self._why}"
+        if not {RECORD, PAGE} & set(self._unwritten):
+            return f"{page}; {', '.join(self._unwritten)} could not be written: {self._error}"
         if {RECORD, PAGE} & set(self._written):
-            return f"{page} is not complete, the rest could not be written: {self._why}"
-        return f"it could not be written: {self._why}"
+            return f"{page} is not complete, the rest could not be written: {self._error}"
+        return f"it could not be written: {self._error}"
 
 
 def _out_of_service(file: Path) -> dict[str, str]:
     """Return the servers that a record names as out of service, even if another part of it is damaged."""
-    content, ours = read_believed(file)
-    servers = content.get("out_of_service") if ours else None
-    return {str(host): iso(since, "") for host, since in servers.items()} if isinstance(servers, dict) else {}
+    content, is_trusted = read_with_trust(file)
+    servers = content.get("out_of_service") if is_trusted else None
+    return (
+        {str(host): timestamp_or_default(since, "") for host, since in servers.items()}
+        if isinstance(servers, dict)
+        else {}
+    )
 
 
-def _reason(folder: Path, error: OSError | ValueError) -> str:
+def _describe_error(folder: Path, error: OSError | ValueError) -> str:
     """Return why something could not be written, with the path that is in the way."""
     if isinstance(error, OSError) and error.errno in (errno.EEXIST, errno.ENOTDIR):
-        for each in (folder, *folder.parents):
-            if not each.is_dir() and (each.exists() or each.is_symlink()):
-                return f"{each} is not a folder"
+        for path in (folder, *folder.parents):
+            if not path.is_dir() and (path.exists() or path.is_symlink()):
+                return f"{path} is not a folder"
     if isinstance(error, OSError) and error.errno == errno.EISDIR:
         return f"{folder} is a folder"
     return f"{folder}: {getattr(error, 'strerror', None) or error}"
@@ -273,32 +297,32 @@ def _reason(folder: Path, error: OSError | ValueError) -> str:
 
 def read_json(file: Path) -> dict[str, Any]:
     """Return what a file of this folder contains. Empty if there is none, or if it cannot be read."""
-    return read_believed(file)[0]
+    return read_with_trust(file)[0]
 
 
 def load_plan(file: Path) -> tuple[Plan | None, bool]:
-    """Return a saved plan, like ``read_believed``. None if there is none, or if it is damaged."""
-    content, ours = read_believed(file)
+    """Return a saved plan, and whether no other user can have written it. None if it is missing or damaged."""
+    content, is_trusted = read_with_trust(file)
     with contextlib.suppress(WrongForm):
-        return read_plan(content, file.name) if content else None, ours
+        return read_plan(content, file.name) if content else None, is_trusted
     return None, False
 
 
-def read_believed(file: Path) -> tuple[dict[str, Any], bool]:
-    """Return the same, and whether no other user can have written the file."""
+def read_with_trust(file: Path) -> tuple[dict[str, Any], bool]:
+    """Return the content of a file, and whether no other user can have written it. Empty if it cannot be read."""
     try:
-        content, ours = atomic_files.read(file)
+        content, is_trusted = atomic_files.read(file)
         parsed = limits.parse_json(decode(content))
     except (OSError, ValueError):
         return {}, False
-    return (parsed, ours) if isinstance(parsed, dict) and _has_lists(parsed) else ({}, False)
+    return (parsed, is_trusted) if isinstance(parsed, dict) and _has_valid_lists(parsed) else ({}, False)
 
 
-def _has_lists(content: Mapping[str, Any]) -> bool:
+def _has_valid_lists(content: Mapping[str, Any]) -> bool:
     """Return whether the lists of a file are lists, with items of the right type."""
     return all(
-        isinstance(content[key], list) and all(isinstance(each, kind) for each in content[key])
-        for key, kind in _LISTS.items()
+        isinstance(content[key], list) and all(isinstance(item, item_type) for item in content[key])
+        for key, item_type in _ITEM_TYPES.items()
         if key in content
     )
 
@@ -308,22 +332,22 @@ def has_changed(record: Mapping[str, Any]) -> bool:
 
     ``record``: the content of its file. Even a damaged record keeps its name if it shows a change.
     """
-    said = record.get("changed")
-    if isinstance(said, bool):
-        return said
+    changed = record.get("changed")
+    if isinstance(changed, bool):
+        return changed
     return not record.get("check_mode") and any(step.get("changed") for step in record.get("steps", ()))
 
 
 @contextlib.contextmanager
-def lock_folder(folder: Path, patience: float = PATIENCE) -> Iterator[bool]:
+def lock_folder(folder: Path, timeout: float = LOCK_TIMEOUT) -> Iterator[bool]:
     """Lock the folder, if its file system supports that, and yield False if another process has the lock.
 
-    Every user who can read the folder can lock it forever. So the run continues without the lock after ``patience``
+    Every user who can read the folder can lock it forever. So the run continues without the lock after ``timeout``
     seconds.
     """
     handle = os.open(folder, os.O_RDONLY)
     try:
-        yield _lock(handle, time.monotonic() + patience)
+        yield _lock(handle, time.monotonic() + timeout)
     finally:
         # Workers that Ansible has forked meanwhile have the handle, too, and would keep the lock.
         with contextlib.suppress(OSError):
@@ -339,43 +363,46 @@ def _lock(handle: int, until: float) -> bool:
         except BlockingIOError:
             if time.monotonic() >= until:
                 return False
-            time.sleep(_PAUSE)
+            time.sleep(_LOCK_POLL_SECONDS)
         except OSError:
             return True
         else:
             return True
 
 
-def keep_earlier(directory: Path, name: str, suffixes: Sequence[str], since: str) -> None:
-    """Rename the files NAME.* of an earlier run. The new name has the time that their JSON has under ``since``."""
+def _rename_earlier_files(directory: Path, name: str, suffixes: Sequence[str], time_key: str) -> None:
+    """Rename the files NAME.* of an earlier run. The new name has the time that their JSON has under ``time_key``."""
     files = {suffix: directory / f"{name}.{suffix}" for suffix in suffixes}
-    there = {suffix: file for suffix, file in files.items() if file.exists()}
-    if not there:
+    existing = {suffix: file for suffix, file in files.items() if file.exists()}
+    if not existing:
         return
-    written = datetime.fromtimestamp(next(iter(there.values())).stat().st_mtime, UTC)
-    kept = _free(directory, name, suffixes, _time(read_json(files["json"]).get(since), written))
-    for suffix, file in there.items():
-        file.replace(directory / f"{kept}.{suffix}")
+    modified_at = datetime.fromtimestamp(next(iter(existing.values())).stat().st_mtime, UTC)
+    new_name = _unused_name(
+        directory, name, suffixes, _time_or_default(read_json(files["json"]).get(time_key), modified_at)
+    )
+    for suffix, file in existing.items():
+        file.replace(directory / f"{new_name}.{suffix}")
 
 
-def _free(directory: Path, name: str, suffixes: Sequence[str], time: datetime) -> str:
+def _unused_name(directory: Path, name: str, suffixes: Sequence[str], time: datetime) -> str:
     """Return a name with this time that no file with one of these suffixes has yet."""
     base = time.astimezone(UTC).strftime(f"{name}-%Y%m%dT%H%M%SZ")
-    kept, number = base, 1
-    while any((directory / f"{kept}.{suffix}").exists() for suffix in suffixes):
+    candidate = base
+    number = 1
+    while any((directory / f"{candidate}.{suffix}").exists() for suffix in suffixes):
         number += 1
-        kept = f"{base}-{number}"
-    return kept
+        candidate = f"{base}-{number}"
+    return candidate
 
 
-def _time(text: Any, default: datetime) -> datetime:
+def _time_or_default(text: Any, default: datetime) -> datetime:
     try:
-        return moment(str(text)).astimezone(UTC)
+        return parse_time(str(text)).astimezone(UTC)
     except (ValueError, OverflowError):
         return default
 
 
-def _ours(name: str) -> bool:
+def _is_record_file(name: str) -> bool:
     """Return whether a file belongs to the record itself."""
     return name in (RECORD, PAGE)
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The ends of clusters and availability groups in a plan: after the last turn of each, or at the very beginning."""
+"""The steps that finish a cluster or a DAG: after the update of its last member, or at the very beginning of a plan."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from ..rolling.data_format import Failback, Plan, Step
 from .data_format import Period, Schedule
 
 
-def ends(plan: Plan, wave: int | None) -> dict[str, Failback]:
-    """Return the groups that are finished after a wave.
+def groups_finished_after(plan: Plan, wave: int | None) -> dict[str, Failback]:
+    """Return the clusters and DAGs that are finished after a wave.
 
     None stands for the beginning, with the groups that an earlier run has left. In plans of earlier versions, all
     groups are finished after the last wave.
     """
-    last = len(plan["waves"]) - 1 if plan["waves"] else None
-    return {name: group for name, group in plan["finish"].items() if group.get("wave", last) == wave}
+    last_wave = len(plan["waves"]) - 1 if plan["waves"] else None
+    return {name: group for name, group in plan["finish"].items() if group.get("wave", last_wave) == wave}
 
 
-def lasts(steps: Iterable[Step], schedule: Schedule) -> Period:
-    """Return ``from`` and ``to`` of the end of a group, which has at least one step."""
-    times = [schedule["steps"][step["index"]] for step in steps]
-    return {"from": min(time["from"] for time in times), "to": max(time["to"] for time in times)}
+def period_of_steps(steps: Iterable[Step], schedule: Schedule) -> Period:
+    """Return the time from the first to the last of these steps. There must be at least one."""
+    periods = [schedule["steps"][step["index"]] for step in steps]
+    return {"from": min(period["from"] for period in periods), "to": max(period["to"] for period in periods)}

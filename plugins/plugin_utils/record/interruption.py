@@ -13,20 +13,22 @@ from .data_format import ChangeRecord
 from .schedule import turn_steps
 
 
-def last_words(record: ChangeRecord, plan: Plan, at_work: Collection[str] | None = None) -> list[str]:
-    """Return these lines. plan: the whole plan.
+def interruption_lines(record: ChangeRecord, plan: Plan, busy_hosts: Collection[str] | None = None) -> list[str]:
+    """Return the step at which the update of each server was cut off.
 
-    at_work: if Ansible itself has ended the run, the servers on which a step was running. None after an interrupt.
+    busy_hosts: if Ansible itself has ended the run, the servers on which a step was running. None after an interrupt.
     """
+    label = "Interrupted in" if busy_hosts is None else "Stopped at"
     taken = {step.get("index") for step in record["steps"] if step["status"] in ("ok", "ignored")}
-    lines, running = [], False
+    lines = []
+    may_still_run = False
     for host, turn in plan["turns"].items():
         steps = turn_steps(turn)
-        left = [step for step in steps if step["index"] not in taken]
-        if left and len(left) < len(steps):
-            how = "Interrupted in" if at_work is None else "Stopped at"
-            lines.append(f"  {how} step {left[0]['index'] + 1}: {left[0]['words']}.")
-            running = running or at_work is None or host in at_work
-    if running:
+        remaining = [step for step in steps if step["index"] not in taken]
+        if remaining and len(remaining) < len(steps):
+            lines.append(f"  {label} step {remaining[0]['index'] + 1}: {remaining[0]['words']}.")
+            if busy_hosts is None or host in busy_hosts:
+                may_still_run = True
+    if may_still_run:
         lines.append("  An installation or restart in progress continues on the server. The next run waits for it.")
     return lines

@@ -18,41 +18,42 @@ from .window_fit import Clock
 class ManualTask(NamedTuple):
     """A manual task."""
 
-    what: str
+    topic: str
     text: str
-    done: tuple[str, ...]
+    hooks: tuple[str, ...]
     """The hooks that are suitable for it, and have custom tasks."""
 
     @property
-    def by(self) -> str:
+    def how(self) -> str:
         """How it is done."""
-        return f"by your custom tasks in {' and '.join(self.done)}" if self.done else "manually"
+        return f"by your custom tasks in {' and '.join(self.hooks)}" if self.hooks else "manually"
 
 
 def list_manual_tasks(plan: Plan, schedule: Schedule) -> list[ManualTask]:
-    """Return the manual tasks, or none if no server has a turn.
-
-    ``plan["hooks"]``: hooks for which there are custom tasks.
-    """
+    """Return the manual tasks, or none if no server is updated."""
     if not plan["waves"]:
         return []
-    ours = plan.get("hooks") or []
+
+    def with_custom_tasks(*hooks: str) -> tuple[str, ...]:
+        return tuple(hook for hook in hooks if hook in (plan.get("hooks") or ()))
+
     servers = summarise_names([host for wave in plan["waves"] for host in wave])
-    first, last = schedule["waves"][0]["from"], schedule["waves"][-1]["to"]
-    rows = [
-        (
+    clock = Clock(schedule)
+    start = clock(schedule["waves"][0]["from"])
+    end = clock(schedule["waves"][-1]["to"])
+    return [
+        ManualTask(
             "Backup jobs",
-            f"Pause them on {servers} from {Clock(schedule)(first)} to {Clock(schedule)(last)}.",
-            ("before_run", "after_run"),
+            f"Pause them on {servers} from {start} to {end}.",
+            with_custom_tasks("before_run", "after_run"),
         ),
-        (
+        ManualTask(
             "Monitoring",
             "Mute the alerts of each server while it is updated.",
-            ("before_turn", "after_turn"),
+            with_custom_tasks("before_turn", "after_turn"),
         ),
-        ("Users", "Announce the user impact.", ("before_run",)),
+        ManualTask("Users", "Announce the user impact.", with_custom_tasks("before_run")),
     ]
-    return [ManualTask(what, text, tuple(each for each in hooks if each in ours)) for what, text, hooks in rows]
 
 
 def warn_of_uncalled_operator(plan: Plan, schedule: Schedule) -> str:
@@ -66,7 +67,7 @@ def warn_of_uncalled_operator(plan: Plan, schedule: Schedule) -> str:
 
 
 def completion_times(schedule: Schedule) -> list[tuple[float, str]]:
-    """Return when each availability group, cluster and site is done, in words and in the order of time."""
-    done = [(each["at"], f"{each['what']} {each['name']}") for each in schedule["done"]]
+    """Return when each DAG, cluster and site is done, in words and in the order of time."""
+    completions = [(completion["at"], f"{completion['what']} {completion['name']}") for completion in schedule["done"]]
     # The name of a DAG says what it is.
-    return sorted((at, re.sub("(the )?availability group ", "", what)) for at, what in done)
+    return sorted((at, re.sub("(the )?availability group ", "", name)) for at, name in completions)

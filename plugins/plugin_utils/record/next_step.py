@@ -53,8 +53,9 @@ class Situation:
     excluded: Collection[str] = ()
     """The servers that --limit excludes."""
     on_way_back: Collection[str] = ()
+    """The servers that this run has tried to return to service outside of a plan."""
     locked_for: Collection[str] = ()
-    """For these two see ``ServerStates``."""
+    """The servers for whose maintenance an administrator holds locks."""
     other_run_is_active: bool = False
     plan_has_steps: bool = True
     checks_have_passed: bool = True
@@ -93,15 +94,15 @@ class _Row(NamedTuple):
     playbook: str
 
 
-_RETURN = "To return {servers} to service,"
-_FIX = "Fix the problems, then"
+_LEAD_TO_RETURN = "To return {servers} to service,"
+_LEAD_TO_FIX = "Fix the problems, then"
 
 BY_STATE = {
-    ServerState.INTERRUPTED: _Row(_RETURN, APPLY),
-    ServerState.PARTLY_RETURNED: _Row(_RETURN, APPLY),
+    ServerState.INTERRUPTED: _Row(_LEAD_TO_RETURN, APPLY),
+    ServerState.PARTLY_RETURNED: _Row(_LEAD_TO_RETURN, APPLY),
     ServerState.INSTALLER_RUNNING: _Row("To return {servers} to service as soon as the installer has ended,", APPLY),
     ServerState.NOT_RECOVERED: _Row("To start what has not recovered on {servers},", APPLY),
-    ServerState.ACTIVATION_BLOCKED: _Row(_RETURN, APPLY),
+    ServerState.ACTIVATION_BLOCKED: _Row(_LEAD_TO_RETURN, APPLY),
     ServerState.SETUP_BROKEN_OFF: _Row(
         "Fix any error that Setup has reported on {servers}, and keep its cumulative update specified. Then", APPLY
     ),
@@ -118,8 +119,8 @@ BY_STATE = {
 """The first row that applies to any server counts. What a command can bring back comes before what needs a person."""
 
 BY_CAUSE = {
-    Cause.PROBLEM: _Row(_FIX, SAME),
-    Cause.BEFORE_READING: _Row(_FIX, SAME),
+    Cause.PROBLEM: _Row(_LEAD_TO_FIX, SAME),
+    Cause.BEFORE_READING: _Row(_LEAD_TO_FIX, SAME),
     Cause.CUT_OFF: _Row("To continue,", SAME),
     Cause.LOCKED: _Row("Wait until the other run has finished, then", SAME),
     Cause.WINDOW_ENDED: _Row("Fix any other problem, and wait for the next maintenance window or set one. Then", SAME),
@@ -138,7 +139,7 @@ AFTER_SUCCESS = {
     "verify": "doctor",
 }
 
-_LEAVE = ("maintenance=left",)
+_END_MAINTENANCE = ("maintenance=left",)
 _ENDED_WINDOW = ("mailops_exchange_start_after=", "mailops_exchange_stop_after='2000-01-01 00:00'")
 _WITHOUT_STATES = ("begin", "doctor", "awx")
 """Playbooks that read no server's state."""
@@ -173,13 +174,15 @@ def _step_for_state(state: ServerState, servers: list[str], situation: Situation
     row = BY_STATE[state]
     lead = row.lead.format(servers=summarise_names(servers))
     has_failed = situation.cause not in (Cause.SUCCESS, Cause.CUT_OFF)
-    has_tried = situation.playbook == MAINTENANCE and set(servers) <= set(situation.on_way_back)
-    if has_tried and state is not ServerState.SETUP_BROKEN_OFF and row.playbook != SAME:
+    has_tried_to_return = situation.playbook == MAINTENANCE and set(servers) <= set(situation.on_way_back)
+    if has_tried_to_return and state is not ServerState.SETUP_BROKEN_OFF and row.playbook != SAME:
         # Whoever has asked for one server's return does not want an update of all servers.
-        needs_no_repair = state is ServerState.HELD or row.lead == _RETURN
-        return NextStep(_FIX if has_failed and needs_no_repair else lead, MAINTENANCE, servers, _LEAVE)
+        needs_no_repair = state is ServerState.HELD or row.lead == _LEAD_TO_RETURN
+        return NextStep(
+            _LEAD_TO_FIX if has_failed and needs_no_repair else lead, MAINTENANCE, servers, _END_MAINTENANCE
+        )
     if row.playbook == MAINTENANCE:
-        return NextStep(lead, MAINTENANCE, servers, _LEAVE)
+        return NextStep(lead, MAINTENANCE, servers, _END_MAINTENANCE)
     if row.playbook == SAME:
         has_done_its_work = situation.cause is Cause.SUCCESS and not situation.check_mode
         return NextStep(lead, "verify" if has_done_its_work else SAME)
@@ -187,7 +190,7 @@ def _step_for_state(state: ServerState, servers: list[str], situation: Situation
         return NextStep(lead, APPLY, limit=[])
     is_update = situation.playbook in (APPLY, "") and not situation.check_mode
     if is_update and situation.cause is not Cause.SUCCESS:
-        return NextStep(_FIX if has_failed and row.lead == _RETURN else lead, SAME)
+        return NextStep(_LEAD_TO_FIX if has_failed and row.lead == _LEAD_TO_RETURN else lead, SAME)
     return NextStep(lead, APPLY)
 
 

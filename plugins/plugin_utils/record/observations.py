@@ -13,25 +13,25 @@ from ..rolling.steps import DATABASE_MOVES, MOVES
 from ..updates.saved_progress import is_held_out, saved_progress
 from ..updates.task_updates import names as article_names
 from .data_format import ChangeRecord, FoundOutage, Location, Observed, ObservedServer, RecordedOutage, RecordedStep
-from .final_state import lacking
+from .final_state import missing_updates_by_host
 from .schedule import turn_steps
-from .service_gaps import BACK, JOIN, Gap, without_server
-from .times import iso
-from .unplanned_restarts import Starts
+from .service_gaps import END_MAINTENANCE, JOIN_POOL, Gap, tools_only_hosts
+from .times import timestamp_or_default
+from .unplanned_restarts import WindowsStarts
 
-_RETURN_AFTER = {"begin_maintenance": BACK, "leave_rotation": JOIN}
+_RETURN_STEP_BY_LEAVING_STEP = {"begin_maintenance": END_MAINTENANCE, "leave_rotation": JOIN_POOL}
 
 
 class Observer:
     """Keeps the first reading of each server, and makes the key ``observed`` of a record."""
 
-    def __init__(self, starts: Starts) -> None:
+    def __init__(self, starts: WindowsStarts) -> None:
         self._starts = starts
-        self._found: dict[str, FoundOutage | None] = {}
+        self._found_outages: dict[str, FoundOutage | None] = {}
 
     def server_read(self, host: str, facts: HostFacts) -> None:
         """Take the facts of a server. Only the first ones count."""
-        self._found.setdefault(host, _find_outage(facts))
+        self._found_outages.setdefault(host, _find_outage(facts))
 
     def to_dict(
         self,
@@ -47,31 +47,31 @@ class Observer:
 
         gaps: the outages by its planned steps. service_steps: all steps, also those of no plan, in the order of time.
         """
-        missing_updates = lacking(plan, record["steps"])
+        missing_updates = missing_updates_by_host(plan, record["steps"])
         next_steps = {} if record["ended"] else _find_next_steps(plan, record["steps"])
-        articles: dict[str, list[str]] = {}
+        planned_articles: dict[str, list[str]] = {}
         for step in plan["steps"]:
-            articles.setdefault(step["host"], []).extend(article_names(step.get("articles") or ()))
+            planned_articles.setdefault(step["host"], []).extend(article_names(step.get("articles") or ()))
         steps_by_host: dict[str, list[RecordedStep]] = {}
-        for taken in service_steps:
-            steps_by_host.setdefault(taken["host"], []).append(taken)
+        for service_step in service_steps:
+            steps_by_host.setdefault(service_step["host"], []).append(service_step)
         servers: dict[str, ObservedServer] = {}
         for host in sorted(record["hosts"].keys() - set(plan.get("left_out") or ())):
             servers[host] = {
                 "group": plan["members"].get(host) or plan["clusters"].get(host),
-                "was_read": host in self._found,
-                "found_out": self._found.get(host),
+                "was_read": host in self._found_outages,
+                "found_out": self._found_outages.get(host),
                 "returned": _find_return(steps_by_host.get(host, ())),
                 "outages": self._list_outages(host, record, gaps.get(host, ()), steps_by_host.get(host, ()), until),
                 "starts": self._starts.of(host),
                 "next_steps": next_steps.get(host, []),
                 "lacks": missing_updates.get(host, []),
-                "planned_articles": list(dict.fromkeys(articles.get(host, ()))),
+                "planned_articles": list(dict.fromkeys(planned_articles.get(host, ()))),
             }
         return {
             "until": record["ended"] or until,
             "updates": plan["entries"],
-            "tools": sorted(without_server(plan)),
+            "tools": sorted(tools_only_hosts(plan)),
             "servers": servers,
             "locations": _find_locations(plan, service_steps),
             "lasting_tasks": lasting_tasks,
@@ -81,12 +81,12 @@ class Observer:
         self, host: str, record: ChangeRecord, gaps: Sequence[Gap], steps: Sequence[RecordedStep], until: str
     ) -> list[RecordedOutage]:
         """Return when a server was out of service. A run may return one before it has a plan, or without any."""
-        found = self._found.get(host)
-        if gaps and not found:
+        found_outage = self._found_outages.get(host)
+        if gaps and not found_outage:
             if host in record["servers"]:
-                return [{"from": each["from"], "to": each["to"]} for each in record["servers"][host]["outages"]]
+                return [{"from": outage["from"], "to": outage["to"]} for outage in record["servers"][host]["outages"]]
             return [{"from": gap.begin, "to": gap.end} for gap in gaps]
-        outages = _follow_steps(found, steps, record["started"])
+        outages = _follow_steps(found_outage, steps, record["started"])
         if outages and host in (record["standing"] or {}).get("away", ()):
             outages[-1]["to"] = None
         elif outages and not outages[-1]["to"] and host not in record["out_of_service"]:
@@ -100,13 +100,13 @@ def _find_outage(facts: HostFacts) -> FoundOutage | None:
     progress = saved_progress(facts)
     ends_with = []
     if progress.refuses_mail:
-        ends_with.append(BACK)
+        ends_with.append(END_MAINTENANCE)
     if is_held_out(facts["rotation"] or {}):
-        ends_with.append(JOIN)
+        ends_with.append(JOIN_POOL)
     if not ends_with:
         return None
     return {
-        "since": iso(progress.since, "") or None,
+        "since": timestamp_or_default(progress.since, "") or None,
         "partly_returned": progress.partly_returned,
         "ends_with": ends_with,
     }
@@ -114,22 +114,24 @@ def _find_outage(facts: HostFacts) -> FoundOutage | None:
 
 def _find_return(steps: Iterable[RecordedStep]) -> str | None:
     """Return when a server first left maintenance mode, if it did."""
-    returns = (step for step in steps if step["step"] == BACK and step["changed"] and step["status"] == "ok")
+    returns = (step for step in steps if step["step"] == END_MAINTENANCE and step["changed"] and step["status"] == "ok")
     return next((step["ended"] for step in returns), None)
 
 
-def _follow_steps(found: FoundOutage | None, steps: Iterable[RecordedStep], started: str) -> list[RecordedOutage]:
+def _follow_steps(
+    found_outage: FoundOutage | None, steps: Iterable[RecordedStep], started: str
+) -> list[RecordedOutage]:
     """Return the times in which a server was in maintenance mode or out of its pool."""
-    outages: list[RecordedOutage] = [{"from": found["since"] or started, "to": None}] if found else []
-    awaited = set(found["ends_with"] if found else ())
+    outages: list[RecordedOutage] = [{"from": found_outage["since"] or started, "to": None}] if found_outage else []
+    awaited_steps = set(found_outage["ends_with"] if found_outage else ())
     for step in steps:
-        if step["step"] in _RETURN_AFTER and step["changed"]:
-            if not awaited:
+        if step["step"] in _RETURN_STEP_BY_LEAVING_STEP and step["changed"]:
+            if not awaited_steps:
                 outages.append({"from": step["started"], "to": None})
-            awaited.add(_RETURN_AFTER[step["step"]])
-        elif step["step"] in awaited and (step["status"] == "ok" or step.get("after", {}).get("serving")):
-            awaited.remove(step["step"])
-            if not awaited:
+            awaited_steps.add(_RETURN_STEP_BY_LEAVING_STEP[step["step"]])
+        elif step["step"] in awaited_steps and (step["status"] == "ok" or step.get("after", {}).get("serving")):
+            awaited_steps.remove(step["step"])
+            if not awaited_steps:
                 outages[-1]["to"] = step["ended"]
     return outages
 
@@ -161,17 +163,22 @@ def _find_next_steps(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, lis
 
 def _find_locations(plan: Plan, taken: Iterable[RecordedStep]) -> dict[str, Location]:
     """Return where each database and virtual server was at first, and after the last move that has a result."""
-    first: dict[str, str | None] = {name: group["owner"] for name, group in plan["predicted"]["groups"].items()}
+    first_locations: dict[str, str | None] = {
+        name: group["owner"] for name, group in plan["predicted"]["groups"].items()
+    }
     for dag, databases in plan["predicted"].get("dags", {}).items():
-        first |= {f"{dag}/{name}": database["active"] for name, database in databases.items()}
+        first_locations |= {f"{dag}/{name}": database["active"] for name, database in databases.items()}
     # What the plan does not move is already where it predicts it.
     for planned in reversed(plan["steps"]):
-        first |= _read_location(planned, planned["before"])
-    last = dict(first)
+        first_locations |= _read_location(planned, planned["before"])
+    last_locations = dict(first_locations)
     for step in taken:
         if step["status"] == "ok" and step["changed"]:
-            last |= _read_location(step, step.get("after", {}))
-    return {name: {"first": str(server).upper(), "last": str(last[name]).upper()} for name, server in first.items()}
+            last_locations |= _read_location(step, step.get("after", {}))
+    return {
+        name: {"first": str(server).upper(), "last": str(last_locations[name]).upper()}
+        for name, server in first_locations.items()
+    }
 
 
 def _read_location(step: Step | RecordedStep, state: Mapping[str, object]) -> dict[str, str]:

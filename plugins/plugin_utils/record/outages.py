@@ -12,21 +12,21 @@ from typing import Any
 from ..rolling.data_format import Plan
 from ..rolling.steps import MOVES
 from .data_format import Availability, RecordedOutage, RecordedStep
-from .times import iso
+from .times import timestamp_or_default
 
 
-class Outages:
+class VirtualServerOutages:
     """Collects the outages of virtual servers from the events that steps report."""
 
-    def __init__(self, begin: str) -> None:
-        """Begin without outages. begin: when the run began."""
-        self.begin = begin
-        self.known: set[str] = set()
+    def __init__(self, run_started: str) -> None:
+        """Begin without outages."""
+        self.run_started = run_started
+        self.planned_names: set[str] = set()
         """Virtual servers of the plan ("CLUSTER/GROUP")."""
         self._outages: dict[str, list[RecordedOutage]] = {}
         self._moves: dict[str, int] = {}
-        # Virtual servers that were found offline and are still waiting -> phase in which they come online.
-        self._off: dict[str, str] = {}
+        self._found_offline_phases: dict[str, str] = {}
+        """Virtual servers that were found offline, and have had no step yet -> the phase in which they come online."""
 
     def read_plan(self, plan: Plan) -> None:
         """Take from the plan its virtual servers, and those of them that were found offline.
@@ -34,78 +34,82 @@ class Outages:
         These count as offline from the beginning of the run, because a step brings them online that no other one took
         offline.
         """
-        self.known = set(plan["outages"])
-        taken: set[str] = set()
+        self.planned_names = set(plan["outages"])
+        taken_offline: set[str] = set()
         for step in plan["steps"]:
-            where = f"{step['cluster']}/{step['object']}"
+            name = f"{step['cluster']}/{step['object']}"
             if step["step"] == "take_offline":
-                taken.add(where)
-            elif step["step"] == "bring_online" and where in self.known - taken:
-                self._off.setdefault(where, str(step["phase"]))
+                taken_offline.add(name)
+            elif step["step"] == "bring_online" and name in self.planned_names - taken_offline:
+                self._found_offline_phases.setdefault(name, str(step["phase"]))
 
-    def step(self, entry: RecordedStep, events: Any, *, carried_out: bool) -> None:
-        """Take the events of a step: a list of virtual_server, event (offline, online, moved) and at."""
-        told = [event for event in events if isinstance(event, Mapping)] if isinstance(events, list) else []
-        where = f"{entry['cluster']}/{entry['object']}"
-        if where in self._off and carried_out:
-            self._down(where, self.begin, self._off.pop(where))
-        for event in told:
-            self._event(f"{entry['cluster']}/{event.get('virtual_server')}", event, entry)
-        if not carried_out or not entry["changed"] or where not in self.known:
+    def add_step(self, step: RecordedStep, events: Any, *, carried_out: bool) -> None:
+        """Add the events of a step: a list of virtual_server, event (offline, online, moved) and at."""
+        if not isinstance(events, list):
+            events = []
+        events = [event for event in events if isinstance(event, Mapping)]
+        name = f"{step['cluster']}/{step['object']}"
+        if name in self._found_offline_phases and carried_out:
+            self._begin_outage(name, self.run_started, self._found_offline_phases.pop(name))
+        for event in events:
+            self._add_event(f"{step['cluster']}/{event.get('virtual_server')}", event, step)
+        if not carried_out or not step["changed"] or name not in self.planned_names:
             return
-        words = {event.get("event") for event in told if event.get("virtual_server") == entry["object"]}
-        if not words & {"offline", "online"}:
-            self._silent(where, entry, moved="moved" in words)
+        kinds = {event.get("event") for event in events if event.get("virtual_server") == step["object"]}
+        if kinds.isdisjoint({"offline", "online"}):
+            self._add_step_without_events(name, step, move_is_counted="moved" in kinds)
 
-    def _event(self, where: str, event: Mapping[str, Any], entry: RecordedStep) -> None:
-        if self.known and where not in self.known:
+    def _add_event(self, name: str, event: Mapping[str, Any], step: RecordedStep) -> None:
+        if self.planned_names and name not in self.planned_names:
             return
-        at, word = iso(event.get("at"), entry["ended"]), event.get("event")
-        if word == "offline":
-            self._down(where, at, entry.get("phase"))
-        elif word == "online":
-            if where in self._off:
-                self._down(where, self.begin, self._off.pop(where))
-            self._found_offline(where, entry)
-            self._up(where, at)
-        elif word == "moved":
-            self._moves[where] = self._moves.get(where, 0) + 1
+        at = timestamp_or_default(event.get("at"), step["ended"])
+        kind = event.get("event")
+        if kind == "offline":
+            self._begin_outage(name, at, step.get("phase"))
+        elif kind == "online":
+            if name in self._found_offline_phases:
+                self._begin_outage(name, self.run_started, self._found_offline_phases.pop(name))
+            self._begin_unseen_outage(name, step)
+            self._end_outage(name, at)
+        elif kind == "moved":
+            self._moves[name] = self._moves.get(name, 0) + 1
 
-    def _silent(self, where: str, entry: RecordedStep, *, moved: bool) -> None:
-        """Take a step that has changed a virtual server without reporting when. The time of the step counts."""
-        word = entry["step"]
-        if word in MOVES:
-            self._moves[where] = self._moves.get(where, 0) + (not moved)
-            if not self._open(where):
-                self._down(where, entry["started"], entry.get("phase"))
-                if entry["status"] == "ok":
-                    self._up(where, entry["ended"])
-        elif word == "take_offline":
-            self._down(where, entry["started"], entry.get("phase"))
-        elif word == "bring_online" and entry["status"] == "ok":
-            self._found_offline(where, entry)
-            self._up(where, entry["ended"])
+    def _add_step_without_events(self, name: str, step: RecordedStep, *, move_is_counted: bool) -> None:
+        """Add a step that has changed a virtual server without reporting when. The time of the step counts."""
+        step_name = step["step"]
+        if step_name in MOVES:
+            if not move_is_counted:
+                self._moves[name] = self._moves.get(name, 0) + 1
+            if not self._is_offline(name):
+                self._begin_outage(name, step["started"], step.get("phase"))
+                if step["status"] == "ok":
+                    self._end_outage(name, step["ended"])
+        elif step_name == "take_offline":
+            self._begin_outage(name, step["started"], step.get("phase"))
+        elif step_name == "bring_online" and step["status"] == "ok":
+            self._begin_unseen_outage(name, step)
+            self._end_outage(name, step["ended"])
 
-    def _found_offline(self, where: str, entry: RecordedStep) -> None:
+    def _begin_unseen_outage(self, name: str, step: RecordedStep) -> None:
         """Add an outage from the beginning of the run if a virtual server comes online that no step took offline."""
-        if entry["step"] == "bring_online" and not self._open(where):
-            self._down(where, self.begin, entry.get("phase"))
+        if step["step"] == "bring_online" and not self._is_offline(name):
+            self._begin_outage(name, self.run_started, step.get("phase"))
 
-    def _open(self, where: str) -> bool:
-        outages = self._outages.get(where)
+    def _is_offline(self, name: str) -> bool:
+        outages = self._outages.get(name)
         return bool(outages and outages[-1]["to"] is None)
 
-    def _down(self, where: str, at: str, phase: Any) -> None:
-        if not self._open(where):
-            self._outages.setdefault(where, []).append({"from": at, "to": None, "phase": phase})
+    def _begin_outage(self, name: str, at: str, phase: Any) -> None:
+        if not self._is_offline(name):
+            self._outages.setdefault(name, []).append({"from": at, "to": None, "phase": phase})
 
-    def _up(self, where: str, at: str) -> None:
-        if self._open(where):
-            self._outages[where][-1]["to"] = max(at, self._outages[where][-1]["from"])
+    def _end_outage(self, name: str, at: str) -> None:
+        if self._is_offline(name):
+            self._outages[name][-1]["to"] = max(at, self._outages[name][-1]["from"])
 
     def to_dict(self) -> dict[str, Availability]:
         """Return "CLUSTER/GROUP" -> outages (from, to, phase; to is None while it lasts) and moves (a number)."""
-        names = self.known | set(self._outages) | set(self._moves)
+        names = self.planned_names | set(self._outages) | set(self._moves)
         return {
             name: {
                 "outages": [outage.copy() for outage in self._outages.get(name, [])],

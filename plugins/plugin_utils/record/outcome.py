@@ -14,7 +14,7 @@ from .data_format import RecordedStep
 CARRIED_OUT = ("ok", "skipped")
 
 
-def outcome(
+def decide_outcome(
     *,
     ended: bool,
     check_mode: bool,
@@ -27,22 +27,23 @@ def outcome(
 ) -> str:
     """Return the outcome.
 
-    A run that has not ended counts as stopped, because the record of a killed run says so. A failure before the first
-    step is a refusal. So is a closed gate or a missing plan if there were only preparations. An attempted step counts
-    even if it has changed nothing, because it may have waited in vain for what an earlier run has left. A run that
-    continues an earlier one counts as begun, even if the maintenance window left it no time. touched: something was
-    changed outside of any plan, as by the playbook ``maintenance``.
+    * refused_only: each failure was a refusal, such as a failed preflight check or a plan that cannot be made.
+    * missing: the planned steps without a result.
+    * touched: something was changed outside of any plan, as by the playbook ``maintenance``.
     """
-    if failed:
-        if check_mode:
-            return "refused"
-        if not ended:
-            return "stopped"
-        changed = any(step["changed"] and step.get("phase") != "prepare" for step in steps)
-        begun = changed if refused_only else bool(steps or plan["resumes"] or touched)
-        return "stopped" if begun else "refused"
+    if failed and check_mode:
+        return "refused"
     if not ended:
+        # This is what the record of a killed run says.
         return "stopped"
+    if failed:
+        if refused_only:
+            has_begun = any(step["changed"] and step.get("phase") != "prepare" for step in steps)
+        else:
+            # An attempted step counts even without a change: it may have waited in vain for what an earlier run has
+            # left. A run that resumes an earlier one has begun, even if the maintenance window left it no time.
+            has_begun = bool(steps or plan["resumes"] or touched)
+        return "stopped" if has_begun else "refused"
     if check_mode or (plan["changes"] and not steps):
         return "planned"
     return "stopped" if missing else "done"
@@ -53,13 +54,15 @@ def missing_steps(plan: Plan, taken: Sequence[RecordedStep]) -> list[str]:
 
     Steps that cannot be predicted may be missing.
     """
-    told = {_key(step.get("index"), step) for step in taken if step["status"] in CARRIED_OUT}
+    carried_out = {_step_identity(step.get("index"), step) for step in taken if step["status"] in CARRIED_OUT}
     return [
         f"{step['step']} {step['object']} on {step['host']}"
         for step in plan["steps"]
-        if step.get("changed") and not step.get("unpredictable") and _key(step["index"], step) not in told
+        if step.get("changed")
+        and not step.get("unpredictable")
+        and _step_identity(step["index"], step) not in carried_out
     ]
 
 
-def _key(index: int | None, step: Step | RecordedStep) -> tuple[int | None, str, str, str | None]:
+def _step_identity(index: int | None, step: Step | RecordedStep) -> tuple[int | None, str, str, str | None]:
     return index, step["host"], step["step"], step["object"]

@@ -15,12 +15,12 @@ from ..updates.verdict import MISSING, PATCHED, WORDS
 from ..updates.windows_notices import left_out
 from .expected_outages import summarise_names
 from .report import environment
-from .times import moment
+from .times import parse_time
 from .verdicts import STYLES, count_verdicts
 from .wrapping import wrap_text
 
 HEADINGS = ("Server", "Verdict", "Exchange", "Build", "Missing", "Support")
-_OF_OFFER = ("kb", "title", "reason")
+_OFFER_LABELS = ("kb", "title", "reason")
 _GAUGES = {
     "exchange_patch_verdict": "1 for the server's verdict, which is patched, missing or not_known; 0 for the others.",
     "exchange_patch_verdict_reason": "Why the server does not count as patched; the value is always 1.",
@@ -43,33 +43,57 @@ def summary(rows: Sequence[Row]) -> str:
     patched = [row for row in rows if row["verdict"] == PATCHED]
     sentence = f"{count_verdicts(rows)}."
     if rows and len(patched) == len(rows) and all(row["complete"] for row in rows):
-        who, are = ("The server has", "is") if len(rows) == 1 else (f"All {len(rows)} servers have", "are")
-        sentence = f"{who} the specified updates, and {are} patched."
-    if newer := [row["host"] for row in patched if row["lacks"]]:
-        sentence += f" Newer updates are available for {summarise_names(newer)}: see the column Missing."
-    if remarked := [row["host"] for row in patched if row["remarks"]]:
-        sentence += f" See the remarks on {summarise_names(remarked)}."
+        if len(rows) == 1:
+            sentence = "The server has the specified updates, and is patched."
+        else:
+            sentence = f"All {len(rows)} servers have the specified updates, and are patched."
+    if with_newer_updates := [row["host"] for row in patched if row["lacks"]]:
+        sentence += f" Newer updates are available for {summarise_names(with_newer_updates)}: see the column Missing."
+    if with_remarks := [row["host"] for row in patched if row["remarks"]]:
+        sentence += f" See the remarks on {summarise_names(with_remarks)}."
     if unproven := [row["host"] for row in rows if row["verdict"] != PATCHED and not row["fails"]]:
         sentence += f" WARNING: see the reasons for {summarise_names(unproven)}, which do not fail verify."
     return sentence
 
 
-def cells(row: Row) -> tuple[str, str, str, str, str, str]:
+def server_cells(row: Row) -> tuple[str, str, str, str, str, str]:
     """Return the cells of a server, in the order of ``HEADINGS``."""
     if row["state"] == "unknown":
         return row["host"], WORDS[row["verdict"]], "", "", "", ""
-    missing = len(row["lacks"])
-    parts = [f"{row['newest']}{f' and {missing - 1} earlier' if missing > 1 else ''}"] if missing else []
-    if more := len(row["lacks_articles"]):
-        parts.append(row["lacks_articles"][0] if more == 1 else f"{more} KB articles")
-    nothing = "nothing" if row["supported"] else "nothing (no more updates)"
+    return (
+        row["host"],
+        WORDS[row["verdict"]],
+        row["exchange"],
+        row["build"],
+        _describe_missing(row),
+        _describe_support(row),
+    )
+
+
+def _describe_missing(row: Row) -> str:
+    parts = []
+    if len(row["lacks"]) == 1:
+        parts.append(f"{row['newest']}")
+    elif row["lacks"]:
+        parts.append(f"{row['newest']} and {len(row['lacks']) - 1} earlier")
+    articles = row["lacks_articles"]
+    if articles:
+        parts.append(articles[0] if len(articles) == 1 else f"{len(articles)} KB articles")
+    if parts:
+        return "; ".join(parts)
     if row["verdict"] == MISSING:
-        nothing = "see the reasons"
-    elif row["verdict"] != PATCHED or (row["patch_tuesday"] and not row["silence_is_proof"]):
-        nothing = "nothing known"
-    until = row["supported_until"]
-    support = "yes" if until is None else f"{'until' if row['supported'] else 'ended'} {until}"
-    return row["host"], WORDS[row["verdict"]], row["exchange"], row["build"], "; ".join(parts) or nothing, support
+        return "see the reasons"
+    catalogue_may_lack_updates = row["patch_tuesday"] and not row["silence_is_proof"]
+    if row["verdict"] != PATCHED or catalogue_may_lack_updates:
+        return "nothing known"
+    return "nothing" if row["supported"] else "nothing (no more updates)"
+
+
+def _describe_support(row: Row) -> str:
+    end_of_support = row["supported_until"]
+    if end_of_support is None:
+        return "yes"
+    return f"until {end_of_support}" if row["supported"] else f"ended {end_of_support}"
 
 
 def table(rows: Sequence[Row], width: int = 0) -> list[str]:
@@ -78,37 +102,43 @@ def table(rows: Sequence[Row], width: int = 0) -> list[str]:
     Remarks follow the line of their server. Below the table are the updates to get. width: columns of the terminal, or
     0 to keep long lines.
     """
-    shown = [HEADINGS, *map(cells, rows)]
-    widths = [max(len(line[column]) for line in shown) for column in range(len(HEADINGS))]
-    lines = ["  ".join(cell.ljust(width) for cell, width in zip(line, widths, strict=True)).rstrip() for line in shown]
-    table_lines = [lines[0]]
-    for row, line in zip(rows, lines[1:], strict=True):
-        table_lines += [line, *(wrap_text(f"    {each}", width, hang=0) for each in _below(row))]
-    to_get = [wrap_text(each, width) for each in dict.fromkeys(row["to_get"] for row in rows) if each]
-    return [
-        *table_lines,
-        "",
-        *to_get,
-        *([""] if to_get else []),
-        wrap_text(f"{summary(rows)} {describe_age(rows)}".rstrip(), width),
-    ]
+    heading_line, *server_lines = _align_columns([HEADINGS, *map(server_cells, rows)])
+    lines = [heading_line]
+    for row, server_line in zip(rows, server_lines, strict=True):
+        lines.append(server_line)
+        lines += [wrap_text(f"    {note}", width, hang=0) for note in _notes_on_server(row)]
+    lines.append("")
+    downloads = dict.fromkeys(row["to_get"] for row in rows if row["to_get"])
+    if downloads:
+        lines += [wrap_text(download, width) for download in downloads]
+        lines.append("")
+    lines.append(wrap_text(f"{summary(rows)} {describe_age(rows)}".rstrip(), width))
+    return lines
 
 
-def _below(row: Row) -> list[str]:
+def _align_columns(rows: Sequence[Sequence[str]]) -> list[str]:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return ["  ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
+
+
+def _notes_on_server(row: Row) -> list[str]:
     """Return the sentences below the line of a server."""
     reasons = [reason["text"] for reason in row["reasons"]]
     # The reason already names an offered update of Exchange.
-    named = any(reason["code"] == "offered" for reason in row["reasons"])
-    offers = [left_out(offer) for offer in row["left_out"] if not (named and offer["reason"] == "exchange")]
+    is_named = any(reason["code"] == "offered" for reason in row["reasons"])
+    offers = [left_out(offer) for offer in row["left_out"] if not (is_named and offer["reason"] == "exchange")]
     offers = [text for text in offers if text not in (row["doubt"] or "")]
     return list(dict.fromkeys(filter(None, [*reasons, *row["remarks"], row["source"], *offers])))
 
 
 def page(rows: Sequence[Row], at: str) -> str:
     """Return the report as an HTML page, which loads nothing from elsewhere."""
-    shown = [{**row, "cells": cells(row), "below": _below(row), "style": STYLES[row["verdict"]]} for row in rows]
+    page_rows = [
+        {**row, "cells": server_cells(row), "below": _notes_on_server(row), "style": STYLES[row["verdict"]]}
+        for row in rows
+    ]
     return environment().get_template("patches.html.j2").render(
-        rows=shown, headings=HEADINGS, summary=summary(rows), age=describe_age(rows), at=at
+        rows=page_rows, headings=HEADINGS, summary=summary(rows), age=describe_age(rows), at=at
     )  # fmt: skip
 
 
@@ -118,40 +148,43 @@ def metrics(rows: Sequence[Row], at: str) -> str:
     for name, meaning in _GAUGES.items():
         lines += [f"# HELP {name} {meaning}", f"# TYPE {name} gauge"]
         if name == "exchange_patch_looked_timestamp_seconds":
-            lines.append(f"{name} {moment(at).timestamp():.0f}")
-        lines += [f"{name}{{{_labels(labels)}}} {value}" for labels, value in _values(name, rows)]
+            lines.append(f"{name} {parse_time(at).timestamp():.0f}")
+        lines += [f"{name}{{{_labels(labels)}}} {value}" for labels, value in _samples(name, rows)]
     return "\n".join(lines) + "\n"
 
 
-def _values(name: str, rows: Sequence[Row]) -> Iterator[tuple[Mapping[str, Any], int]]:
+def _samples(gauge: str, rows: Sequence[Row]) -> Iterator[tuple[Mapping[str, Any], int]]:
+    """Yield the labels and the value of each sample of a gauge."""
     for row in rows:
-        host, known = {"host": row["host"]}, row["state"] != "unknown"
-        if name == "exchange_patch_verdict":
-            yield from (({**host, "verdict": each}, int(each == row["verdict"])) for each in WORDS)
-        elif name == "exchange_patch_verdict_reason":
+        host = {"host": row["host"]}
+        was_read = row["state"] != "unknown"
+        if gauge == "exchange_patch_verdict":
+            yield from (({**host, "verdict": verdict}, int(verdict == row["verdict"])) for verdict in WORDS)
+        elif gauge == "exchange_patch_verdict_reason":
             codes = dict.fromkeys(reason["code"] for reason in row["reasons"])
             yield from (({**host, "reason": code}, 1) for code in codes)
-        elif name == "exchange_patch_read":
-            yield host, int(known)
-        elif known and name == "exchange_patch_harmful_updates":
+        elif gauge == "exchange_patch_read":
+            yield host, int(was_read)
+        elif was_read and gauge == "exchange_patch_harmful_updates":
             yield host, len(row["harmful"])
-        elif row["windows_updated"] and name == "exchange_patch_windows_updated_timestamp_seconds":
-            yield host, int(moment(f"{row['windows_updated']}T00:00:00+00:00").timestamp())
-        elif known and name == "exchange_patch_info":
+        elif row["windows_updated"] and gauge == "exchange_patch_windows_updated_timestamp_seconds":
+            yield host, int(parse_time(f"{row['windows_updated']}T00:00:00+00:00").timestamp())
+        elif was_read and gauge == "exchange_patch_info":
             yield {**host, **{key: row[key] or "" for key in ("product", "cumulative_update", "build")}}, 1
-        elif known and name == "exchange_patch_lacking_updates":
+        elif was_read and gauge == "exchange_patch_lacking_updates":
             yield host, len(row["lacks"]) + len(row["lacks_articles"])
-        elif known and name == "exchange_patch_lacking_update_info":
+        elif was_read and gauge == "exchange_patch_lacking_update_info":
             yield from (({**host, "update": update, "url": url}, 1) for update, url in row["links"].items())
-        elif known and name == "exchange_patch_left_out":
+        elif was_read and gauge == "exchange_patch_left_out":
             # Prometheus refuses a file that has the same labels twice.
-            for labels in dict.fromkeys(tuple((key, each[key]) for key in _OF_OFFER) for each in row["left_out"]):
-                yield {**host, **dict(labels)}, 1
-        elif known and name == "exchange_patch_remarks":
+            offers = dict.fromkeys(tuple(offer[label] for label in _OFFER_LABELS) for offer in row["left_out"])
+            for values in offers:
+                yield {**host, **dict(zip(_OFFER_LABELS, values, strict=True))}, 1
+        elif was_read and gauge == "exchange_patch_remarks":
             yield host, len(row["remarks"])
-        elif known and name == "exchange_patch_catalogue_outdated":
+        elif was_read and gauge == "exchange_patch_catalogue_outdated":
             yield host, int(bool(row["patch_tuesday"]))
-        elif known and name == "exchange_patch_supported":
+        elif was_read and gauge == "exchange_patch_supported":
             yield host, int(row["supported"])
 
 

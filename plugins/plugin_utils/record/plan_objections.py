@@ -95,7 +95,7 @@ def refuse_unrehearsed(plan: Plan, last_rehearsal: Report, *, in_awx: bool) -> O
         return {}
     if last_rehearsal and rehearsal_report.has_succeeded(last_rehearsal):
         return {}
-    outcome = rehearsal_report.in_words(last_rehearsal)
+    outcome = rehearsal_report.describe_last_rehearsal(last_rehearsal)
     if in_awx:
         remedy = "Launch the workflow, which passes the result of its rehearsal on to the update."
     else:

@@ -16,11 +16,11 @@ from ..updates.problems import NoPlan
 from ..updates.question import Question
 from ..updates.unused_packages import describe_unused, unused_packages
 from .expected_outages import format_estimate, summarise_names
-from .follow_up import together
-from .mail import source
-from .rollback import receivers
-from .runbook import count, nothing_to_install
-from .service_gaps import without_server
+from .follow_up import merge_equal_tasks
+from .mail import describe_address_source
+from .rollback import planned_hosts_by_update
+from .runbook import format_count, nothing_to_install
+from .service_gaps import tools_only_hosts
 
 _SITE_COUNT_WORDS = {1: "one", MOST: "all"}
 
@@ -32,7 +32,7 @@ def add_follow_up_tasks(
     plan["newer"], newer_update_notices = follow_up.still_lacking(plan["final"]["hosts"], catalogue, hosts)
     due_anyway = follow_up.unapproved_articles(approved, plan) if approved else []
     due_anyway += windows_notices.follow_up_tasks(hosts)
-    hosts_by_update = receivers(plan)
+    hosts_by_update = planned_hosts_by_update(plan)
     planned_articles = {(host, str(catalogue[key]["kb"])) for key, names in hosts_by_update.items() for host in names}
     left_out_notices = windows_notices.notices(hosts, planned_articles)
     plan["notices"] = [*plan["notices"], *left_out_notices, *newer_update_notices, *due_anyway]
@@ -62,7 +62,7 @@ def add_unproven_servers(
             if doubts := follow_up.exchange_doubts(hosts[host]["exchange"], final_level, question):
                 doubts_by_host.setdefault(host, []).extend(doubts)
     tasks = [f"{host}: {doubt}" for host, doubts in doubts_by_host.items() for doubt in doubts]
-    plan["notices"] = [*plan["notices"], *together(tasks)]
+    plan["notices"] = [*plan["notices"], *merge_equal_tasks(tasks)]
     servers = [facts["exchange"] for facts in hosts.values() if "exchange" in facts]
     if unused := unused_packages(question, servers):
         plan["notices"].append(f"No server of this run can use {describe_unused(unused)}.")
@@ -76,7 +76,7 @@ def add_unproven_servers(
 def add_mail_test(plan: Plan, recipient: str, *, in_awx: bool) -> None:
     """Add to a plan who checks the mail flow after each update: the run if there is a recipient, or the operator."""
     # A computer with only the management tools has no mail flow.
-    has_mail_flow = not plan["turns"] or set(plan["turns"]) > without_server(plan)
+    has_mail_flow = not plan["turns"] or set(plan["turns"]) > tools_only_hosts(plan)
     if not (plan["changes"] and has_mail_flow):
         return
     if recipient:
@@ -85,7 +85,7 @@ def add_mail_test(plan: Plan, recipient: str, *, in_awx: bool) -> None:
     else:
         task = (
             "Test mail flow: send a message through each updated server, and check that it arrives. With"
-            f" {source(asked=in_awx)}, the run does this for you."
+            f" {describe_address_source(has_survey=in_awx)}, the run does this for you."
         )
         plan["due"] = [*plan["due"], task]
 
@@ -137,7 +137,7 @@ def missed_mail_tests(plan: Plan, approved: Plan) -> list[str]:
     """
     no_longer_updated = _hosts_with_installation(approved) - _hosts_with_installation(plan)
     # The change record lists the servers that this run finishes.
-    finished = sorted(no_longer_updated - without_server(approved) - set(plan["turns"]))
+    finished = sorted(no_longer_updated - tools_only_hosts(approved) - set(plan["turns"]))
     if not finished:
         return []
     pronoun = "it" if len(finished) == 1 else "each of them"
@@ -156,21 +156,21 @@ def result_message(plan: Plan, excluded_hosts: Sequence[str]) -> str:
 
 
 def _hosts_with_installation(plan: Plan) -> set[str]:
-    return {host for hosts in receivers(plan).values() for host in hosts}
+    return {host for hosts in planned_hosts_by_update(plan).values() for host in hosts}
 
 
 def _describe_work(plan: Plan) -> str:
     """Return how much the plan does, or why it does nothing."""
     running_installers = " ".join(plan["setup_at_work"])
     if plan["changes"]:
-        steps = count(len(plan["steps"]), "step")
-        servers = count(len(plan["turns"]), "server")
-        waves = count(len(plan["waves"]), "wave")
+        steps = format_count(len(plan["steps"]), "step")
+        servers = format_count(len(plan["turns"]), "server")
+        waves = format_count(len(plan["waves"]), "wave")
         return f"{steps} on {servers} in {waves}. {running_installers}".rstrip()
     if running_installers:
         return running_installers
     if plan["staying"]:
-        return f"Nothing to do here. {' '.join(together(plan['staying']))}"
+        return f"Nothing to do here. {' '.join(merge_equal_tasks(plan['staying']))}"
     if plan["not_back"]:
         return f"Every server has the update, but these have not recovered since: {plan['not_back']}."
     return nothing_to_install(plan)

@@ -27,30 +27,30 @@ class RecordText:
     """Turns similar records into text. Parts that are still the same object keep their text."""
 
     def __init__(self) -> None:
-        self._known: dict[int, tuple[Any, str]] = {}
+        self._texts_by_id: dict[int, tuple[Any, str]] = {}
 
     def of(self, record: ChangeRecord) -> str:
         """Return the record as JSON with an indent of two. Its parts two levels down must not change in place."""
-        known: dict[int, tuple[Any, str]] = {}
+        texts_by_id: dict[int, tuple[Any, str]] = {}
 
-        def text(part: Any) -> str:
+        def item_text(part: Any) -> str:
             if not isinstance(part, dict | list):
                 return _json(part)
             # The object is kept with its text. Otherwise another object could get its id.
-            entry = self._known.get(id(part)) or (part, _json(part).replace("\n", "\n    "))
-            known[id(part)] = entry
+            entry = self._texts_by_id.get(id(part)) or (part, _json(part).replace("\n", "\n    "))
+            texts_by_id[id(part)] = entry
             return entry[1]
 
-        def whole(part: Any) -> str:
+        def value_text(part: Any) -> str:
             if not part or not isinstance(part, dict | list):
                 return _json(part)
             if isinstance(part, list):
-                return "[\n    " + ",\n    ".join(map(text, part)) + "\n  ]"
-            pairs = (f"{_json(str(key))}: {text(each)}" for key, each in part.items())
+                return "[\n    " + ",\n    ".join(map(item_text, part)) + "\n  ]"
+            pairs = (f"{_json(str(key))}: {item_text(item)}" for key, item in part.items())
             return "{\n    " + ",\n    ".join(pairs) + "\n  }"
 
-        lines = ",\n  ".join(f"{_json(str(key))}: {whole(part)}" for key, part in record.items())
-        self._known = known
+        lines = ",\n  ".join(f"{_json(str(key))}: {value_text(part)}" for key, part in record.items())
+        self._texts_by_id = texts_by_id
         return "{\n  " + lines + "\n}\n"
 
 
@@ -65,13 +65,15 @@ class Pace:
         self, write: Callable[[], None], later: Callable[[Callable[[], None]], None], share: int = SHARE
     ) -> None:
         """``write`` writes the file. ``later`` calls a function from its own thread when nothing else is running."""
-        self._write, self._later, self._share = write, later, share
-        self._next = 0.0
+        self._write = write
+        self._later = later
+        self._share = share
+        self._next_write_at = 0.0
         self._timer: Timer | None = None
 
     def request_write(self) -> None:
         """Write the file now, or soon if that is slow."""
-        wait = self._next - time.monotonic()
+        wait = self._next_write_at - time.monotonic()
         if wait <= 0:
             self.now()
         elif self._timer is None:
@@ -89,7 +91,7 @@ class Pace:
         if self._timer is not None:
             self._timer.cancel()
             self._timer = None
-        begun = time.thread_time()
+        started = time.thread_time()
         self._write()
-        took = time.thread_time() - begun
-        self._next = time.monotonic() + (self._share * took if took > AT_ONCE else 0.0)
+        seconds = time.thread_time() - started
+        self._next_write_at = time.monotonic() + (self._share * seconds if seconds > AT_ONCE else 0.0)

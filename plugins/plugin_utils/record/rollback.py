@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Going back, as plan and record describe it: what it would take, and where the backups for it are (G4).
+"""The rollback, as plan and record describe it: what it would take, and where its backups are (KB 328839, G4).
 
 The texts on what it would take are in ``updates/rollback.py``.
 """
@@ -17,34 +17,35 @@ from ..rolling.data_format import Plan, Step
 from ..updates.kinds import kind_of
 from ..updates.rollback import join_names, rollback_plans
 from .data_format import RecordedStep
-from .service_gaps import without_server
+from .service_gaps import tools_only_hosts
 
 BACKUPS = {
     "backup_databases": "Exchange databases",
     "backup_system_state": "system state of the servers",
     "backup_controllers": "system state of the domain controllers",
 }
-"""Gates whose evidence shows where the backups are -> content of these."""
+"""The preflight checks that show where the backups are -> what these backups contain."""
 NOT_UPGRADED = "Not upgraded, with unchanged databases"
 
 
 def rollback_of_plan(plan: Plan, gates: Sequence[CheckResult]) -> list[str]:
     """Return what a rollback of a plan's updates would take. gates: the results of the preflight checks."""
-    return rollback_words(plan["entries"], receivers(plan), gates, tools=without_server(plan))
+    return describe_rollback(plan["entries"], planned_hosts_by_update(plan), gates, tools=tools_only_hosts(plan))
 
 
-def rollback_words(
+def describe_rollback(
     updates: Sequence[Update | PlannedUpdate],
     hosts: Mapping[str, Collection[str]] | None = None,
     gates: Sequence[CheckResult] = (),
     kept: Sequence[str] = (),
     tools: Collection[str] = (),
 ) -> list[str]:
-    """Return what going back would take, as a list of sentences for plan and record.
+    """Return what a rollback would take, as a list of sentences for plan and record.
 
-    * updates, hosts, tools: see ``updates.rollback.rollback_plans``. ``receivers`` returns the hosts.
-    * gates: their results as in the record. Without them, the text says that the backups have not been checked.
+    * hosts: key of an update -> the servers that get it.
+    * gates: the results of the preflight checks. Without them, the text says that the backups have not been checked.
     * kept: virtual servers that a run was to upgrade and has left as they were.
+    * tools: the hosts that have only the management tools.
     """
     lines = []
     if kept and any(kind_of(update).backup_due for update in updates):
@@ -52,12 +53,12 @@ def rollback_words(
             f"{NOT_UPGRADED}: {join_names(sorted(kept), 'virtual servers')}. Their backups"
             " from before this run are still valid. Keep them for a rollback."
         )
-    ways = rollback_plans(updates, hosts, tools)
-    lines += [line for way in ways for line in way.lines]
-    return [*lines, *_where(gates)] if any(way.restoring for way in ways) else lines
+    rollbacks = rollback_plans(updates, hosts, tools)
+    lines += [line for rollback in rollbacks for line in rollback.lines]
+    return [*lines, *_describe_backups(gates)] if any(rollback.restoring for rollback in rollbacks) else lines
 
 
-def receivers(plan: Plan) -> dict[str, set[str]]:
+def planned_hosts_by_update(plan: Plan) -> dict[str, set[str]]:
     """Return key of an update -> servers that get it by the steps of a plan."""
     hosts: dict[str, set[str]] = {}
     for step in plan["steps"]:
@@ -68,16 +69,18 @@ def receivers(plan: Plan) -> dict[str, set[str]]:
     return hosts
 
 
-def recorded_receivers(steps: Iterable[RecordedStep], levels: Mapping[str, str | None]) -> dict[str, set[str]]:
-    """Return the same by the steps that were taken. levels: ``virtual_servers`` of their plan."""
+def updated_hosts_by_update(
+    steps: Iterable[RecordedStep], update_by_cluster: Mapping[str, str | None]
+) -> dict[str, set[str]]:
+    """Return key of an update -> servers that have got it. update_by_cluster: ``virtual_servers`` of the plan."""
     hosts: dict[str, set[str]] = {}
     for step in steps:
-        if key := _update_of(step, levels):
+        if key := _update_of(step, update_by_cluster):
             hosts.setdefault(key, set()).add(step["host"])
     return hosts
 
 
-def _update_of(step: Step | RecordedStep, levels: Mapping[str, str | None]) -> str | None:
+def _update_of(step: Step | RecordedStep, update_by_cluster: Mapping[str, str | None]) -> str | None:
     """Return the key of the update that a step brings to a server, if any.
 
     If an earlier run has installed the update, its virtual servers may still have to be upgraded, and the state file
@@ -87,11 +90,11 @@ def _update_of(step: Step | RecordedStep, levels: Mapping[str, str | None]) -> s
         return step["object"]
     if step["step"] == "note_backup_due" and "after" in step:
         return step["after"].get("backup_due")
-    return levels.get(step["cluster"] or "") if _upgrades_virtual_server(step) else None
+    return update_by_cluster.get(step["cluster"] or "") if _upgrades_virtual_server(step) else None
 
 
 def _upgrades_virtual_server(step: Step | RecordedStep) -> bool:
-    """Return whether a step does that. A virtual server of Exchange 2000 upgrades itself when it comes online."""
+    """Return whether a step upgrades a virtual server. With Exchange 2000, bringing it online does that."""
     return step["step"] == "upgrade_virtual_server" or bool(step.get("upgrades") and step.get("version"))
 
 
@@ -104,22 +107,24 @@ def headline_updates(update: str | Sequence[str], received: Collection[str]) -> 
     return [key for key in keys if key in received or len(keys) == 1]
 
 
-def _where(gates: Sequence[CheckResult]) -> list[str]:
-    """Return where suitable backups are, by the evidence of the gates or the statement of a person."""
+def _describe_backups(gates: Sequence[CheckResult]) -> list[str]:
+    """Return where suitable backups are, by the preflight checks or the confirmation of a person."""
     lines = []
-    for gate, what in BACKUPS.items():
+    for gate, content in BACKUPS.items():
         rows = [row for row in gates if row.get("id") == gate]
-        told: dict[str, list[str]] = {}
+        hosts_by_finding: dict[str, list[str]] = {}
         for row in rows:
-            words = str(row.get("observed") or "")
+            finding = str(row.get("observed") or "")
             if row.get("overridden"):
-                words = f"not verified, overridden: {row['overridden']}"
+                finding = f"not verified, overridden: {row['overridden']}"
             elif row.get("result") not in ("passed", "information"):
-                words = f"NOT VERIFIED: {words}"
-            told.setdefault(words, []).append(str(row.get("host") or ""))
-        for words, names in told.items():
-            on = join_names(sorted(filter(None, names)), "hosts")
-            lines.append(f"Suitable backup, {what}{f', {on}' if on else ''}: {words.rstrip('.')}.")
+                finding = f"NOT VERIFIED: {finding}"
+            hosts_by_finding.setdefault(finding, []).append(str(row.get("host") or ""))
+        for finding, hosts in hosts_by_finding.items():
+            label = f"Suitable backup, {content}"
+            if host_names := join_names(sorted(filter(None, hosts)), "hosts"):
+                label += f", {host_names}"
+            lines.append(f"{label}: {finding.rstrip('.')}.")
     if not lines:
         return ["Suitable backups: not checked yet. The playbook mailops.exchange.preflight checks them."]
     return lines

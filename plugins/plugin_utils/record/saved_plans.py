@@ -19,13 +19,13 @@ from ..rolling.data_format import Plan, read_plan
 from ..rolling.digest import verified_digests
 from .data_format import Schedule
 from .expected_outages import format_estimate
-from .folder import PLAN, WRONG_FORM, load_plan, read_believed
+from .folder import PLAN, WRONG_FORM, load_plan, read_with_trust
 from .runbook import runbook
 from .scrub import scrub
-from .times import moment
+from .times import parse_time
 from .window_fit import window_lines
 
-REMEMBERED = timedelta(hours=4)
+_REMEMBERED_FOR = timedelta(hours=4)
 """For this time a user does not have to read the same plan again."""
 
 
@@ -36,26 +36,28 @@ def plan_files(folder: Path) -> list[Path]:
 
 def unpack(text: str) -> Plan | None:
     """Return the plan from a text of ``plan_text.pack``. None if the text has none, or one beyond the limits."""
-    packed = zlib.decompressobj()
-    most = min(limits.RECORD.size, limits.UNPACKED * len(text))
+    decompressor = zlib.decompressobj()
+    size_limit = min(limits.RECORD.size, limits.UNPACKED * len(text))
     try:
-        content = limits.parse_json(packed.decompress(b64decode(text, validate=True), most).decode("ascii"))
+        content = limits.parse_json(decompressor.decompress(b64decode(text, validate=True), size_limit).decode("ascii"))
         plan = read_plan(content, "the packed plan") if content else None
     except (ValueError, zlib.error):
         return None
     # A text without its end may still contain a whole plan, but without the checksum.
-    return plan if packed.eof else None
+    return plan if decompressor.eof else None
 
 
-def approved_by(plan: Plan, *, believed: bool) -> set[str]:
+def approving_digests(plan: Plan, *, believed: bool) -> set[str]:
     """Return the digests by which a plan is approved.
 
     They are calculated from its content, because write access to the folder must not be enough to approve a plan.
     believed: no other user can have written the file. Then the digests in it count, too: those of the plans that it
     continues, and those of earlier releases, which cannot be calculated.
     """
-    said = (plan.get("digest"), plan.get("scope_digest"), *plan.get("earlier_digests", [])) if believed else ()
-    return verified_digests(plan) | {str(each) for each in said if each}
+    stored_digests = (
+        (plan.get("digest"), plan.get("scope_digest"), *plan.get("earlier_digests", [])) if believed else ()
+    )
+    return verified_digests(plan) | {str(digest) for digest in stored_digests if digest}
 
 
 def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -> Plan | None:
@@ -63,43 +65,52 @@ def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -
 
     shared: others use the account of this user, too, so that the owner of a file proves nothing.
     """
-    saved = map(load_plan, files)
-    known = [plan for plan, ours in saved if plan and digest in approved_by(plan, believed=ours and not shared)]
-    return next((plan for plan in known if plan.get("digest") == digest), known[0] if known else None)
+    approved = []
+    for file in files:
+        plan, is_trusted = load_plan(file)
+        if plan and digest in approving_digests(plan, believed=is_trusted and not shared):
+            approved.append(plan)
+    for plan in approved:
+        if plan.get("digest") == digest:
+            return plan
+    return approved[0] if approved else None
 
 
-def same(plan: Plan, other: Plan) -> bool:
+def is_same_plan(plan: Plan, other: Plan) -> bool:
     """Return whether two plans are the same, even in the number of each step. Digests do not cover copied packages."""
 
-    def steps(each: Plan) -> list[tuple[str, str, str]]:
-        return [(step["host"], step["step"], step["object"]) for step in each["steps"]]
+    def step_identities(of_plan: Plan) -> list[tuple[str, str, str]]:
+        return [(step["host"], step["step"], step["object"]) for step in of_plan["steps"]]
 
-    return plan.get("digest") == other.get("digest") and steps(plan) == steps(other)
+    return plan.get("digest") == other.get("digest") and step_identities(plan) == step_identities(other)
 
 
-def shown_before(folder: Path, plan: Plan, schedule: Schedule, user: str, now: str) -> str:
+def describe_if_already_shown(folder: Path, plan: Plan, schedule: Schedule, user: str, now: str) -> str:
     """Return a sentence if this user has already seen this plan. Empty if that is long ago, or if its text differs.
 
     now: ISO 8601, by this computer's clock, as in the file.
     """
-    known, ours = read_believed(folder / PLAN)
-    if not ours or not user or known.get("user") != user or known.get("digest") != plan["digest"]:
+    saved, is_trusted = read_with_trust(folder / PLAN)
+    if not is_trusted or not user or saved.get("user") != user or saved.get("digest") != plan["digest"]:
         return ""
     try:
-        shown = moment(str(known["made"]))
+        shown_at = parse_time(str(saved["made"]))
         # Clock times move while the plan stays the same.
-        then = read_as(Schedule, {**known["schedule"], "window": None}, "schedule")
-        current: Schedule = {**schedule, "window": None}
-        alike = runbook(read_plan(known, PLAN), then) == runbook(scrub(dict(plan)), current)
+        saved_schedule = read_as(Schedule, {**saved["schedule"], "window": None}, "schedule")
+        current_schedule: Schedule = {**schedule, "window": None}
+        has_same_text = runbook(read_plan(saved, PLAN), saved_schedule) == runbook(scrub(dict(plan)), current_schedule)
     except WRONG_FORM:
         # The file is from another release.
         return ""
-    if not alike or not timedelta() <= moment(now) - shown < REMEMBERED:
+    if not has_same_text or not timedelta() <= parse_time(now) - shown_at < _REMEMBERED_FOR:
         return ""
-    return (
-        f"Plan {plan['digest']}\n  Unchanged since you saw it at {run_clock.at(shown.timestamp()):%H:%M}:"
-        f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. See plan.html."
-    ) + "".join(f"\n{line}" for line in window_lines(schedule))
+    lines = [
+        f"Plan {plan['digest']}",
+        f"  Unchanged since you saw it at {run_clock.at(shown_at.timestamp()):%H:%M}:"
+        f" {len(plan['steps'])} steps, about {format_estimate(schedule['seconds'])} in total. See plan.html.",
+        *window_lines(schedule),
+    ]
+    return "\n".join(lines)
 
 
 def is_partly_installed(approved: Plan, plan: Plan) -> bool:

@@ -14,9 +14,9 @@ from ..updates.saved_progress import saved_progress
 from ..updates.server_state import ServerState, has_no_stand_in, server_state, state_by_obstacle
 from .data_format import RecordedStep, ServerStatesPart
 from .scrub import scrub
-from .times import iso
+from .times import timestamp_or_default
 
-EARLIER = ""
+UNKNOWN_TIME = ""
 """Time for a server that an earlier release has taken out of service without saving when."""
 
 _LEAVING_STEPS = ("begin_maintenance", "leave_rotation")
@@ -52,9 +52,9 @@ class ServerStates:
         # A run does not report its own lock.
         is_held_by_this_run = self._states.get(host) is ServerState.HELD and host not in self.remembered
         if not (state is ServerState.INTERRUPTED and is_held_by_this_run):
-            self._set(host, state)
+            self._set_state(host, state)
         if progress.out:
-            self._out_since[host] = iso(progress.since, EARLIER)
+            self._out_since[host] = timestamp_or_default(progress.since, UNKNOWN_TIME)
         else:
             self._out_since.pop(host, None)
         if progress.not_recovered:
@@ -78,7 +78,7 @@ class ServerStates:
             return
         self.other_runs[host] = scrub(str(lock["words"]))
         if self.is_out(host):
-            self._set(host, ServerState.BEING_UPDATED)
+            self._set_state(host, ServerState.BEING_UPDATED)
 
     def work_read(self, host: str, work: UnfinishedWork) -> None:
         """Take what the way back has found on a server."""
@@ -86,26 +86,26 @@ class ServerStates:
         if not self.is_out(host):
             return
         if obstacle := state_by_obstacle(work):
-            self._set(host, obstacle)
+            self._set_state(host, obstacle)
         elif self._states[host] not in (ServerState.HELD, ServerState.PARTLY_RETURNED):
-            self._set(host, ServerState.INTERRUPTED)
+            self._set_state(host, ServerState.INTERRUPTED)
 
     def status_read(self, host: str, status: Mapping[str, Any]) -> None:
         """Take the result of ``host_status`` at the end of a run that is not complete."""
-        exchange_says = status.get("today") or {}
+        modern_status = status.get("today") or {}
         if status.keys() == {"problem"}:
             self.not_reached(host)
-        elif exchange_says.get("service") == "in" and self.is_out(host):
+        elif modern_status.get("service") == "in" and self.is_out(host):
             self._mark_in_service(host)
 
     def not_reached(self, host: str) -> None:
         """Take that a server did not respond. If it was out of service before, it still is."""
-        self._set(host, ServerState.UNREACHABLE)
+        self._set_state(host, ServerState.UNREACHABLE)
 
     def taken_over(self, host: str) -> None:
         """Take that this run has lost its lock on a server to another run."""
         if self.is_out(host):
-            self._set(host, ServerState.BEING_UPDATED)
+            self._set_state(host, ServerState.BEING_UPDATED)
 
     def step_taken(self, step: RecordedStep, *, for_update: bool) -> None:
         """Take a step that was really performed. ``for_update``: the run has a plan."""
@@ -116,16 +116,16 @@ class ServerStates:
         elif step["step"] in _RETURNING_STEPS and (succeeded or step.get("after") == {"serving": True}):
             self._mark_in_service(host)
         elif step["step"] == "install_update" and succeeded and self.is_out(host):
-            self._set(host, ServerState.INTERRUPTED)
+            self._set_state(host, ServerState.INTERRUPTED)
 
     def taken_out(self, host: str, since: str, *, for_update: bool) -> None:
         """Take that this run has begun to take a server out of service. If the run ended now, it would stay so."""
         self._out_since.setdefault(host, since)
         # A failed end of maintenance mode looks like its beginning, but changes nothing about who holds the server.
         if for_update:
-            self._set(host, ServerState.INTERRUPTED)
+            self._set_state(host, ServerState.INTERRUPTED)
         elif host not in self.on_way_back or self._states.get(host, ServerState.IN_SERVICE) is ServerState.IN_SERVICE:
-            self._set(host, ServerState.HELD)
+            self._set_state(host, ServerState.HELD)
 
     def to_dict(self, *, gone: Collection[str], has_retried: bool) -> ServerStatesPart:
         """Return the states, and the keys of the record that follow from them.
@@ -137,14 +137,16 @@ class ServerStates:
         if has_retried:
             for retried in (ServerState.NOT_RECOVERED, ServerState.ACTIVATION_BLOCKED):
                 states |= dict.fromkeys(_hosts_in(states, retried), ServerState.IN_SERVICE)
-        out = {host: self._out_since[host] for host in states if self.is_out(host)}
-        manual = _hosts_in(states, ServerState.MANUAL_MAINTENANCE)
-        offline = [host for host in (*out, *manual) if states[host] is not ServerState.PARTLY_RETURNED]
+        out_since = {host: self._out_since[host] for host in states if self.is_out(host)}
+        in_manual_maintenance = _hosts_in(states, ServerState.MANUAL_MAINTENANCE)
+        offline = [
+            host for host in (*out_since, *in_manual_maintenance) if states[host] is not ServerState.PARTLY_RETURNED
+        ]
         return {
             "server_states": {host: state.value for host, state in states.items()},
-            "out_of_service": out,
+            "out_of_service": out_since,
             "held_in_maintenance": _hosts_in(states, ServerState.HELD),
-            "manual_maintenance": manual,
+            "manual_maintenance": in_manual_maintenance,
             "unreachable": _hosts_in(states, ServerState.UNREACHABLE),
             "other_runs": dict(self.other_runs),
             "without_mail": {} if has_retried else dict(self._not_recovered),
@@ -154,9 +156,9 @@ class ServerStates:
     def _mark_in_service(self, host: str) -> None:
         self._out_since.pop(host, None)
         self.locked_for = {name for name in self.locked_for if short(name) != short(host)}
-        self._set(host, ServerState.IN_SERVICE)
+        self._set_state(host, ServerState.IN_SERVICE)
 
-    def _set(self, host: str, state: ServerState) -> None:
+    def _set_state(self, host: str, state: ServerState) -> None:
         self._states[host] = state
         self.remembered.discard(host)
 
@@ -174,9 +176,9 @@ def recorded_states(record: Mapping[str, Any]) -> dict[str, ServerState]:
         **dict.fromkeys(record.get("out_of_service") or (), ServerState.INTERRUPTED),
         **dict.fromkeys(record.get("held_in_maintenance") or (), ServerState.HELD),
     }
-    known = {state.value for state in ServerState}
+    valid_names = {state.value for state in ServerState}
     saved = record.get("server_states") or {}
-    return states | {host: ServerState(name) for host, name in saved.items() if name in known}
+    return states | {host: ServerState(name) for host, name in saved.items() if name in valid_names}
 
 
 def maintenance_step(host: str, result: Mapping[str, Any], at: str) -> RecordedStep | None:
@@ -190,8 +192,8 @@ def maintenance_step(host: str, result: Mapping[str, Any], at: str) -> RecordedS
         "cluster": None,
         "step": "end_maintenance" if serving else "begin_maintenance",
         "object": host,
-        "started": iso(result.get("started"), at),
-        "ended": iso(result.get("ended"), at),
+        "started": timestamp_or_default(result.get("started"), at),
+        "ended": timestamp_or_default(result.get("ended"), at),
         "changed": bool(result.get("changed")),
         "status": "ok",
     }

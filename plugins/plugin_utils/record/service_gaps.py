@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The times in which servers outside of clusters, and whole load-balanced sets, do not serve: expected or observed.
+"""The expected or observed outages of servers outside of clusters, and of whole load-balanced pools.
 
-A set does not serve while none of its members does. That is an outage of Outlook Web Access and of mobile access (KB
-328839: A3). A single server does not serve while its Exchange services are stopped for the installer.
+A pool is out of service while all of its members are. That is an outage of Outlook Web Access and of mobile access (KB
+328839: A3). A single server is out of service while its Exchange services are stopped for the installer.
 """
 
 from __future__ import annotations
@@ -15,13 +15,12 @@ from typing import Any, Final, NamedTuple
 
 from ..rolling.data_format import Plan, Step
 
-STOPPING = frozenset({"begin_maintenance", "stop_exchange", "install_update", "restart_host"})
-"""Steps with which a server stops serving. It serves again after ``BACK`` if it was in maintenance, else after
-``verify_host``."""
-BACK = "end_maintenance"
-JOIN = "join_rotation"
-ROTATION = frozenset({"leave_rotation", JOIN})
-KINDS: Final = ("servers", "sets", "virtual_servers", "databases")
+STOPPING_STEPS = frozenset({"begin_maintenance", "stop_exchange", "install_update", "restart_host"})
+"""Steps that take a server out of service. It is back after ``end_maintenance``, or else after ``verify_host``."""
+END_MAINTENANCE = "end_maintenance"
+JOIN_POOL = "join_rotation"
+_POOL_STEPS = frozenset({"leave_rotation", JOIN_POOL})
+OUTAGE_KINDS: Final = ("servers", "sets", "virtual_servers", "databases")
 """Keys of a record that have outages."""
 
 
@@ -41,64 +40,69 @@ class Gap(NamedTuple):
     """None while it lasts."""
 
 
-def without_server(plan: Plan) -> set[str]:
+def tools_only_hosts(plan: Plan) -> set[str]:
     """Return the hosts with a turn that have only the management tools. They have no users and no mail."""
     return {host for host, turn in plan["turns"].items() if turn.get("tools")}
 
 
-def interruptions(
-    plan: Plan, spans: Mapping[int, Span], begin: Any, earlier: Mapping[str, Any] | None = None
+def server_and_pool_gaps(
+    plan: Plan, spans: Mapping[int, Span], run_started: Any, out_since: Mapping[str, Any] | None = None
 ) -> dict[str, dict[str, list[Gap]]]:
-    """Return ``servers`` and ``sets``: name -> when it does not serve.
+    """Return ``servers`` and ``sets`` (the pools): name -> when it is out of service.
 
-    spans: index of a step -> its time, for steps that have changed something. begin: beginning of the run. A member
-    that was found out of its set has been out since then. earlier: host -> since when an earlier run has it out of
-    service.
+    * spans: index of a step -> its time, for steps that have changed something.
+    * run_started: a member that was found out of its pool counts as out since then.
+    * out_since: host -> since when an earlier run has it out of service.
     """
-    balanced: Mapping[str, Sequence[str]] = plan["load_balanced"]
-    members = {host for hosts in balanced.values() for host in hosts}
-    gaps = turns_away(plan, spans, begin, earlier or {})
-    updated = {host for host, turn in plan["turns"].items() if not turn["cluster"]} - without_server(plan)
+    pools: Mapping[str, Sequence[str]] = plan["load_balanced"]
+    pool_members = {host for hosts in pools.values() for host in hosts}
+    gaps = gaps_by_host(plan, spans, run_started, out_since or {})
+    updated = {host for host, turn in plan["turns"].items() if not turn["cluster"]} - tools_only_hosts(plan)
     return {
-        "servers": {host: gaps.get(host, []) for host in sorted(updated - members)},
+        "servers": {host: gaps.get(host, []) for host in sorted(updated - pool_members)},
         "sets": {
             name: common_gaps([gaps.get(host, []) for host in hosts])
-            for name, hosts in balanced.items()
+            for name, hosts in pools.items()
             if updated & set(hosts)
         },
     }
 
 
-def turns_away(plan: Plan, spans: Mapping[int, Span], begin: Any, earlier: Mapping[str, Any]) -> dict[str, list[Gap]]:
-    """Return host -> when it does not serve itself, even if others stand in for it. Nodes and members are included.
+def gaps_by_host(
+    plan: Plan, spans: Mapping[int, Span], run_started: Any, out_since: Mapping[str, Any]
+) -> dict[str, list[Gap]]:
+    """Return host -> when it is out of service, even if others stand in for it, as for cluster nodes and DAG members.
 
-    For the parameters see ``interruptions``.
+    The parameters are those of ``server_and_pool_gaps``.
     """
-    steps: dict[str, list[Step]] = {}
+    steps_by_host: dict[str, list[Step]] = {}
     for step in plan["steps"]:
-        steps.setdefault(step["host"], []).append(step)
-    gaps = {host: of_host(own, spans, begin, earlier.get(host)) for host, own in steps.items()}
-    return {host: of_turn for host, of_turn in gaps.items() if of_turn}
+        steps_by_host.setdefault(step["host"], []).append(step)
+    gaps = {
+        host: host_gaps(steps_of_host, spans, run_started, out_since.get(host))
+        for host, steps_of_host in steps_by_host.items()
+    }
+    return {host: gaps_of_host for host, gaps_of_host in gaps.items() if gaps_of_host}
 
 
-def of_host(steps: Sequence[Step], spans: Mapping[int, Span], begin: Any, earlier: Any = None) -> list[Gap]:
-    """Return when a host does not serve.
+def host_gaps(steps: Sequence[Step], spans: Mapping[int, Span], run_started: Any, out_since: Any = None) -> list[Gap]:
+    """Return when a host is out of service.
 
-    This is the time out of its load-balanced set if the run controls that set, else the time with stopped services.
-    earlier: since when an earlier run has it out of service, or None. That counts if this run has worked on it.
+    This is the time out of its load-balanced pool if the run controls that pool, else the time with stopped services.
+    out_since: since when an earlier run has it out of service, or None. That counts if this run has worked on it.
     """
-    if any(step["step"] in ROTATION for step in steps):
-        return _out_of_rotation(steps, spans, earlier or begin)
+    if any(step["step"] in _POOL_STEPS for step in steps):
+        return _gaps_outside_pool(steps, spans, out_since or run_started)
     gaps: list[Gap] = []
-    since = earlier if any(step["index"] in spans for step in steps) else None
-    back = BACK if any(step["step"] == BACK for step in steps) else "verify_host"
+    since = out_since if any(step["index"] in spans for step in steps) else None
+    return_step = END_MAINTENANCE if any(step["step"] == END_MAINTENANCE for step in steps) else "verify_host"
     for step in steps:
         span = spans.get(step["index"])
         if span is None:
             continue
-        if step["step"] in STOPPING and since is None:
+        if step["step"] in STOPPING_STEPS and since is None:
             since = span.began
-        elif step["step"] == back and since is not None and span.done:
+        elif step["step"] == return_step and since is not None and span.done:
             gaps.append(Gap(since, span.ended))
             since = None
         elif step["step"] == "optimize":
@@ -106,29 +110,30 @@ def of_host(steps: Sequence[Step], spans: Mapping[int, Span], begin: Any, earlie
     return gaps if since is None else [*gaps, Gap(since, None)]
 
 
-def _out_of_rotation(steps: Iterable[Step], spans: Mapping[int, Span], begin: Any) -> list[Gap]:
-    leaves = any(step["step"] == "leave_rotation" for step in steps)
-    since = None if leaves else begin
+def _gaps_outside_pool(steps: Iterable[Step], spans: Mapping[int, Span], run_started: Any) -> list[Gap]:
+    plans_to_leave = any(step["step"] == "leave_rotation" for step in steps)
+    since = None if plans_to_leave else run_started
     for step in steps:
         span = spans.get(step["index"])
         if span is None or not span.done:
             continue
         if step["step"] == "leave_rotation":
             since = span.ended
-        elif step["step"] == JOIN and since is not None:
+        elif step["step"] == JOIN_POOL and since is not None:
             return [Gap(since, span.ended)]
     return [] if since is None else [Gap(since, None)]
 
 
 def common_gaps(members: Sequence[Sequence[Gap]]) -> list[Gap]:
-    """Return when none of the members serves."""
+    """Return when all members are out of service at once."""
     shared = list(members[0]) if members else []
     for gaps in members[1:]:
-        shared = [gap for one in shared for other in gaps for gap in [_overlap(one, other)] if gap]
+        overlaps = [_overlap(one, other) for one in shared for other in gaps]
+        shared = [overlap for overlap in overlaps if overlap]
     return shared
 
 
 def _overlap(one: Gap, other: Gap) -> Gap | None:
     ends = [gap.end for gap in (one, other) if gap.end is not None]
-    both = Gap(max(one.begin, other.begin), min(ends, default=None))
-    return both if both.end is None or both.begin < both.end else None
+    overlap = Gap(max(one.begin, other.begin), min(ends, default=None))
+    return overlap if overlap.end is None or overlap.begin < overlap.end else None

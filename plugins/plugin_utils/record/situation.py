@@ -51,7 +51,7 @@ def _unconfirmed_updates(record: ChangeRecord) -> list[str]:
     # A job of AWX has no folder in which a confirmation would stay.
     if "readiness" not in record or record["job"]:
         return []
-    return [each["name"] for each in record["readiness"]["confirm"]]
+    return [confirmation["name"] for confirmation in record["readiness"]["confirm"]]
 
 
 def describe_next_step(record: ChangeRecord, situation: Situation) -> str | None:

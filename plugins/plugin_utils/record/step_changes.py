@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .runbook import count
+from .runbook import format_count
 
 _LABELS = {
     "state": "",
@@ -27,7 +27,7 @@ _LABELS = {
     "domain": "domain version",
 }
 """Keys that are shown with their old and their new value -> the words before these."""
-_VALUES: dict[tuple[str, object], str] = {
+_VALUE_TEXTS: dict[tuple[str, object], str] = {
     ("serving", True): "in service",
     ("serving", False): "maintenance mode",
     ("rotation", "in"): "in the pool",
@@ -49,41 +49,46 @@ _EVENTS = {
 
 def describe_change(before: Mapping[str, Any], after: Mapping[str, Any]) -> str:
     """Return what differs after a step. A key that this file has no words for is not shown."""
-    changes = (_describe(key, before.get(key), new) for key, new in after.items() if before.get(key) != new)
+    changes = (_describe_key(key, before.get(key), new) for key, new in after.items() if before.get(key) != new)
     return "; ".join(filter(None, changes))
 
 
-def _describe(key: str, old: Any, new: Any) -> str:
+def _describe_key(key: str, old: Any, new: Any) -> str:
     if key in _EVENTS:
-        return _EVENTS[key][0 if new else 1]
+        text_if_set, text_if_empty = _EVENTS[key]
+        return text_if_set if new else text_if_empty
     if key in ("hotfixes", "articles"):
-        return ", ".join(each for each in new or () if each not in (old or ()))
+        return ", ".join(article for article in new or () if article not in (old or ()))
     if key == "restarts":
-        return count(new, "restart") if new else ""
-    if not isinstance(new, Mapping):
-        return f"{_LABELS[key]} {_from_to(key, old, new)}".strip() if key in _LABELS and new is not None else ""
-    if key == "services":
-        return _describe_services(old or {}, new)
-    return describe_change(old or {}, new) if key == "version" else ""
+        return format_count(new, "restart") if new else ""
+    if isinstance(new, Mapping):
+        if key == "services":
+            return _describe_services(old or {}, new)
+        if key == "version":
+            return describe_change(old or {}, new)
+    elif key in _LABELS and new is not None:
+        return f"{_LABELS[key]} {_describe_transition(key, old, new)}".strip()
+    return ""
 
 
 def _describe_services(old: Mapping[str, str], new: Mapping[str, str]) -> str:
     """Return the changes of services. If all change alike they are not listed, because the step names them."""
-    names: dict[str, list[str]] = {}
+    services_by_change: dict[str, list[str]] = {}
     for name, state in new.items():
         if old.get(name) != state:
-            names.setdefault(_from_to("state", old.get(name), state), []).append(name)
+            services_by_change.setdefault(_describe_transition("state", old.get(name), state), []).append(name)
     return "; ".join(
-        change if len(some) == len(new) else f"{', '.join(some)}: {change}" for change, some in names.items()
+        change if len(names) == len(new) else f"{', '.join(names)}: {change}"
+        for change, names in services_by_change.items()
     )
 
 
-def _from_to(key: str, old: Any, new: Any) -> str:
+def _describe_transition(key: str, old: Any, new: Any) -> str:
     """Return both values, or only the new one if the old one was not read."""
-    return " → ".join(_word(key, value) for value in (old, new) if value is not None)
+    return " → ".join(_describe_value(key, value) for value in (old, new) if value is not None)
 
 
-def _word(key: str, value: Any) -> str:
+def _describe_value(key: str, value: Any) -> str:
     if isinstance(value, list):
         return ", ".join(value) or "none"
-    return str(value).replace("_", " ") if key == "state" else _VALUES.get((key, value), str(value))
+    return str(value).replace("_", " ") if key == "state" else _VALUE_TEXTS.get((key, value), str(value))

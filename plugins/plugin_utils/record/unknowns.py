@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from .data_format import Availability, ChangeRecord
-from .times import date_words
+from .times import format_date
 from .unplanned_restarts import describe_unmeasured
 
 
@@ -22,6 +22,6 @@ def describe_missing_part(record: ChangeRecord) -> str:
     if not record["missing_before"]:
         return ""
     return (
-        f"This record lacks the part of the change before {date_words(record['missing_before'])}: the first builds, and"
-        " the updates, outages and steps until then. The record folder has no usable record of an unfinished run."
+        f"This record lacks the part of the change before {format_date(record['missing_before'])}: the first builds,"
+        " and the updates, outages and steps until then. The record folder has no usable record of an unfinished run."
     )

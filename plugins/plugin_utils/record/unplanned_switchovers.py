@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from ..rolling.steps import DATABASE_MOVES
 from .data_format import RecordedStep
-from .databases import MANY
+from .databases import list_or_count_databases
 
 
 class Switchover(NamedTuple):
@@ -26,7 +26,7 @@ class Switchover(NamedTuple):
 
 def find_unplanned_switchovers(steps: Iterable[RecordedStep]) -> Iterator[Switchover]:
     """Yield the switchovers that these steps have noticed, or have made in addition to the plan."""
-    # None: Exchange has chosen the member.
+    # Database -> the member on which the run has left it, or None if Exchange has chosen the member.
     left_on: dict[str, str | None] = {}
     not_moved: set[str] = set()
     for step in steps:
@@ -34,14 +34,14 @@ def find_unplanned_switchovers(steps: Iterable[RecordedStep]) -> Iterator[Switch
         before = step.get("before") or {}
         for database in before.get("active_databases", ()):
             if database not in not_moved:
-                yield Switchover(dag, database, _without_the_run(step["host"]))
+                yield Switchover(dag, database, _describe_automatic_failback(step["host"]))
             yield Switchover(dag, database, f"switched over from {step['host']} when it entered maintenance mode")
             left_on[database] = None
-        if step["step"] in DATABASE_MOVES and (found := before.get("active")):
+        if step["step"] in DATABASE_MOVES and (found_on := before.get("active")):
             database = str(step["object"])
-            expected = left_on.get(database, before.get("planned", found))
-            if expected and expected != found:
-                yield Switchover(dag, database, _without_the_run(found))
+            expected_on = left_on.get(database, before.get("planned", found_on))
+            if expected_on and expected_on != found_on:
+                yield Switchover(dag, database, _describe_automatic_failback(found_on))
             elif not step["changed"]:
                 not_moved.add(database)
             left_on[database] = (step.get("after") or {}).get("active")
@@ -54,10 +54,9 @@ def describe_unplanned_switchovers(steps: Iterable[RecordedStep]) -> list[str]:
         databases.setdefault((switchover.dag, switchover.words), []).append(switchover.database)
     lines = []
     for (dag, words), names in databases.items():
-        subject = ", ".join(names) if len(names) <= MANY else f"{len(names)} databases"
-        lines.append(f"{dag}: {subject} {words} (downtime not measured)")
+        lines.append(f"{dag}: {list_or_count_databases(names)} {words} (downtime not measured)")
     return lines
 
 
-def _without_the_run(member: str) -> str:
+def _describe_automatic_failback(member: str) -> str:
     return f"switched over to {member} without the run, probably by automatic failback"

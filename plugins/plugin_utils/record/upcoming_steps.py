@@ -13,11 +13,11 @@ from ..formats import run_clock
 from ..rolling.data_format import Plan, Step
 from ..rolling.steps import MOVES
 from .data_format import Period, Schedule
-from .expected_outages import events, outages
-from .group_completion import ends, lasts
-from .runbook import PREPARATION, finish_words
+from .expected_outages import expected_outages, outage_events
+from .group_completion import groups_finished_after, period_of_steps
+from .runbook import PREPARATION, describe_finishing
 from .schedule import turn_steps
-from .times import local
+from .times import local_time
 from .window_fit import Clock
 
 BELOW_TIME = len("22:48 ")
@@ -33,33 +33,35 @@ class Part(NamedTuple):
     end: float
 
 
-def parts(plan: Plan, schedule: Schedule) -> list[Part]:
+def plan_parts(plan: Plan, schedule: Schedule) -> list[Part]:
     """Return the parts of a plan in their order: what an earlier run has left, the preparations, each wave.
 
-    The end of a cluster or an availability group belongs to the wave of its last turn. After the last wave, it is a
+    The end of a cluster or a DAG belongs to the wave of its last member. After the last wave, it is a
     part of its own.
     """
-    upcoming = []
+    all_parts = []
 
-    def add(name: str, steps: Any, time: Period) -> None:
-        places = sorted(step["index"] for step in steps)
-        if places:
-            upcoming.append(Part(name, places, time["from"], time["to"]))
+    def add_part(name: str, steps: Any, period: Period) -> None:
+        indexes = sorted(step["index"] for step in steps)
+        if indexes:
+            all_parts.append(Part(name, indexes, period["from"], period["to"]))
 
-    for cluster, finish in ends(plan, None).items():
-        add(finish_words(finish, cluster), finish["steps"], lasts(finish["steps"], schedule))
+    for cluster, finish in groups_finished_after(plan, None).items():
+        add_part(describe_finishing(finish, cluster), finish["steps"], period_of_steps(finish["steps"], schedule))
     preparing = [step for steps in plan["prepare"].values() for step in steps]
-    add(PREPARATION, preparing, schedule["prepare"])
+    add_part(PREPARATION, preparing, schedule["prepare"])
     for number, wave in enumerate(plan["waves"]):
         steps = [step for host in wave for step in turn_steps(plan["turns"][host])]
-        home = [step for finish in ends(plan, number).values() for step in finish["steps"]]
-        last = number + 1 == len(plan["waves"])
+        finishing_steps = [step for finish in groups_finished_after(plan, number).values() for step in finish["steps"]]
+        is_last_wave = number + 1 == len(plan["waves"])
         name = f"wave {number + 1} of {len(plan['waves'])}: {', '.join(wave)}"
-        add(name, steps if last else steps + home, schedule["waves"][number])
-        if last and home:
-            words = [finish_words(finish, cluster) for cluster, finish in ends(plan, number).items()]
-            add(". ".join(words), home, lasts(home, schedule))
-    return upcoming
+        add_part(name, steps if is_last_wave else steps + finishing_steps, schedule["waves"][number])
+        if is_last_wave and finishing_steps:
+            names = [
+                describe_finishing(finish, cluster) for cluster, finish in groups_finished_after(plan, number).items()
+            ]
+            add_part(". ".join(names), finishing_steps, period_of_steps(finishing_steps, schedule))
+    return all_parts
 
 
 def describe_next_steps(plan: Plan, schedule: Schedule, done: Collection[int], now: str) -> list[str]:
@@ -68,31 +70,39 @@ def describe_next_steps(plan: Plan, schedule: Schedule, done: Collection[int], n
     done: indexes of the steps that have been taken. A part with one of them is over, because this is called when the
     next one begins. now: ISO 8601.
     """
-    upcoming = parts(plan, schedule)
-    reached = max((number for number, part in enumerate(upcoming) if set(part.steps) & set(done)), default=-1)
-    if reached + 1 >= len(upcoming):
+    all_parts = plan_parts(plan, schedule)
+    begun = [number for number, part in enumerate(all_parts) if not set(part.steps).isdisjoint(done)]
+    next_number = begun[-1] + 1 if begun else 0
+    if next_number >= len(all_parts):
         return []
-    part = upcoming[reached + 1]
-    here = local(now)
+    part = all_parts[next_number]
+    local_now = local_time(now)
 
-    def at(seconds: float) -> str:
-        return f"{run_clock.at(here.timestamp() + seconds - part.begin):%H:%M}"
+    def clock_time(seconds: float) -> str:
+        return f"{run_clock.at(local_now.timestamp() + seconds - part.begin):%H:%M}"
 
-    first, last = part.steps[0] + 1, part.steps[-1] + 1
-    which = f"step {first}" if first == last else f"steps {first} to {last}"
+    first = part.steps[0] + 1
+    last = part.steps[-1] + 1
+    step_range = f"Step {first}" if first == last else f"Steps {first} to {last}"
     name = part.name[0].upper() + part.name[1:]
     lines = [
-        f"{here:%H:%M} ({run_clock.zone_name(here)})  {name}.",
-        f"  {which[0].upper()}{which[1:]} of {len(plan['steps'])}, until about {at(part.end)}. The whole run ends at"
-        f" about {at(schedule['seconds'])}.",
+        f"{local_now:%H:%M} ({run_clock.zone_name(local_now)})  {name}.",
+        f"  {step_range} of {len(plan['steps'])}, until about {clock_time(part.end)}."
+        f" The whole run ends at about {clock_time(schedule['seconds'])}.",
     ]
-    coming = [event for event in events(outages(plan, schedule)) if event["to"] > part.begin]
-    soon = [event for event in coming if event["from"] < part.end]
-    if soon:
-        return [*lines, "  User impact:", *(f"    about {at(event['from'])}  {event['words']}" for event in soon)]
-    if coming:
-        return [*lines, f"  No user impact. Next outage, at about {at(coming[0]['from'])}: {coming[0]['words']}"]
-    return [*lines, "  No user impact, and no more outages."]
+    remaining_outages = [
+        outage for outage in outage_events(expected_outages(plan, schedule)) if outage["to"] > part.begin
+    ]
+    outages_of_part = [outage for outage in remaining_outages if outage["from"] < part.end]
+    if outages_of_part:
+        lines.append("  User impact:")
+        lines += [f"    about {clock_time(outage['from'])}  {outage['words']}" for outage in outages_of_part]
+    elif remaining_outages:
+        outage = remaining_outages[0]
+        lines.append(f"  No user impact. Next outage, at about {clock_time(outage['from'])}: {outage['words']}")
+    else:
+        lines.append("  No user impact, and no more outages.")
+    return lines
 
 
 def step_announcement(step: Step, time: str, hosts: Iterable[str] = ()) -> str:
@@ -103,16 +113,20 @@ def step_announcement(step: Step, time: str, hosts: Iterable[str] = ()) -> str:
     if not (step.get("words") and step.get("of")):
         return ""
     host = str(step["host"])
-    column = f"{host:<{max(map(len, (host, *hosts)))}}"
-    number = f"{step['index'] + 1:>{len(str(step['of']))}}/{step['of']}"
-    # A move without a reason would look like a mistake.
-    why = f". {step['reason'].rstrip('.')}" if step["step"] in MOVES and step["reason"] else ""
-    return " ".join(filter(None, (time, column, number, f"{step['words']}{why}")))
+    host_column = host.ljust(max(len(name) for name in (host, *hosts)))
+    total = str(step["of"])
+    number = str(step["index"] + 1).rjust(len(total))
+    text = step["words"]
+    if step["step"] in MOVES and step["reason"]:
+        # A move without a reason would look like a mistake.
+        text += f". {step['reason'].rstrip('.')}"
+    return " ".join(filter(None, (time, host_column, f"{number}/{total}", text)))
 
 
 def steps_by_time(plan: Plan, schedule: Schedule) -> list[str]:
     """Return the lines that announce the steps in check mode, in the order of time."""
-    steps, clock = plan["steps"], Clock(schedule)
+    steps = plan["steps"]
+    clock = Clock(schedule)
     hosts = {step["host"] for step in steps}
-    starts = sorted((schedule["steps"][place]["from"], place) for place in range(len(steps)))
-    return [step_announcement(steps[place], clock(at), hosts) for at, place in starts]
+    starts = sorted((schedule["steps"][index]["from"], index) for index in range(len(steps)))
+    return [step_announcement(steps[index], clock(at), hosts) for at, index in starts]

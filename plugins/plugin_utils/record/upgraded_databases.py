@@ -13,39 +13,40 @@ from ..rolling.data_format import Plan
 from .data_format import RecordedStep
 
 
-def databases(
-    plan: Plan, steps: Iterable[RecordedStep], back: Mapping[str, str] | None = None
+def upgraded_virtual_servers(
+    plan: Plan, steps: Iterable[RecordedStep], recovered_on: Mapping[str, str] | None = None
 ) -> dict[str, bool | None]:
     """Return "CLUSTER/GROUP" -> whether the virtual server was upgraded, or None if that is unknown.
 
-    Virtual servers that are missing were upgraded before the run. steps: those of the record. back: virtual server ->
-    node on which it serves again after a failed turn. The level of this node shows the result of an upgrade without a
-    response.
+    Virtual servers that are missing were upgraded before the run. recovered_on: virtual server -> the node on which it
+    is online again after a failure. The level of this node shows the result of an upgrade that gave no response.
     """
-    taken: dict[Any, set[str]] = {}
-    installed = set()
+    statuses_by_index: dict[Any, set[str]] = {}
+    updated_hosts = set()
     for step in steps:
-        taken.setdefault(step.get("index"), set()).add(str(step["status"]))
+        statuses_by_index.setdefault(step.get("index"), set()).add(str(step["status"]))
         if step["step"] == "install_update" and step["status"] == "ok":
-            installed.add(step["host"])
+            updated_hosts.add(step["host"])
     upgraded: dict[str, bool | None] = {}
     for planned in plan["steps"]:
         # With Exchange 2000, the step that brings a virtual server online on a newer node has its new version.
-        if planned["step"] != "upgrade_virtual_server" and not (planned.get("upgrades") and planned.get("version")):
+        upgrades_itself = planned.get("upgrades") and planned.get("version")
+        if planned["step"] != "upgrade_virtual_server" and not upgrades_itself:
             continue
-        where = f"{planned['cluster']}/{planned['object']}"
-        told = taken.get(planned["index"], set()) - {"skipped"}
-        if "ok" in told or not told:
-            upgraded[where] = upgraded.get(where) or "ok" in told
+        name = f"{planned['cluster']}/{planned['object']}"
+        statuses = statuses_by_index.get(planned["index"], set()) - {"skipped"}
+        if "ok" in statuses or not statuses:
+            upgraded[name] = upgraded.get(name) or "ok" in statuses
+        elif recovered_on and name in recovered_on:
+            upgraded[name] = not _lacks_update(plan, str(planned["cluster"]), recovered_on[name], updated_hosts)
         else:
-            node = (back or {}).get(where)
-            upgraded[where] = None if node is None else not _is_old(plan, str(planned["cluster"]), node, installed)
+            upgraded[name] = None
     return upgraded
 
 
-def _is_old(plan: Plan, cluster: str, node: str, installed: Iterable[str]) -> bool:
-    """Return whether a node lacks an update of the plan. Then no upgraded virtual server serves on it."""
+def _lacks_update(plan: Plan, cluster: str, node: str, updated_hosts: Iterable[str]) -> bool:
+    """Return whether a node lacks an update of the plan. Then no upgraded virtual server is online on it."""
     return any(
-        turn["cluster"] == cluster and turn["node"] == node and turn["install"] and host not in installed
+        turn["cluster"] == cluster and turn["node"] == node and turn["install"] and host not in updated_hosts
         for host, turn in plan["turns"].items()
     )

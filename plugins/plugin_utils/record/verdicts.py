@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
@@ -17,14 +18,21 @@ STYLES: Final = {PATCHED: "changed", MISSING: "bad", NOT_KNOWN: "warn"}
 
 def count_verdicts(verdicts: Iterable[Mapping[str, Any]]) -> str:
     """Return the verdicts in short: ``3 of 5 servers patched, 1 missing something, 1 not known``."""
-    words = [each["verdict"] for each in verdicts]
-    others = [f"{words.count(each)} {WORDS[each]}" for each in (MISSING, NOT_KNOWN) if each in words]
-    return ", ".join([f"{words.count(PATCHED)} of {len(words)} server{'s' * (len(words) != 1)} patched", *others])
+    counts = Counter(server["verdict"] for server in verdicts)
+    noun = "server" if counts.total() == 1 else "servers"
+    parts = [f"{counts[PATCHED]} of {counts.total()} {noun} patched"]
+    parts += [f"{counts[verdict]} {WORDS[verdict]}" for verdict in (MISSING, NOT_KNOWN) if counts[verdict]]
+    return ", ".join(parts)
 
 
 def verdict_rows(verdicts: Mapping[str, Verdict]) -> list[dict[str, Any]]:
     """Return the verdicts as rows of a page."""
     return [
-        {"name": name, "words": WORDS[each["verdict"]], "style": STYLES[each["verdict"]], "reasons": each["reasons"]}
-        for name, each in verdicts.items()
+        {
+            "name": name,
+            "words": WORDS[server["verdict"]],
+            "style": STYLES[server["verdict"]],
+            "reasons": server["reasons"],
+        }
+        for name, server in verdicts.items()
     ]

@@ -13,31 +13,33 @@ from collections.abc import Mapping
 from typing import Any
 
 
-class Versions:
+class VirtualServerVersions:
     """Collects the versions from the directory, and those that steps have reached since."""
 
     def __init__(self) -> None:
-        self._names: dict[str, str] = {}
-        self._shown: dict[str, str] = {}
-        self._reached: dict[str, str] = {}
+        self._network_names: dict[str, str] = {}
+        self._directory_versions: dict[str, str] = {}
+        self._reached_versions: dict[str, str] = {}
 
     def add_network_names(self, cluster: Mapping[str, Any]) -> None:
         """Add the network names of a cluster's virtual servers."""
-        for group, each in (cluster.get("groups") or {}).items():
-            if isinstance(each, Mapping) and each.get("virtual_server") and each.get("network_name"):
-                self._names[f"{cluster.get('name')}/{group}"] = str(each["network_name"]).upper()
+        for group_name, group in (cluster.get("groups") or {}).items():
+            if isinstance(group, Mapping) and group.get("virtual_server") and group.get("network_name"):
+                self._network_names[f"{cluster.get('name')}/{group_name}"] = str(group["network_name"]).upper()
 
     def add_directory_versions(self, servers: Mapping[str, str]) -> None:
         """Add versions from the directory: name of a server -> ``Version 6.5 (Build 7638.2: Service Pack 2)``."""
         for name, text in servers.items():
             if text.startswith("Version "):
                 # The article and Exchange System Manager write this word in lower case.
-                self._shown[name.upper()] = text.replace("(Build ", "(build ")
+                self._directory_versions[name.upper()] = text.replace("(Build ", "(build ")
 
-    def add_reached_version(self, where: str, version: str) -> None:
+    def add_reached_version(self, virtual_server: str, version: str) -> None:
         """Add the version that a step has found on a virtual server ("CLUSTER/GROUP")."""
-        self._reached[where] = version
+        self._reached_versions[virtual_server] = version
 
-    def of(self, where: str) -> str | None:
+    def of(self, virtual_server: str) -> str | None:
         """Return the last known version of a virtual server, or None."""
-        return self._reached.get(where) or self._shown.get(self._names.get(where, ""))
+        return self._reached_versions.get(virtual_server) or self._directory_versions.get(
+            self._network_names.get(virtual_server, "")
+        )

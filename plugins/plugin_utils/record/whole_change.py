@@ -14,21 +14,21 @@ from typing import Any
 
 from ..updates.task_updates import names as article_names
 from . import change_outages
-from .change_outages import Track, observed_server
+from .change_outages import OutageHistory, observed_server
 from .data_format import Availability, ChangeRecord, Closing, FinalServer, MailTest, RecordedHost, RecordedStep
 from .follow_up import FULL_BACKUP
 from .mail import missing_mail_tests
-from .rollback import NOT_UPGRADED, recorded_receivers, rollback_words
-from .service_gaps import KINDS
+from .rollback import NOT_UPGRADED, describe_rollback, updated_hosts_by_update
+from .service_gaps import OUTAGE_KINDS
 from .unplanned_restarts import describe_restarts
 
-_THEN = ", then "
+_TITLE_SEPARATOR = ", then "
 """Separates the updates in a title."""
 
 
 def join_runs(
     earlier: Sequence[ChangeRecord],
-    own: ChangeRecord,
+    last_run: ChangeRecord,
     status: Closing,
     *,
     missing_before: str | None = None,
@@ -39,16 +39,17 @@ def join_runs(
     status: servers and databases as the last run knows them. missing_before: the time before which runs have no record.
     title: that of the change, if it is known better than from these runs.
     """
-    runs = [*earlier, own]
-    whole = own.copy()
+    runs = [*earlier, last_run]
+    whole = last_run.copy()
     whole["missing_before"] = missing_before
     hosts = sorted({host for run in runs for host in run["hosts"]})
     tracks = {host: change_outages.track_server(host, runs) for host in hosts}
-    for track in tracks.values() if missing_before else ():
-        track.not_known = change_outages.NO_RECORD
+    if missing_before:
+        for track in tracks.values():
+            track.not_known = change_outages.NO_RECORD
     whole["hosts"] = {host: _join_levels(host, runs, lacks_beginning=bool(missing_before)) for host in hosts}
     _join_outages(whole, runs, tracks)
-    if own["closing"] or earlier:
+    if last_run["closing"] or earlier:
         whole["closing"] = _join_status(runs, status, tracks)
     if earlier:
         keys = list(dict.fromkeys(key for run in runs if run["digest"] for key in update_keys(run)))
@@ -62,7 +63,10 @@ def join_runs(
         whole["rollback"] = _join_rollback(runs)
     whole["title"] = title or whole["title"]
     joined: Mapping[str, Any] = whole
-    whole["this_run"] = {key: value for key, value in own.items() if value is not joined[key] and value != joined[key]}
+    # Most values are the same object, which spares their comparison.
+    whole["this_run"] = {
+        key: value for key, value in last_run.items() if value is not joined[key] and value != joined[key]
+    }
     whole["earlier_runs"] = list(earlier)
     return whole
 
@@ -76,7 +80,8 @@ def update_keys(run: ChangeRecord) -> list[str]:
 def _join_titles(runs: Sequence[ChangeRecord]) -> str:
     """Return the updates in words. A plan that installs nothing has all specified ones in its title."""
     installing = [run for run in runs if run["installs"] or _receivers(run)] or runs[-1:]
-    return _THEN.join(dict.fromkeys(part for run in installing for part in (run["title"] or "").split(_THEN)))
+    titles = [title for run in installing for title in (run["title"] or "").split(_TITLE_SEPARATOR)]
+    return _TITLE_SEPARATOR.join(dict.fromkeys(titles))
 
 
 def _join_levels(host: str, runs: Sequence[ChangeRecord], *, lacks_beginning: bool) -> RecordedHost:
@@ -86,7 +91,9 @@ def _join_levels(host: str, runs: Sequence[ChangeRecord], *, lacks_beginning: bo
     joined = entries[0].copy()
     for entry in entries[1:]:
         joined |= {**entry, "before": joined["before"]}
-    articles = {(each["kb"], each["title"]): each for entry in entries for each in entry.get("articles", ())}
+    articles = {
+        (article["kb"], article["title"]): article for entry in entries for article in entry.get("articles", ())
+    }
     if articles:
         joined["articles"] = list(articles.values())
     if unconfirmed := _find_unconfirmed_articles(host, runs, joined):
@@ -101,24 +108,24 @@ def _join_levels(host: str, runs: Sequence[ChangeRecord], *, lacks_beginning: bo
 
 def _find_unconfirmed_articles(host: str, runs: Sequence[ChangeRecord], joined: RecordedHost) -> list[str]:
     """Return the KB articles that an earlier run was to install, that are no longer missing, and have no result."""
-    readings = [seen for run in runs if run["digest"] and (seen := observed_server(run, host))]
+    readings = [observed for run in runs if run["digest"] and (observed := observed_server(run, host))]
     if not readings:
         return []
     explained = {*article_names(joined.get("articles", ())), *article_names(joined.get("left_out", ()))}
     explained.update(joined["after"].get("hotfixes") or ())
     if readings[-1]["lacks"]:
         explained.update(readings[-1]["planned_articles"])
-    planned = [article for seen in readings[:-1] if seen["lacks"] for article in seen["planned_articles"]]
+    planned = [article for observed in readings[:-1] if observed["lacks"] for article in observed["planned_articles"]]
     return [article for article in dict.fromkeys(planned) if article not in explained]
 
 
 def _may_have_new_build(host: str, run: ChangeRecord) -> bool:
     """Return whether an installation was interrupted or has failed, and the run knows only the build before it."""
-    seen = observed_server(run, host)
+    observed = observed_server(run, host)
     levels = run["hosts"][host]
-    if not seen or not seen["lacks"] or levels["before"].get("build") != levels["after"].get("build"):
+    if not observed or not observed["lacks"] or levels["before"].get("build") != levels["after"].get("build"):
         return False
-    if "install_update" in seen["next_steps"]:
+    if "install_update" in observed["next_steps"]:
         return True
     return bool(run["problems"]) and any(
         step["host"] == host and step["step"] == "install_update" and step["status"] in ("failed", "unreachable")
@@ -126,38 +133,44 @@ def _may_have_new_build(host: str, run: ChangeRecord) -> bool:
     )
 
 
-def _join_outages(whole: ChangeRecord, runs: Sequence[ChangeRecord], servers: Mapping[str, Track]) -> None:
+def _join_outages(
+    whole: ChangeRecord, runs: Sequence[ChangeRecord], server_tracks: Mapping[str, OutageHistory]
+) -> None:
     """Set the outages of standalone servers, pools, databases and virtual servers."""
     switches = [step for run in runs for step in run["steps"] if "switched" in step]
-    was_found_out = any(seen["found_out"] for host in servers if (seen := observed_server(runs[-1], host)))
-    for kind in KINDS:
+    was_found_out_of_service = any(
+        observed["found_out"] for host in server_tracks if (observed := observed_server(runs[-1], host))
+    )
+    for kind in OUTAGE_KINDS:
         joined: dict[str, Availability] = {}
         for name in dict.fromkeys(name for run in runs for name in run[kind]):
             entries = [run[kind][name] for run in runs if name in run[kind]]
             if kind == "databases":
-                track = change_outages.track_movable("databases", name, runs, servers)
+                track = change_outages.track_movable("databases", name, runs, server_tracks)
             elif kind == "virtual_servers":
-                track = change_outages.track_movable("virtual_servers", name, runs, servers)
-            elif kind == "sets" and (len(runs) > 1 or was_found_out):
-                track = change_outages.track_pool(entries[-1]["hosts"], servers)
-            elif kind == "servers" and name in servers:
+                track = change_outages.track_movable("virtual_servers", name, runs, server_tracks)
+            elif kind == "sets" and (len(runs) > 1 or was_found_out_of_service):
+                track = change_outages.track_pool(entries[-1]["hosts"], server_tracks)
+            elif kind == "servers" and name in server_tracks:
                 steps = [step for step in switches if step["host"] == name]
-                outages = [change_outages.with_user_downtime(outage, steps) for outage in servers[name].outages]
-                track = Track(outages, servers[name].not_known)
+                outages = [change_outages.with_user_downtime(outage, steps) for outage in server_tracks[name].outages]
+                track = OutageHistory(outages, server_tracks[name].not_known)
             else:
-                track = Track(entries[-1]["outages"])
+                track = OutageHistory(entries[-1]["outages"])
             if whole["missing_before"]:
                 track.not_known = change_outages.NO_RECORD
             joined[name] = change_outages.join_availability(entries, track)
         whole[kind] = joined
 
 
-def _join_status(runs: Sequence[ChangeRecord], status: Closing, tracks: Mapping[str, Track]) -> Closing:
+def _join_status(runs: Sequence[ChangeRecord], status: Closing, tracks: Mapping[str, OutageHistory]) -> Closing:
     """Return the final state of each server, with its time out of service in all runs."""
     servers: dict[str, FinalServer] = {}
     for run in runs:
         closing = status if run is runs[-1] else run["closing"]
-        for host, final in closing["servers"].items() if closing else ():
+        if not closing:
+            continue
+        for host, final in closing["servers"].items():
             servers[host] = _update_status(host, servers.get(host), final, run)
     for host, final in servers.items():
         track = tracks[host]
@@ -173,16 +186,17 @@ def _join_status(runs: Sequence[ChangeRecord], status: Closing, tracks: Mapping[
     return {"servers": dict(sorted(servers.items())), "databases": status["databases"]}
 
 
-def _update_status(host: str, known: FinalServer | None, final: FinalServer, run: ChangeRecord) -> FinalServer:
+def _update_status(host: str, previous: FinalServer | None, final: FinalServer, run: ChangeRecord) -> FinalServer:
     """Return the state of a server after a further run. What that run has not read or touched stays."""
     updated = final.copy()
-    if known is None:
+    if previous is None:
         return updated
-    seen = observed_server(run, host)
-    if not (seen and run["digest"]):
-        updated["lacks"] = known["lacks"]
-    if final["protocols"] is None and known["in_service"] and not (known["lacks"] or (seen and seen["outages"])):
-        updated["protocols"] = known["protocols"]
+    observed = observed_server(run, host)
+    if not (observed and run["digest"]):
+        updated["lacks"] = previous["lacks"]
+    may_have_changed = previous["lacks"] or (observed and observed["outages"])
+    if final["protocols"] is None and previous["in_service"] and not may_have_changed:
+        updated["protocols"] = previous["protocols"]
     return updated
 
 
@@ -197,49 +211,53 @@ def _join_mail_tests(runs: Sequence[ChangeRecord]) -> dict[str, MailTest]:
 
 def _join_follow_up_tasks(runs: Sequence[ChangeRecord], mail: Mapping[str, MailTest]) -> list[str]:
     """Return the tasks of the last run, and those of earlier ones that no rerun does away with."""
-    own = runs[-1]
+    last_run = runs[-1]
     tasks: list[str] = []
     for run in runs[:-1]:
         tasks += describe_restarts(run["restarts"])
         tasks += [task for task in run["due"] if FULL_BACKUP in task]
-        tasks += run["observed"]["lasting_tasks"] if run["observed"] else []
-    in_awx = bool(own.get("job"))
-    replaced = missing_mail_tests(_server_steps([own]), own["mail"], asked=in_awx)
-    tasks += [task for task in own["due"] if task not in replaced]
-    tasks += missing_mail_tests(_server_steps(runs), mail, asked=in_awx)
-    return list({_subject(task): task for task in tasks}.values())
+        if run["observed"]:
+            tasks += run["observed"]["lasting_tasks"]
+    in_awx = bool(last_run.get("job"))
+    replaced = missing_mail_tests(_server_steps([last_run]), last_run["mail"], has_survey=in_awx)
+    tasks += [task for task in last_run["due"] if task not in replaced]
+    tasks += missing_mail_tests(_server_steps(runs), mail, has_survey=in_awx)
+    latest_wording = {_task_identity(task): task for task in tasks}
+    return list(latest_wording.values())
 
 
-def _subject(task: str) -> str:
+def _task_identity(task: str) -> str:
     """Return what identifies a task. Each run has other words for the backup of the same server."""
     return task.partition(":")[0].partition(" (on ")[0] if FULL_BACKUP in task else task
 
 
-def _tools(runs: Sequence[ChangeRecord]) -> set[str]:
+def _tools_hosts(runs: Sequence[ChangeRecord]) -> set[str]:
     """Return the hosts that have only the management tools."""
     return {host for run in runs if run["observed"] for host in run["observed"]["tools"]}
 
 
 def _server_steps(runs: Sequence[ChangeRecord]) -> list[RecordedStep]:
-    tools = _tools(runs)
+    tools = _tools_hosts(runs)
     return [step for run in runs for step in run["steps"] if step["host"] not in tools]
 
 
 def _receivers(run: ChangeRecord) -> dict[str, set[str]]:
-    return recorded_receivers(run["steps"], run["plan"].get("virtual_servers") or {})
+    return updated_hosts_by_update(run["steps"], run["plan"].get("virtual_servers") or {})
 
 
 def _join_rollback(runs: Sequence[ChangeRecord]) -> list[str]:
-    """Return what going back to the time before the first run would take, with the backups of that time."""
+    """Return what a rollback to the time before the first run would take, with the backups of that time."""
     receivers: dict[str, set[str]] = {}
     for run in runs:
         for key, hosts in _receivers(run).items():
             receivers.setdefault(key, set()).update(hosts)
-        for host, seen in run["observed"]["servers"].items() if run["observed"] else ():
-            if "install_update" in seen["next_steps"] and seen["lacks"]:
+        if not run["observed"]:
+            continue
+        for host, observed in run["observed"]["servers"].items():
+            if "install_update" in observed["next_steps"] and observed["lacks"]:
                 # An installer goes on when its run is killed.
-                receivers.setdefault(seen["lacks"][0], set()).add(host)
+                receivers.setdefault(observed["lacks"][0], set()).add(host)
     updates = {entry["id"]: entry for run in runs if run["observed"] for entry in run["observed"]["updates"]}
     gates = next((run["gates"] for run in runs if run["gates"]), [])
     not_upgraded = [line for line in runs[-1]["rollback"] if line.startswith(NOT_UPGRADED)]
-    return [*not_upgraded, *rollback_words(list(updates.values()), receivers, gates, tools=_tools(runs))]
+    return [*not_upgraded, *describe_rollback(list(updates.values()), receivers, gates, tools=_tools_hosts(runs))]

@@ -14,49 +14,60 @@ from ..formats import run_clock
 from ..rolling.data_format import Plan
 from .data_format import Schedule, WindowFit
 from .expected_outages import format_offset, summarise_names
-from .group_completion import lasts
+from .group_completion import period_of_steps
 from .schedule import turn_steps
 
 
 def find_late_servers(plan: Plan, schedule: Schedule, seconds: float) -> list[str]:
     """Return the servers whose update would start more than ``seconds`` after the first step."""
     waves = zip(plan["waves"], schedule["waves"], strict=True)
-    return [host for wave, time in waves if time["from"] >= seconds for host in wave]
+    return [host for wave, period in waves if period["from"] >= seconds for host in wave]
 
 
-def fit(
+def fit_into_window(
     plan: Plan,
     schedule: Schedule,
-    ends: tuple[str, str, str],
+    window_texts: tuple[str, str, str],
     begins: datetime,
     seconds: float | None,
     under_way: Collection[str] = (),
 ) -> WindowFit:
     """Return the key ``window`` of a schedule; docs/plan.schema.json describes it.
 
-    ends: start, end and length as texts. begins: time of the first step, without a zone if it is that of the control
-    node. seconds: from then to the end. under_way: servers whose interrupted update is finished at any time.
+    * window_texts: its start, end and length.
+    * begins: the time of the first step, without a zone if it is that of the control node.
+    * seconds: from then to the end of the window.
+    * under_way: the servers whose interrupted update is finished at any time.
     """
-    left = float("inf") if seconds is None else seconds
-    late = [host for host in find_late_servers(plan, schedule, left) if host not in under_way]
-    done = {
-        host: max((schedule["steps"][step["index"]]["to"] for step in turn_steps(plan["turns"][host])), default=0.0)
-        for wave in plan["waves"]
-        for host in wave
-    }
+    start, end, length = window_texts
+    seconds_left = float("inf") if seconds is None else seconds
+    late = [host for host in find_late_servers(plan, schedule, seconds_left) if host not in under_way]
+    overrun = {}
+    for wave in plan["waves"]:
+        for host in wave:
+            step_ends = [schedule["steps"][step["index"]]["to"] for step in turn_steps(plan["turns"][host])]
+            updated_at = max(step_ends, default=0.0)
+            if updated_at > seconds_left and host not in late:
+                overrun[host] = updated_at
+    failbacks = [period_of_steps(finish["steps"], schedule) for finish in plan["finish"].values() if finish["steps"]]
     return {
-        "start": ends[0],
-        "end": ends[1],
-        "length": ends[2],
+        "start": start,
+        "end": end,
+        "length": length,
         "begins": (begins if begins.tzinfo else begins.astimezone()).isoformat(timespec="seconds"),
-        "zone": begins.tzinfo.key if isinstance(begins.tzinfo, ZoneInfo) else None if begins.tzinfo else "",
+        "zone": _zone_name(begins),
         "seconds": seconds,
         "late": late,
-        "failback_late": any(
-            lasts(part["steps"], schedule)["from"] >= left for part in plan["finish"].values() if part["steps"]
-        ),
-        "overrun": {host: at for host, at in done.items() if at > left and host not in late},
+        "failback_late": any(failback["from"] >= seconds_left for failback in failbacks),
+        "overrun": overrun,
     }
+
+
+def _zone_name(time: datetime) -> str | None:
+    """Return the name of a time's zone: "" for that of the control node, and None for a fixed offset."""
+    if isinstance(time.tzinfo, ZoneInfo):
+        return time.tzinfo.key
+    return None if time.tzinfo else ""
 
 
 class Clock:
@@ -68,21 +79,30 @@ class Clock:
         """The time zone of the window. None is that of the control node."""
         self.begins: float | None = None
         """The first step in epoch seconds, or None if times count from it."""
-        self.unit, self.short_unit = "h:mm after the start", "h:mm"
+        self.unit = "h:mm after the start"
+        self.short_unit = "h:mm"
         if not window:
             return
-        begins, name = datetime.fromisoformat(window["begins"]), window["zone"]
-        self.zone = begins.tzinfo if name is None else ZoneInfo(name) if name else None
+        begins = datetime.fromisoformat(window["begins"])
+        if window["zone"] is None:
+            # The window has a fixed offset.
+            self.zone = begins.tzinfo
+        elif window["zone"]:
+            self.zone = ZoneInfo(window["zone"])
         if window["seconds"] is None or window["seconds"] > 0:
             self.begins = begins.timestamp()
-            self.short_unit = run_clock.zone_name(self._at(self.begins), self._at(self.begins + schedule["seconds"]))
+            self.short_unit = run_clock.zone_name(
+                self._to_nearest_minute(self.begins), self._to_nearest_minute(self.begins + schedule["seconds"])
+            )
             self.unit = f"clock time, {self.short_unit}"
 
     def __call__(self, seconds: float) -> str:
         """Return the time that is so many seconds after the first step."""
-        return format_offset(seconds) if self.begins is None else f"{self._at(self.begins + seconds):%H:%M}"
+        return (
+            format_offset(seconds) if self.begins is None else f"{self._to_nearest_minute(self.begins + seconds):%H:%M}"
+        )
 
-    def _at(self, seconds: float) -> datetime:
+    def _to_nearest_minute(self, seconds: float) -> datetime:
         return datetime.fromtimestamp(round(seconds / 60) * 60, UTC).astimezone(self.zone)
 
 
@@ -94,30 +114,33 @@ def describe_window(window: WindowFit | Mapping[str, str] | None) -> str:
         # Files of earlier releases have no length.
         length = f" ({window.get('length')})" if window.get("length") else ""
         return f"{window['start']} to {window['end']}{length}"
-    return f"from {window['start']}, without an end" if window["start"] else window["end"] and f"until {window['end']}"
+    if window["start"]:
+        return f"from {window['start']}, without an end"
+    return f"until {window['end']}" if window["end"] else ""
 
 
 def describe_fit(schedule: Schedule) -> list[str]:
     """Return sentences on whether the plan fits into its window. Empty without one."""
-    window, clock = schedule.get("window"), Clock(schedule)
+    window = schedule.get("window")
     if not window:
         return []
-    whole = f"from {clock(0)} to about {clock(schedule['seconds'])}"
+    clock = Clock(schedule)
+    period = f"from {clock(0)} to about {clock(schedule['seconds'])}"
     if window["seconds"] is None:
-        return [f"The run takes {whole}."]
+        return [f"The run takes {period}."]
     if window["seconds"] <= 0:
         return ["The maintenance window has ended. Work in progress is finished, and nothing else starts."]
     if schedule["seconds"] <= window["seconds"]:
-        return [f"The run fits: {whole}."]
-    said = [f"The run does not fit: it would take {whole}."]
+        return [f"The run fits: {period}."]
+    sentences = [f"The run does not fit: it would take {period}."]
     if overrun := window["overrun"]:
         until = clock(max(overrun.values()))
-        said.append(f"Still being updated after its end, until about {until}: {summarise_names([*overrun])}.")
+        sentences.append(f"Still being updated after its end, until about {until}: {summarise_names([*overrun])}.")
     if window["late"]:
-        said.append(f"Probably left for the next window: {summarise_names(window['late'])}.")
+        sentences.append(f"Probably left for the next window: {summarise_names(window['late'])}.")
     elif window["failback_late"]:
-        said.append("The failback is probably left for the next window.")
-    return said
+        sentences.append("The failback is probably left for the next window.")
+    return sentences
 
 
 def window_lines(schedule: Schedule) -> list[str]:

@@ -11,8 +11,8 @@ import re
 
 from ..dag.names import wrap_keeping_names
 
-_NARROWEST = 60
-_MARK = re.compile(r"(?:- )?(?:\d+\. |\d+:\d\d  )|- ")
+_SMALLEST_WIDTH = 60
+_LIST_MARKER = re.compile(r"(?:- )?(?:\d+\. |\d+:\d\d  )|- ")
 
 
 def terminal_width() -> int:
@@ -32,21 +32,21 @@ def wrap_text(text: str, width: int, hang: int = 2) -> str:
     Programs that read the output, such as AWX, wrap lines by themselves. If a line begins with a dash, a number or a
     time, its further lines are aligned with the words after that. Otherwise they are indented by ``hang``.
     """
-    return "\n".join(_fold(line, width, hang) for line in text.split("\n")) if width else text
+    return "\n".join(_wrap_line(line, width, hang) for line in text.split("\n")) if width else text
 
 
-def _fold(line: str, width: int, hang: int) -> str:
+def _wrap_line(line: str, width: int, hang: int) -> str:
     if len(line) <= width:
         return line
-    blanks = len(line) - len(line.lstrip(" "))
-    mark = _MARK.match(line, blanks)
-    after = blanks + (len(mark[0]) if mark else hang)
+    indent = len(line) - len(line.lstrip(" "))
+    marker = _LIST_MARKER.match(line, indent)
+    hanging_indent = indent + (len(marker[0]) if marker else hang)
     return "\n".join(
         wrap_keeping_names(
             line.strip(),
-            max(width, _NARROWEST),
-            initial_indent=" " * blanks,
-            subsequent_indent=" " * after,
+            max(width, _SMALLEST_WIDTH),
+            initial_indent=" " * indent,
+            subsequent_indent=" " * hanging_indent,
             break_long_words=False,
         )
     )

@@ -18,7 +18,7 @@ from ..record.failure import problem_lines
 from ..record.gate_summary import merge_hosts, summarise_gates
 from ..record.next_step import BY_CAUSE, Cause, NextStep
 from ..record.summary import summary
-from ..record.times import date_words
+from ..record.times import format_date
 from .commands import Service
 from .ended_run import End, EndedRun
 
@@ -28,7 +28,7 @@ _TO_CONFIRM = re.compile(r"mailops\.exchange\.confirm -e update=([\w,.-]*\w)")
 def write_body(run: EndedRun, service: Service) -> str:
     """Return the body."""
     last_lines, location = _last_lines(run)
-    alarms = out_of_service.lines(run.record) if run.record else []
+    alarms = out_of_service.out_of_service_lines(run.record) if run.record else []
     paragraphs = [
         [*alarms, *_describe_end(run)],
         [line for line in last_lines if line not in alarms],
@@ -65,7 +65,7 @@ def _describe_end(run: EndedRun) -> list[str]:
                 " mailops.exchange.change_record."
             )
     if run.was_waiting:
-        opens = date_words(run.coming_window)
+        opens = format_date(run.coming_window)
         lines.append(f"It no longer waits for the maintenance window, which begins on {opens}.")
     return lines
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from enum import Enum, auto
 
 from ..record.data_format import ChangeRecord
-from ..record.times import iso
+from ..record.times import timestamp_or_default
 from .run_folder import SavedRun, Stage
 
 LAST_LINES = 15
@@ -81,7 +81,7 @@ class EndedRun:
     def coming_window(self) -> str:
         """The start of the maintenance window in ISO 8601, if that is still to come."""
         opens = self.saved.status.window_opens if self.saved else None
-        return iso(opens, "") if opens and opens > self.ended_at else ""
+        return timestamp_or_default(opens, "") if opens and opens > self.ended_at else ""
 
     @property
     def possibly_out_of_service(self) -> list[str]:

@@ -24,7 +24,7 @@ from ..formats import run_clock
 from ..record.data_format import ChangeRecord, read_record
 from ..record.folder import PLAN_PAGE, RECORD, read_json
 from ..record.next_step import NextStep
-from ..record.times import moment
+from ..record.times import parse_time
 
 VARIABLE = "MAILOPS_EXCHANGE_RUN_FOLDER"
 """The variable of the environment in which the service names the folder."""
@@ -120,7 +120,7 @@ class RunFolder:
         return SavedRun(
             record=read_record(record, RECORD),
             status=replace(RunStatus(**saved), stage=Stage(saved["stage"]), next_step=step),
-            zone=ZoneInfo(content["zone"]) if content["zone"] else moment(content["saved"]).tzinfo,
+            zone=ZoneInfo(content["zone"]) if content["zone"] else parse_time(content["saved"]).tzinfo,
             plan_page=plan_page.read_text(encoding="utf-8") if plan_page.exists() else "",
         )
 

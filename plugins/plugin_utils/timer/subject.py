@@ -12,10 +12,10 @@ from collections.abc import Iterator, Sequence
 
 from ..record.data_format import ChangeRecord, Readiness
 from ..record.expected_outages import summarise_names
-from ..record.runbook import count
+from ..record.runbook import format_count
 from ..record.server_states import recorded_states
 from ..record.summary import summary
-from ..record.times import moment
+from ..record.times import parse_time
 from ..record.verdicts import count_verdicts
 from ..updates.server_state import ServerState
 from .ended_run import End, EndedRun
@@ -69,7 +69,7 @@ def _result(run: EndedRun, *, is_first: bool) -> str:
 
 
 def _readiness(record: ChangeRecord, readiness: Readiness) -> str:
-    day = f"{moment(readiness['opens']):%A}" if readiness["opens"] else ""
+    day = f"{parse_time(readiness['opens']):%A}" if readiness["opens"] else ""
     if readiness["ready"]:
         planned = record["title"] if record["plan"].get("changes") else "nothing to install so far"
         return f"Ready for {day or 'the update'}: {planned}"
@@ -107,7 +107,7 @@ def _update(record: ChangeRecord) -> str:
     if not updated:
         return "apply is done, and has installed nothing"
     servers = {*record["hosts"], *record["server_states"]}
-    words = f"{len(updated)} of {count(len(servers), 'server')} updated"
+    words = f"{len(updated)} of {format_count(len(servers), 'server')} updated"
     return f"{words}: {record['title']}" if record["title"] else words
 
 

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import plan_inputs
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rehearsal_report import file_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rehearsal_report import report_path
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import unpack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.tests.unit.action.runner import run
@@ -80,7 +80,7 @@ def test_in_awx_a_file_counts_only_as_far_as_it_proves_itself(tmp_path: Path, mo
     (tmp_path / "plan-1.json").write_text(json.dumps({**now["plan"], "earlier_digests": [approved]}))
     night = {"mishap": None, "not_back": [], "violations": []}
     report = {"digest": now["digest"], "ended": "2026-11-20T16:30:00Z", "outcome": "done", "nights": [night]}
-    file_of(tmp_path, now["digest"]).write_text(json.dumps(report))
+    report_path(tmp_path, now["digest"]).write_text(json.dumps(report))
     assert planned(world, approved_digest=approved, rehearsed=True)["failed"] is False
     monkeypatch.setattr(ACTION, "load_extra_vars", lambda loader: {"awx_job_id": 7})
     assert "not in the record folder" in planned(world, approved_digest=approved)["msg"]
@@ -165,19 +165,19 @@ def test_a_site_asks_for_a_dress_rehearsal_of_this_very_plan(
     assert refused["failed"] is True and refused["msg"].startswith("There was no dress rehearsal of this plan.")
     night = {"mishap": None, "not_back": [], "violations": []}
     report = {"digest": refused["digest"], "ended": "2026-11-20T16:30:00Z", "outcome": "stopped", "nights": [night]}
-    file_of(tmp_path, refused["digest"]).write_text(json.dumps(report))
+    report_path(tmp_path, refused["digest"]).write_text(json.dumps(report))
     assert "was on 20 November 2026, 16:30 UTC: stopped." in planned(world, rehearsed=True)["msg"]
     # A file that other users can write to does not prove the outcome of a rehearsal.
-    file_of(tmp_path, refused["digest"]).write_text(json.dumps({**report, "outcome": "done"}))
-    file_of(tmp_path, refused["digest"]).chmod(0o666)
+    report_path(tmp_path, refused["digest"]).write_text(json.dumps({**report, "outcome": "done"}))
+    report_path(tmp_path, refused["digest"]).chmod(0o666)
     assert "another user could have written" in planned(world, rehearsed=True)["msg"]
-    file_of(tmp_path, refused["digest"]).chmod(0o600)
+    report_path(tmp_path, refused["digest"]).chmod(0o600)
     with monkeypatch.context() as another_account:
         if os.geteuid() == 0:
-            os.chown(file_of(tmp_path, refused["digest"]), 4711, -1)
+            os.chown(report_path(tmp_path, refused["digest"]), 4711, -1)
         another_account.setattr(os, "geteuid", lambda: 4712)
         assert "another user could have written" in planned(world, rehearsed=True)["msg"]
-    os.chown(file_of(tmp_path, refused["digest"]), os.geteuid(), -1)
+    os.chown(report_path(tmp_path, refused["digest"]), os.geteuid(), -1)
     assert planned(world, rehearsed=True)["failed"] is False
     # In AWX the report comes from the previous job.
     done = planned(world, rehearsed=True, rehearsal={**report, "outcome": "done"})

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import standing_lines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import estate_status_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
@@ -79,7 +79,7 @@ def test_the_status_of_every_server_is_read(lab: Lab) -> None:
     record.plan_made(plan_with_virtual_servers("mail/EVS1", "mail/EVS2"))
     for name, each in found.items():
         record.stands(name, each, AT)
-    said = standing_lines(record.to_dict()["standing"])
+    said = estate_status_lines(record.to_dict()["standing"])
     assert said[0].endswith("NO MAIL: mail/EVS2. UNKNOWN: mbx4. Mail is available elsewhere.")
     assert "mbx3: Exchange is partly running; still stopped: MSExchangeIS" in said
 

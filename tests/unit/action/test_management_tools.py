@@ -27,7 +27,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.host_status
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import Endpoint
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import Standing, standing_lines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import (
+    StatusCollector,
+    estate_status_lines,
+)
 
 from .runner import run
 
@@ -108,9 +111,9 @@ def test_the_status_of_a_management_tools_computer_does_not_mention_mail(lab: La
     with session_to(lab, "adm1") as session:
         found = read_host_status(session)
     assert (found["exchange"], found["problem"]) == ("tools", "")
-    told = Standing()
+    told = StatusCollector()
     told.add_status("adm1", found, "2026-11-22T02:41:00.000Z")
-    text = "\n".join(standing_lines(told.to_dict(["adm1"], [], {})))
+    text = "\n".join(estate_status_lines(told.to_dict(["adm1"], [], {})))
     assert "adm1: has only the management tools" in text
     assert "Mail is available" not in text and "NO MAIL" not in text
 

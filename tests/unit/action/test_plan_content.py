@@ -15,7 +15,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import task_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.content import NOT_COVERED, PARTLY_COVERED
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
@@ -52,7 +52,7 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
 
 
 def saved(site: Site, result: dict[str, Any], before: Any = None) -> dict[str, str]:
-    files = documents(result["plan"], result["schedule"], [], before)
+    files = render_plan_files(result["plan"], result["schedule"], [], before)
     site.write("../record/plan.json", files["plan.json"])
     return files
 

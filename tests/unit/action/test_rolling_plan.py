@@ -41,7 +41,7 @@ def test_check_mode_predicts_all_steps_unless_something_comes_between_them() -> 
 
 def test_check_mode_lists_the_steps_of_a_known_plan_only_with_v(monkeypatch: pytest.MonkeyPatch) -> None:
     said: list[str] = []
-    monkeypatch.setattr(plan_inputs, "shown_before", lambda *unused: "Unchanged since.")
+    monkeypatch.setattr(plan_inputs, "describe_if_already_shown", lambda *unused: "Unchanged since.")
     monkeypatch.setattr(ACTION.ActionModule, "_show", lambda self, *pieces: said.extend(pieces))
     planned(check=True, whole=False, predict=True)
     assert said[0] == "Unchanged since." and said[1].endswith("would perform the steps of this plan.")

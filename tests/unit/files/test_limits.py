@@ -33,7 +33,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.files.yaml_text i
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused, Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record import rehearsal_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.folder import RecordFolder, read_json
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import find_approved, same, unpack
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import (
+    find_approved,
+    is_same_plan,
+    unpack,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import values
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import explain_empty_group
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import two_groups
@@ -171,10 +175,12 @@ def test_fields_of_another_type_are_passed_over(tmp_path: Path, field: str, wron
         (tmp_path / name).write_text(json.dumps({**good, field: wrong}))
     folder = RecordFolder(str(tmp_path))
     saved = folder.plan()
-    assert saved is None or not same(saved, {"digest": "d", "steps": [{"host": "a", "step": "b", "object": "c"}]})
+    assert saved is None or not is_same_plan(
+        saved, {"digest": "d", "steps": [{"host": "a", "step": "b", "object": "c"}]}
+    )
     assert folder.gates("u", ["mbx1"]) == ([], None)
     assert find_approved([tmp_path / "plan.json"], "another") is None
-    assert "rehearsal" in rehearsal_report.in_words(rehearsal_report.last_of(tmp_path, "d"))
+    assert "rehearsal" in rehearsal_report.describe_last_rehearsal(rehearsal_report.load_last_report(tmp_path, "d"))
 
 
 @pytest.mark.parametrize(

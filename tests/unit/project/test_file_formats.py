@@ -15,7 +15,7 @@ from jsonschema import Draft202012Validator
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import GATE_KEYS, PLAN_KEYS, Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import LEGEND
@@ -55,7 +55,7 @@ def test_the_schema_describes_a_record() -> None:
 
 def test_the_schema_describes_a_plan() -> None:
     plan = make_plan(two_nodes().estate(), [SP2])
-    made = json.loads(documents(plan, make_schedule(plan, {}), [])["plan.json"])
+    made = json.loads(render_plan_files(plan, make_schedule(plan, {}), [])["plan.json"])
     described = schema("plan")
     # The action adds these when it has read the inventory.
     assert set(described["properties"]) - set(made) <= {

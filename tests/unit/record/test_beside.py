@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import pieces, runbook
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook, runbook_sections
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
@@ -22,7 +22,7 @@ def test_when_each_is_done_and_what_is_to_be_seen_to() -> None:
     ends = {each["name"]: each["at"] for each in schedule["done"]}
     assert schedule["seconds"] == ends["DAG1"] > ends["Rome"] > ends["Milan"]
     text = " ".join(runbook(plan, schedule).split())
-    made = documents(plan, schedule, [])
+    made = render_plan_files(plan, schedule, [])
     for page in (text, made["plan.html"]):
         assert "DAG1" in page.partition("Expected completion")[2].partition("To arrange")[0] and "site Milan" in page
         assert "custom tasks in before_run" in page and "custom tasks in after_turn" in page
@@ -33,7 +33,7 @@ def test_the_short_plan_names_no_rule_and_no_unused_hook() -> None:
     world = DagWorld()
     world.dag("DAG1", plain(2, {"DB01": "12"}))
     plan = world.plan(copies_left=0)
-    short = " ".join(text for unused_host, text in pieces(plan, steps=False))
+    short = " ".join(text for unused_host, text in runbook_sections(plan, steps=False))
     assert "after its partners are back" in short and "one-away" not in short and "before_turn" not in short
     assert "(rule one-away)" in runbook(plan)
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.gate_summary import summarise_gates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
@@ -43,7 +43,7 @@ def test_the_plan_lists_a_package_only_with_the_servers_that_get_it() -> None:
     items += [(digest.TASKS, "The file mute.yml in the hook before_run", "cd" * 32)]
     items += [(digest.COMMANDS, "mailops_exchange_upgrade_command", "ef" * 32)]
     digest.cover(plan, content.rows(dict.fromkeys(world.hosts, items)))
-    made = documents(plan, make_schedule(plan, {}), [])
+    made = render_plan_files(plan, make_schedule(plan, {}), [])
     assert re.findall(r"<li>(.*): SHA-256", made["plan.html"]) == [
         f"The command line of {SP2['id']}, for n1, n2",
         "mailops_exchange_upgrade_command, for mbx1, n1, n2",
@@ -58,7 +58,7 @@ def test_the_plan_lists_a_package_only_with_the_servers_that_get_it() -> None:
 def test_the_plan_has_one_row_for_a_check_that_fails_alike_on_several_servers() -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     checks = summarise_gates([gate(host, "failed", observed="too slow") for host in ("n1", "n2")], BEGIN)
-    made = documents(plan, make_schedule(plan, {}), [], gates=checks)
+    made = render_plan_files(plan, make_schedule(plan, {}), [], gates=checks)
     for page in (made["plan.html"], made["plan.md"]):
         assert page.count("too slow") == 1 and "FAILED (0 OK, 1 failed)" in page
     assert "| failed | Reached | n1, n2 | too slow |" in made["plan.md"]
@@ -105,7 +105,7 @@ def test_short_outages_add_up_to_their_total() -> None:
     world.dag("DAG1", plain(2, {"DB01": "12"}))
     plan = world.plan(copies_left=0)
     assert re.search(
-        r"\| 2 \| 1 min \| \S+ for 30 s; \S+ for 30 s", documents(plan, make_schedule(plan, {}), [])["plan.md"]
+        r"\| 2 \| 1 min \| \S+ for 30 s; \S+ for 30 s", render_plan_files(plan, make_schedule(plan, {}), [])["plan.md"]
     )
 
 
@@ -132,6 +132,6 @@ def test_a_plan_without_steps_names_no_package_of_a_release() -> None:
     plan = {**make_plan(world.estate(), [SP2], {}), "update": [SP2["id"], "another-package"]}
     record = Record(BEGIN, check_mode=True)
     record.plan_made(plan)
-    made = documents(plan, make_schedule(plan, {}), [])
+    made = render_plan_files(plan, make_schedule(plan, {}), [])
     for page in (made["plan.html"], made["plan.md"], render(ended(record))):
         assert SP2["title"] in page and "another-package" not in page

@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import pieces, runbook
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook, runbook_sections
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import picture
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.timeline import draw_timeline
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 
@@ -90,7 +90,7 @@ def test_a_group_is_not_called_updated_when_a_limit_leaves_members_out() -> None
     assert text.splitlines()[2] == "Excluded by --limit, and not updated: ex2, ex3"
     assert "part of DAG1\n" in text
     assert "DAG1 is updated, except for EX2, EX3: its databases fail back" in text
-    pages = documents(partial, make_schedule(partial, {}), [])
+    pages = render_plan_files(partial, make_schedule(partial, {}), [])
     assert all("Excluded by --limit" in pages[name] for name in ("plan.md", "plan.html"))
 
 
@@ -109,12 +109,12 @@ def test_people_read_it_everywhere(plan: dict[str, Any]) -> None:
     assert "  DAG1: DB01, DB02 are active on EX1 again" in lines
     page = render(record)
     assert "Finishing DAG1" in page and "failover test" not in page
-    made = documents(plan, make_schedule(plan, {}), [])
+    made = render_plan_files(plan, make_schedule(plan, {}), [])
     assert "Finishing DAG1" in made["plan.md"] and "DAG1/Archive" in made["plan.html"]
 
 
 def test_the_short_plan_has_a_line_for_each_server(plan: dict[str, Any]) -> None:
-    text = "\n".join(text for unused, text in pieces(plan, width=200, steps=False))
+    text = "\n".join(text for unused, text in runbook_sections(plan, width=200, steps=False))
     for step in plan["steps"]:
         assert (step["words"] in text) is (step["step"] == "install_update")
     assert "User impact" in text and "Wave 3 of 3" in text and "plan.html" in text
@@ -122,7 +122,7 @@ def test_the_short_plan_has_a_line_for_each_server(plan: dict[str, Any]) -> None
 
 def test_many_databases_are_shown_together() -> None:
     record = recorded(planned({f"DB{number:02}": "123" for number in range(20)}))
-    drawn = picture(record)
+    drawn = draw_timeline(record)
     assert drawn is not None
     assert [row["title"] for row in drawn["rows"] if "title" in row] == ["DAG1 (20 databases)", "ex2", "ex3", "ex1"]
     (line,) = [line for line in summary(record, "here") if "20 databases)" in line]

@@ -11,8 +11,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.durations import estimate, median_durations
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.durations import (
+    estimate_seconds,
+    median_durations,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.entries import SP2
@@ -57,14 +60,14 @@ def test_earlier_records_give_the_durations() -> None:
     ]
     known = median_durations([{"steps": steps}, {"check_mode": True, "steps": [step("move_group", "EVS1", 59)]}, {}])
     assert known == {"install_update a": 900.0, "install_update b": 60.0, "move_group": 30.0}
-    assert estimate({"step": "install_update", "object": "a"}, {"a": 5}, known) == 900
-    assert estimate({"step": "install_update", "object": "c"}, {"c": 5}, known) == 300
-    assert estimate({"step": "restart_host", "object": "n1"}, {}, known) > 0
+    assert estimate_seconds({"step": "install_update", "object": "a"}, {"a": 5}, known) == 900
+    assert estimate_seconds({"step": "install_update", "object": "c"}, {"c": 5}, known) == 300
+    assert estimate_seconds({"step": "restart_host", "object": "n1"}, {}, known) > 0
 
 
 def test_the_documents_say_the_same_and_names_stay_names(plan: dict[str, Any]) -> None:
     plan = json.loads(json.dumps(plan).replace("EVS1", "Post_*<b>&amp;|EVS"))
-    made = documents(plan, make_schedule(plan, {}), ["There is no way back but a restore."])
+    made = render_plan_files(plan, make_schedule(plan, {}), ["There is no way back but a restore."])
     assert set(made) == {"plan.md", "plan.html", "plan.json"}
     assert json.loads(made["plan.json"])["digest"] == plan["digest"]
     for text in (made["plan.md"], made["plan.html"]):
@@ -77,18 +80,18 @@ def test_the_documents_say_the_same_and_names_stay_names(plan: dict[str, Any]) -
 
 
 def test_of_a_release_the_packages_are_named_that_servers_get(plan: dict[str, Any]) -> None:
-    made = documents({**plan, "update": [SP2["id"], OTHER]}, make_schedule(plan, {}), [])
+    made = render_plan_files({**plan, "update": [SP2["id"], OTHER]}, make_schedule(plan, {}), [])
     assert f"| Update | {SP2['id']} |" in made["plan.md"] and OTHER not in made["plan.html"]
 
 
 def test_what_is_left_of_a_roll_keeps_its_approval(plan: dict[str, Any]) -> None:
     schedule = make_schedule(plan, {})
-    first = json.loads(documents(plan, schedule, [])["plan.json"])
+    first = json.loads(render_plan_files(plan, schedule, [])["plan.json"])
     left = {**plan, "digest": "1" * 64}
-    second = json.loads(documents(left, schedule, [], first)["plan.json"])
-    third = json.loads(documents({**plan, "digest": "2" * 64}, schedule, [], second)["plan.json"])
+    second = json.loads(render_plan_files(left, schedule, [], first)["plan.json"])
+    third = json.loads(render_plan_files({**plan, "digest": "2" * 64}, schedule, [], second)["plan.json"])
     assert third["earlier_digests"] == [plan["digest"], "1" * 64]
-    other = json.loads(documents({**left, "scope_digest": "3" * 64}, schedule, [], second)["plan.json"])
+    other = json.loads(render_plan_files({**left, "scope_digest": "3" * 64}, schedule, [], second)["plan.json"])
     assert other["earlier_digests"] == []
 
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import left_to_people
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import planned_follow_up_tasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import no_plan
 
 PLAN = {
@@ -18,13 +18,13 @@ def install(host: str, status: str = "ok") -> dict[str, object]:
 
 
 def test_only_of_hosts_that_were_updated() -> None:
-    assert left_to_people(PLAN, [], []) == []
-    assert left_to_people(PLAN, [install("n2", "failed")], []) == []
-    assert left_to_people(PLAN, [install("n1")], []) == ["n1: the Performance Optimizer."]
-    assert left_to_people(PLAN, [install("n1"), install("n2")], []) == PLAN["due"]
-    assert left_to_people(no_plan(), [install("n1")], []) == []
+    assert planned_follow_up_tasks(PLAN, [], []) == []
+    assert planned_follow_up_tasks(PLAN, [install("n2", "failed")], []) == []
+    assert planned_follow_up_tasks(PLAN, [install("n1")], []) == ["n1: the Performance Optimizer."]
+    assert planned_follow_up_tasks(PLAN, [install("n1"), install("n2")], []) == PLAN["due"]
+    assert planned_follow_up_tasks(no_plan(), [install("n1")], []) == []
 
 
 def test_what_an_action_has_said_itself_is_not_said_again() -> None:
     told = ["n2: Active Directory Connector is left as it is."]
-    assert left_to_people(PLAN, [install("n2")], told) == ["n2: the Performance Optimizer."]
+    assert planned_follow_up_tasks(PLAN, [install("n2")], told) == ["n2: the Performance Optimizer."]

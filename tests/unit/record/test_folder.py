@@ -205,7 +205,7 @@ def test_the_record_is_written_without_a_home_or_working_folder(
 
 def test_a_locked_folder_does_not_stop_a_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pauses = list[float]()
-    monkeypatch.setattr(module, "PATIENCE", 0.1)
+    monkeypatch.setattr(module, "LOCK_TIMEOUT", 0.1)
     monkeypatch.setattr(time, "sleep", pauses.append)
     folder = RecordFolder(str(tmp_path))
     with lock_folder(tmp_path):

@@ -23,17 +23,23 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.approval_r
     _list_articles,
     request_approval,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import events, outages
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.gate_summary import summarise_gates, verdict_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import (
+    expected_outages,
+    outage_events,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.gate_summary import (
+    describe_checks,
+    summarise_gates,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_of_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import (
-    approved_by,
+    approving_digests,
+    describe_if_already_shown,
     find_approved,
     plan_files,
-    shown_before,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import moment, stamp
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import parse_time, to_timestamp
 from ansible_collections.mailops.exchange.tests.unit.record.test_several_playbooks import Command
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, World, two_nodes
@@ -78,7 +84,7 @@ def test_the_plan_shows_the_approver_the_schedule_and_unverified_items() -> None
     assert "Start: 2026-11-22 22:00+01:00\n" in text and "other updates stay pending" in text
     assert "End: 2026-11-22 22:10+01:00. No server's update starts after that" in text
     assert f"left for the next window: {last[0]}." in text
-    assert f"Rehearsal: {rehearsal_report.in_words(report)}" in text
+    assert f"Rehearsal: {rehearsal_report.describe_last_rehearsal(report)}" in text
     assert "Not verified on the servers:\n  - Reached, confirmed by A. Rossi (n1, n2)" in text
     assert text.endswith("WILL NOT START: a preflight check failed: Disk (n1)")
 
@@ -104,7 +110,7 @@ def test_the_approver_reads_the_downtime_and_what_cannot_be_undone() -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     schedule = make_schedule(plan, {})
     text = "\n".join(request_approval(plan, schedule, [], {}, ("", "", 0.0)))
-    downtime = events(outages(plan, schedule))
+    downtime = outage_events(expected_outages(plan, schedule))
     assert downtime and all(each["words"] in text.partition("User downtime")[2] for each in downtime)
     assert SP2["title"] in text.partition("Cannot be undone: ")[2].partition("\n")[0]
     assert "Start: as soon as you approve" in text and "WILL NOT START" not in text
@@ -181,7 +187,11 @@ def test_plan_ends_with_its_page_and_with_what_the_checks_allow(
 ) -> None:
     plan = make_plan(two_nodes().estate(), [SP2], {})
     checks = [gate(host, result) for host in ("n1", "n2") if result]
-    record = {"update": plan["update"], "gates": checks, "ended": stamp(datetime.now(UTC) - timedelta(days=days))}
+    record = {
+        "update": plan["update"],
+        "gates": checks,
+        "ended": to_timestamp(datetime.now(UTC) - timedelta(days=days)),
+    }
     (tmp_path / "checked.json").write_text(json.dumps(record))
     monkeypatch.setattr(sys, "argv", ["ansible-playbook", "mailops.exchange.plan"])
     monkeypatch.setattr(WATCH, "active", False)
@@ -216,7 +226,7 @@ def test_another_plan_leaves_the_earlier_one_under_its_time(tmp_path: Path, writ
     write(make_plan(other.estate(), [SP2], {}))
     assert names(tmp_path) == ["plan.html", "plan.html", "plan.json", "plan.json", "plan.md", "plan.md"]
     found = [json.loads(path.read_text()) for path in plan_files(tmp_path)]
-    assert [plan["digest"] in approved_by(each, believed=False) for each in found] == [False, True]
+    assert [plan["digest"] in approving_digests(each, believed=False) for each in found] == [False, True]
 
 
 def test_no_plan_inherits_the_approval_that_somebody_else_has_written(tmp_path: Path, write: Any) -> None:
@@ -261,9 +271,9 @@ def test_the_last_judgement_of_these_servers_counts(
 
 
 def test_the_verdict_in_words() -> None:
-    assert "not run yet" in verdict_words(summarise_gates([], None))
+    assert "not run yet" in describe_checks(summarise_gates([], None))
     closed = summarise_gates([gate("n1", "failed"), gate("n2", "warning"), gate("n3")], None)
-    assert verdict_words(closed) == "FAILED (1 OK, 1 failed, 1 with a warning)"
+    assert describe_checks(closed) == "FAILED (1 OK, 1 failed, 1 with a warning)"
 
 
 @pytest.mark.parametrize(("owner", "named", "warned"), [(54321, "", True), (0, "", False), (54321, "here", False)])
@@ -292,10 +302,10 @@ def test_a_plan_that_was_read_a_moment_ago_is_one_line(tmp_path: Path, write: An
 
     def said(user: str = "rossi", hours: float = 1, **other: Any) -> str:
         made = json.loads((tmp_path / "plan.json").read_text())["made"]
-        now = stamp(moment(made) + timedelta(hours=hours))
-        return shown_before(tmp_path, {**plan, **other}, schedule, user, now)
+        now = to_timestamp(parse_time(made) + timedelta(hours=hours))
+        return describe_if_already_shown(tmp_path, {**plan, **other}, schedule, user, now)
 
-    assert shown_before(tmp_path, plan, schedule, "rossi", stamp(datetime.now(UTC))) == ""
+    assert describe_if_already_shown(tmp_path, plan, schedule, "rossi", to_timestamp(datetime.now(UTC))) == ""
     write(plan)
     line = said()
     assert line.startswith(f"Plan {plan['digest']}\n") and "plan.html" in line

@@ -21,9 +21,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.scrub import scrub
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.service_gaps import BACK
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.service_gaps import END_MAINTENANCE
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import duration, iso
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import format_duration, timestamp_or_default
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import HOTFIX, SP2, World, two_nodes
 
@@ -32,7 +32,7 @@ EPOCH = 1795381200.0
 
 
 def at(minutes: float) -> str:
-    return iso(EPOCH + 60 * minutes, "")
+    return timestamp_or_default(EPOCH + 60 * minutes, "")
 
 
 def result_of(step: dict[str, Any], minute: float, **more: Any) -> dict[str, Any]:
@@ -137,7 +137,10 @@ def test_outages_from_events() -> None:
     ]
     record.step_done("n1", result_of(move, 5, events=events), BEGIN)
     assert record.to_dict()["virtual_servers"] == {
-        "mail/EVS1": {"outages": [{"from": at(0), "to": iso(EPOCH + 42.5, ""), "phase": "finish"}], "moves": 1}
+        "mail/EVS1": {
+            "outages": [{"from": at(0), "to": timestamp_or_default(EPOCH + 42.5, ""), "phase": "finish"}],
+            "moves": 1,
+        }
     }
 
 
@@ -381,10 +384,10 @@ def test_scrub() -> None:
 
 
 def test_times() -> None:
-    assert iso(0, "") == "1970-01-01T00:00:00.000Z"
-    assert iso("2026-11-22T22:00:00+01:00", "") == BEGIN
-    assert [iso(value, "d") for value in (None, "soon", True, 1e300)] == ["d"] * 4
-    assert [duration(value) for value in (0.4, 59, 60, 90, 3600, 7500)] == [
+    assert timestamp_or_default(0, "") == "1970-01-01T00:00:00.000Z"
+    assert timestamp_or_default("2026-11-22T22:00:00+01:00", "") == BEGIN
+    assert [timestamp_or_default(value, "d") for value in (None, "soon", True, 1e300)] == ["d"] * 4
+    assert [format_duration(value) for value in (0.4, 59, 60, 90, 3600, 7500)] == [
         "0 s",
         "59 s",
         "1 min",
@@ -586,6 +589,6 @@ def test_summary_on_the_terminal() -> None:
 
 
 def test_mail_is_due_for_a_server_whose_update_an_earlier_run_has_installed() -> None:
-    steps = [{"host": "s2", "cluster": None, "status": "ok", "step": name} for name in ("verify_host", BACK)]
+    steps = [{"host": "s2", "cluster": None, "status": "ok", "step": name} for name in ("verify_host", END_MAINTENANCE)]
     assert "not tested: s2." in missing_mail_tests(steps, {})[0]
     assert missing_mail_tests(steps[1:], {}) == []

@@ -10,11 +10,14 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.results import recorded_step
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.durations import estimate, median_durations
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import backups_due, together
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.durations import (
+    estimate_seconds,
+    median_durations,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import backups_due, merge_equal_tasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import describe_rollback
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2 as POOL_SP2
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP3_2000, two_nodes
@@ -29,14 +32,14 @@ def gate(id_: str, host: str, result: str, observed: str, overridden: str | None
 
 
 def test_a_service_pack_cannot_be_uninstalled() -> None:
-    text = " ".join(rollback_words([SP2], {SP2["id"]: ["mbx2", "mbx1"]}))
+    text = " ".join(describe_rollback([SP2], {SP2["id"]: ["mbx2", "mbx1"]}))
     assert "There is no uninstall: Exchange Server 2003 Service Pack 2 cannot be removed from mbx1, mbx2." in text
     for words in ("remove Exchange", "reinstall it", "restore every database", "not checked yet"):
         assert words in text
 
 
 def test_a_hotfix_alone_says_nothing_of_restoring() -> None:
-    text = " ".join(rollback_words([FIX], {FIX["id"]: ["mbx1"]}))
+    text = " ".join(describe_rollback([FIX], {FIX["id"]: ["mbx1"]}))
     assert "KB912442 can be removed in Control Panel" in text
     assert "restore" not in text and "no uninstall" not in text
 
@@ -44,33 +47,33 @@ def test_a_hotfix_alone_says_nothing_of_restoring() -> None:
 def test_a_cumulative_update_is_exchange_itself() -> None:
     """Removing it removes the server itself."""
     update = {"id": "exchange2019-cu15", "kind": "cumulative_update", "title": "Exchange 2019 CU15", "product": "2019"}
-    text = " ".join(rollback_words([update, FIX]))
+    text = " ".join(describe_rollback([update, FIX]))
     assert "Exchange 2019 CU15 cannot be removed" in text and "Active Directory changes of its Setup remain" in text
     assert "KB912442 can be removed in Control Panel" in text and "not checked yet" in text
 
 
 def test_both() -> None:
-    text = " ".join(rollback_words([SP2, FIX]))
+    text = " ".join(describe_rollback([SP2, FIX]))
     assert "no uninstall: Exchange Server 2003 Service Pack 2 cannot" in text and "KB912442 can be removed" in text
 
 
 def test_each_service_pack_is_named_with_its_own_servers() -> None:
     """A run may install one for each product."""
     old = {"id": "exchange55-sp4", "kind": "service_pack", "title": "Exchange Server 5.5 Service Pack 4"}
-    lines = rollback_words([old, FIX, SP2], {old["id"]: {"old2", "old1"}, SP2["id"]: {"mbx1"}, FIX["id"]: {"mbx1"}})
+    lines = describe_rollback([old, FIX, SP2], {old["id"]: {"old2", "old1"}, SP2["id"]: {"mbx1"}, FIX["id"]: {"mbx1"}})
     assert lines[0] == (
         "There is no uninstall: Exchange Server 5.5 Service Pack 4 cannot be removed from old1, old2; "
         "Exchange Server 2003 Service Pack 2 cannot be removed from mbx1."
     )
-    assert "Service Pack 4" not in rollback_words([old, SP2], {SP2["id"]: {"mbx1"}})[0]
+    assert "Service Pack 4" not in describe_rollback([old, SP2], {SP2["id"]: {"mbx1"}})[0]
 
 
 def test_there_is_no_rollback_text_without_updates() -> None:
-    assert rollback_words([]) == []
+    assert describe_rollback([]) == []
 
 
 def test_the_gates_say_where_the_backups_are() -> None:
-    lines = rollback_words(
+    lines = describe_rollback(
         [SP2],
         {SP2["id"]: ["mbx1"]},
         [
@@ -89,14 +92,14 @@ def test_the_gates_say_where_the_backups_are() -> None:
 
 
 def test_a_warning_proves_nothing() -> None:
-    lines = rollback_words([SP2], {SP2["id"]: ["mbx1"]}, [gate("backup_databases", "mbx1", "warning", "not judged")])
+    lines = describe_rollback([SP2], {SP2["id"]: ["mbx1"]}, [gate("backup_databases", "mbx1", "warning", "not judged")])
     assert any("NOT VERIFIED: not judged" in line for line in lines)
 
 
 def test_many_hosts_are_counted() -> None:
     hosts = [f"mbx{number}" for number in range(30)]
     gates = [gate("backup_databases", host, "passed", "backed up") for host in hosts]
-    lines = rollback_words([SP2], {SP2["id"]: hosts}, gates)
+    lines = describe_rollback([SP2], {SP2["id"]: hosts}, gates)
     assert "from 30 servers" in lines[0]
     assert "Exchange databases, 30 hosts: backed up." in lines[-1]
 
@@ -132,7 +135,7 @@ def test_a_follow_up_task_of_several_servers_is_listed_once() -> None:
         f"mail/EVS1 (on n1, n2): {backup}",
         "Mail flow is not tested: mbx1. Send.",
     ]
-    assert together(due) == [f"mbx1, mail/EVS1 (on n1, n2): {backup}", *due[1:2], due[3]]
+    assert merge_equal_tasks(due) == [f"mbx1, mail/EVS1 (on n1, n2): {backup}", *due[1:2], due[3]]
 
 
 def test_an_upgrade_for_a_hotfix_leaves_nothing_due() -> None:
@@ -231,4 +234,4 @@ def test_the_record_counts_the_upgrade_of_a_virtual_server_alone(product: str) -
     assert (stopped["outcome"], done["outcome"]) == ("stopped", "done")
     assert f"cannot be removed from {upgrade['host']}." in " ".join(stopped["rollback"])
     assert pack["id"] in render(done) and "unused-hotfix" not in render(done)
-    assert estimate(upgrade, {}, median_durations([done])) == 600
+    assert estimate_seconds(upgrade, {}, median_durations([done])) == 600

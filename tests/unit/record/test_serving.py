@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule i
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.upcoming_steps import (
     describe_next_steps,
-    parts,
+    plan_parts,
     step_announcement,
     steps_by_time,
 )
@@ -50,7 +50,7 @@ def test_a_pool_is_down_from_the_last_member_leaving_to_the_first_joining() -> N
     assert min(joins) >= max(checked), "the members join together, when all are updated"
     assert gap["to"] - gap["from"] > 20 * 60
     assert "web (web1, web2), for" in runbook(plan, schedule)
-    made = documents(plan, schedule, [])
+    made = render_plan_files(plan, schedule, [])
     assert all("no Outlook Web Access and no mobile access" in made[name] for name in ("plan.md", "plan.html"))
     assert "web (web1, web2) was unavailable" in made["plan.html"], "the picture has it"
     record = rolled(world, steps=0)
@@ -82,7 +82,7 @@ def test_a_set_serves_while_one_of_its_members_does() -> None:
     """Members with Exchange 2000 are updated one at a time. An updated member outside of the run serves users, too."""
     one_by_one = make_plan(with_set(World("2000"), "in", "in").estate(), [SP3_2000], {})
     assert make_schedule(one_by_one, {})["sets"] == {"web": []}
-    assert "always available" in documents(one_by_one, make_schedule(one_by_one, {}), [])["plan.md"]
+    assert "always available" in render_plan_files(one_by_one, make_schedule(one_by_one, {}), [])["plan.md"]
     estate = with_set(two_nodes(), "in").estate()
     updated = {"computer_name": "WEB9", "service_pack": 2, "build": 7638}
     elsewhere = {**estate["hosts"]["web1"]["exchange"], **updated}
@@ -142,7 +142,7 @@ def test_the_next_outage_is_announced_when_it_begins() -> None:
     schedule = make_schedule(plan, {})
     done: set[int] = set()
     told = []
-    for part in parts(plan, schedule):
+    for part in plan_parts(plan, schedule):
         told.append("\n".join(describe_next_steps(plan, schedule, done, BEGIN)))
         done |= set(part.steps[:1])
     assert [text.partition("  ")[2].partition(":")[0].partition(",")[0] for text in told] == [

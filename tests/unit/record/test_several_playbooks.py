@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import playbook_starts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import WATCH
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.interruption import last_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.interruption import interruption_lines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import SP2, two_nodes
@@ -120,7 +120,7 @@ def test_only_a_running_step_is_said_to_continue(at_work: set[str] | None, conti
     record = Record("2026-12-26T20:00:00.000Z")
     record.plan_made(PLAN)
     record.step_done("n2", {"step": PLAN["turns"]["n2"]["steps"][0]}, record.started)
-    lines = last_words(record.to_dict(), PLAN, at_work)
+    lines = interruption_lines(record.to_dict(), PLAN, at_work)
     assert any("continues on the server" in line for line in lines) is continues
 
 

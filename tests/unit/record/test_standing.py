@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import Standing, standing_lines
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.failure_status import (
+    StatusCollector,
+    estate_status_lines,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record import Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
@@ -29,16 +32,16 @@ def node(state: str = "online", service: str = "running") -> dict[str, Any]:
 
 
 def told(answers: dict[str, Any], hosts: list[str], sets: dict[str, list[str]] | None = None) -> list[str]:
-    found = Standing()
+    found = StatusCollector()
     for host, answer in answers.items():
         found.add_status(host, answer, AT)
     servers = ["c/EVS1"] if any(host.startswith("n") for host in hosts) else []
-    return standing_lines(found.to_dict(hosts, servers, sets or {}, ["n1", "n2"]))
+    return estate_status_lines(found.to_dict(hosts, servers, sets or {}, ["n1", "n2"]))
 
 
 def test_there_is_no_status_if_no_server_was_queried() -> None:
-    assert Standing().to_dict(["n1"], ["c/EVS1"], {}) is None
-    assert standing_lines(None) == []
+    assert StatusCollector().to_dict(["n1"], ["c/EVS1"], {}) is None
+    assert estate_status_lines(None) == []
 
 
 def test_servers_that_could_not_be_read_prove_no_mail() -> None:
@@ -127,10 +130,10 @@ def test_recovery_steps_are_listed_among_the_steps() -> None:
 
 
 def test_a_database_with_one_copy_left_is_served() -> None:
-    found = Standing()
+    found = StatusCollector()
     found.add_status("ex1", single(), AT)
     standing = found.to_dict(["ex1"], [], {}) or {}
-    first = standing_lines({**standing, "one_copy": ["DB01"]})[0]
+    first = estate_status_lines({**standing, "one_copy": ["DB01"]})[0]
     assert first.endswith("DOWN TO ONE HEALTHY COPY: DB01. Mail is available."), first
 
 

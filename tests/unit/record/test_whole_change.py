@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.record imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.report import render
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import is_partly_installed
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import moment, stamp
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import parse_time, to_timestamp
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
 from ansible_collections.mailops.exchange.tests.unit.rolling.world_dags import DagWorld
 
@@ -25,11 +25,11 @@ DAY = 24 * 60
 
 
 def at(minute: float) -> str:
-    return stamp(moment("2026-12-26T20:00:00Z") + timedelta(minutes=minute))
+    return to_timestamp(parse_time("2026-12-26T20:00:00Z") + timedelta(minutes=minute))
 
 
 def epoch(minute: float) -> float:
-    return moment(at(minute)).timestamp()
+    return parse_time(at(minute)).timestamp()
 
 
 @pytest.fixture(scope="module")

@@ -16,9 +16,9 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats import run_clock
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record import saved_plans
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.gate_summary import outlook_lines, summarise_gates
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import stamp
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.times import to_timestamp
 from ansible_collections.mailops.exchange.tests.unit.action.test_rolling_plan import planned
 from ansible_collections.mailops.exchange.tests.unit.rolling.support import two_nodes
 from ansible_collections.mailops.exchange.tests.unit.settings.test_dates import in_rome  # noqa: F401
@@ -28,7 +28,7 @@ SCHEMA = json.loads((Path(__file__).parents[3] / "docs/plan.schema.json").read_t
 
 
 def texts(result):
-    files = documents(result["plan"], result["schedule"], [])
+    files = render_plan_files(result["plan"], result["schedule"], [])
     jsonschema.validate(json.loads(files["plan.json"])["schedule"], SCHEMA["properties"]["schedule"])
     return [" ".join(text.split()) for text in (result["runbook"], files["plan.html"], files["plan.md"])]
 
@@ -91,10 +91,14 @@ def test_inside_a_recurring_window_the_plan_begins_now_and_is_not_shown_twice(tm
     result = planned(start_after=start, stop_after="+9h")
     assert result["schedule"]["window"]["seconds"] == pytest.approx(8 * 3600, abs=300)
     earlier = planned(start_after=START)
-    saved = documents(earlier["plan"], earlier["schedule"], [], origin={"user": "anna", "made": stamp(now)})
+    saved = render_plan_files(
+        earlier["plan"], earlier["schedule"], [], origin={"user": "anna", "made": to_timestamp(now)}
+    )
     (tmp_path / "plan.json").write_text(saved["plan.json"], encoding="utf-8")
     (tmp_path / "plan.json").chmod(0o600)
-    reminder = saved_plans.shown_before(tmp_path, result["plan"], result["schedule"], "anna", stamp(now))
+    reminder = saved_plans.describe_if_already_shown(
+        tmp_path, result["plan"], result["schedule"], "anna", to_timestamp(now)
+    )
     assert "Unchanged since" in reminder and result["schedule"]["window"]["end"] in reminder
 
 
@@ -112,5 +116,5 @@ def test_a_plan_says_what_the_preflight_checks_have_found(results, days, words):
     check = {"title": "Disk space", "observed": "100 MB free"}
     rows = [{**check, "host": f"ex{number}", "result": each} for number, each in enumerate(results)]
     with run_clock.using(ZoneInfo("Asia/Tokyo")):
-        lines = outlook_lines(summarise_gates(rows, stamp(at)), stamp(at + timedelta(days=days)))
+        lines = outlook_lines(summarise_gates(rows, to_timestamp(at)), to_timestamp(at + timedelta(days=days)))
     assert words in " ".join(lines)

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.saved_plans import find_approved
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.approval import plan_differences
@@ -38,7 +38,7 @@ def move(world: DagWorld, dag: str, name: str, to: str) -> None:
 
 def kept(plan: dict[str, Any]) -> dict[str, Any]:
     """Return the plan as it is saved with the change record."""
-    found: dict[str, Any] = json.loads(documents(plan, make_schedule(plan, {}), [])["plan.json"])
+    found: dict[str, Any] = json.loads(render_plan_files(plan, make_schedule(plan, {}), [])["plan.json"])
     return found
 
 
@@ -192,7 +192,7 @@ def test_a_plan_made_after_something_has_changed_does_not_inherit_the_approval(t
     first = kept(world.plan())
     move(world, "DAG1", "D1", "EX2")
     now = world.plan()
-    second = json.loads(documents(now, make_schedule(now, {}), [], first)["plan.json"])
+    second = json.loads(render_plan_files(now, make_schedule(now, {}), [], first)["plan.json"])
     assert second["earlier_digests"] == []
     polluted = written(tmp_path / "plan.json", {**second, "earlier_digests": [first["digest"]]})
     assert find_approved([polluted, written(tmp_path / "plan-1.json", first)], first["digest"]) == first

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
@@ -171,7 +171,7 @@ def test_mobile_clients_notice_members_of_different_versions() -> None:
     assert "synchronization-key errors" in notice
     assert notice.endswith("That ends when all members (web1, web2) have the update.")
     assert "Mobile clients get" in runbook(plan)
-    made = documents(plan, make_schedule(plan, {}), [])
+    made = render_plan_files(plan, make_schedule(plan, {}), [])
     assert all("Mobile clients get" in " ".join(made[name].split()) for name in ("plan.md", "plan.html"))
     assert len(make_plan(world.estate(), [HOTFIX], {})["notices"]) == 1
     for step in plan["steps"]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.unit.dag.groups import plain
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
@@ -48,7 +48,7 @@ def test_a_dag_is_finalized_with_its_last_member(world: DagWorld | World, small:
     assert max(step["index"] for step in first["steps"]) < third
     assert [step["index"] for step in plan["steps"]] == list(range(len(plan["steps"])))
     what = "" if small == "SMALL" else "the cluster "
-    text = documents(plan, make_schedule(plan, {}), [])["plan.md"]
+    text = render_plan_files(plan, make_schedule(plan, {}), [])["plan.md"]
     ends = [text.index(f"Finishing {what}{name}") for name in (small, large)]
     assert ends[0] < text.index("Wave 3 of 4") < ends[1]
 

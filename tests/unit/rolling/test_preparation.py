@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import persons
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.expected_outages import manual_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.test_edge import KNOWN, server
@@ -62,5 +62,5 @@ def test_no_server_is_where_it_can_be_done(who: str, host: str | None) -> None:
     made = plan(OLD, OLD, {"EX1": "Milan", "EX2": "Milan"}, directory_preparation=who)
     assert [each["host"] for each in made["steps"] if each["step"] == "prepare_directory"] == [host] * bool(host)
     assert any("/PrepareAD" in text for text in made["notices"]) == (host is None)
-    asked = [each["words"] for each in persons(made, make_schedule(made, {}))]
+    asked = [each["words"] for each in manual_steps(made, make_schedule(made, {}))]
     assert asked == ["Prepare Active Directory for Exchange 2019 CU15, as a member of Enterprise Admins"] * bool(host)

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import left_to_people
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import planned_follow_up_tasks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
@@ -58,7 +58,7 @@ def test_a_server_that_stays_on_an_older_exchange_is_reported_with_a_remedy(
     assert text.startswith(f"ex1: {stays}") and "Subscription Edition RTM" in text and instead in text
     assert text in made["due"] and stays in runbook(made)
     done = [{"host": "ex1", "step": "install_update", "status": "ok"}]
-    assert text in left_to_people(made, done, []) and text not in left_to_people(made, done, [text])
+    assert text in planned_follow_up_tasks(made, done, []) and text not in planned_follow_up_tasks(made, done, [text])
 
 
 def test_a_run_that_can_update_no_server_is_refused() -> None:

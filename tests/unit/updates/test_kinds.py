@@ -11,7 +11,10 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.run import rollback
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import receivers, rollback_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import (
+    describe_rollback,
+    planned_hosts_by_update,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import KINDS, heaviest, kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.rollback import rollback_plans
@@ -83,7 +86,7 @@ def test_gate_plan_and_record_say_the_same(make: Any, said: str, unsaid: str) ->
     plan = make_plan(estate, updates, {})
     texts = {
         "gate": _gate(estate, updates),
-        "plan.md and record": " ".join(rollback_words(plan["entries"], receivers(plan))),
+        "plan.md and record": " ".join(describe_rollback(plan["entries"], planned_hosts_by_update(plan))),
         "runbook": " ".join(runbook(plan).partition("Wave 1")[0].split()),
     }
     for where, text in texts.items():

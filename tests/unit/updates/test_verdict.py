@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, table
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.verify_advice import advice
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.verify_advice import advise_on_server
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import is_newest, update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import needs_contract
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
@@ -214,7 +214,7 @@ def test_whatever_fails_verify_shows_in_a_verdict(other, checks, verdicts):
 )
 def test_the_advice_for_a_server_names_no_playbook(offer, launch, words):
     (row,) = rows_of({"ex1": se(offer)}, [NEWEST, WINDOWS])
-    text = advice(row, launch, has_steps=offer is CU)
+    text = advise_on_server(row, launch, has_steps=offer is CU)
     assert (words in text, bool(text), "apply" in text) == (True, bool(words), False)
 
 
@@ -226,4 +226,4 @@ def test_nobody_is_asked_to_get_an_offered_update_whose_package_is_there(monkeyp
     )
     (row,) = rows_of({"ex1": se(SU, build="15.2.2562.57")}, [NEWEST])
     assert [reason["code"] for reason in row["reasons"]] == codes
-    assert ("package folder" in advice(row, "terminal", has_steps=True)) == (not path)
+    assert ("package folder" in advise_on_server(row, "terminal", has_steps=True)) == (not path)

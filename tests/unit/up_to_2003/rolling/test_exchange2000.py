@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import describe_rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
@@ -135,7 +135,7 @@ def test_the_move_that_upgrades_says_so() -> None:
     assert make_schedule(plan, {})["outages"]["mail/EVS1"][0]["to"] > 90 + 30 * 60
     text = runbook(plan)
     assert "EVS1 from N1 to N2, where it upgrades itself" in text
-    assert "Upgrade Exchange Virtual Server" not in text + " ".join(rollback_words(plan["entries"], plan["turns"]))
+    assert "Upgrade Exchange Virtual Server" not in text + " ".join(describe_rollback(plan["entries"], plan["turns"]))
 
 
 def test_upgrading_moves_are_timed_separately_from_other_moves() -> None:

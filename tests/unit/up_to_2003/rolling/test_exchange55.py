@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import documents
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.follow_up import backups_due
-from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import rollback_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback import describe_rollback
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.schedule import make_schedule, turn_steps
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
@@ -361,11 +361,11 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
     assert "Stop Exchange on mbx2: MSExchangeDS, MSExchangeIS, MSExchangeMTA, MSExchangeSA" in text
     assert "cannot run unattended (Q180404)" in " ".join(plan["notices"])
     schedule = make_schedule(plan, {SP4["id"]: 30})
-    made = documents(plan, schedule, rollback_words(plan["entries"]))
+    made = render_plan_files(plan, schedule, describe_rollback(plan["entries"]))
     assert "Run the Performance Optimizer" in made["plan.md"]
     # Stop, installation and start are one outage, the optimizer is another.
     assert "| mbx2 | no mail: the Exchange services are stopped | 2 | 53 min" in made["plan.md"]
-    words_back = " ".join(rollback_words(plan["entries"]))
+    words_back = " ".join(describe_rollback(plan["entries"]))
     assert "Active Directory" not in words_back
     assert "may be unusable on a server that has it" in words_back
     done = [{**step, "status": "ok"} for step in plan["steps"]]
@@ -373,7 +373,7 @@ def test_the_runbook_describes_the_outages_and_the_steps() -> None:
 
 
 def test_the_rollback_of_a_hotfix_is_described() -> None:
-    words_back = " ".join(rollback_words(plan_of(one_server([FIX], 4))["entries"]))
+    words_back = " ".join(describe_rollback(plan_of(one_server([FIX], 4))["entries"]))
     assert "uninst.exe" in words_back and "Control Panel" not in words_back
-    mixed = " ".join(rollback_words(plan_of(from_lab("mixed"))["entries"]))
+    mixed = " ".join(describe_rollback(plan_of(from_lab("mixed"))["entries"]))
     assert "Active Directory" in mixed and "cannot be restored to" in mixed
