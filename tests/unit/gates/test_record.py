@@ -25,8 +25,8 @@ def closed() -> dict[str, Any]:
 def test_a_failed_preflight_check_marks_the_record_as_refused() -> None:
     result = closed()
     record = Record(BEGIN, check_mode=False)
-    record.gates_judged([{**result["gates"][0], "password": "secret"}, "no row"])
-    record.gates_judged(result["gates"])
+    record.preflight_checked([{**result["gates"][0], "password": "secret"}, "no row"])
+    record.preflight_checked(result["gates"])
     record.task_failed("mbx1", "The preflight checks failed.", "", result["problems"], refusal=True)
     record.run_finished(BEGIN)
     written = record.to_dict()
@@ -40,9 +40,9 @@ def test_a_failed_preflight_check_marks_the_record_as_refused() -> None:
 
 def test_a_record_keeps_only_known_keys_of_a_gate() -> None:
     record = Record(BEGIN)
-    record.gates_judged([{"id": "clock", "secret": "x"}])
+    record.preflight_checked([{"id": "clock", "secret": "x"}])
     assert "secret" not in record.to_dict()["gates"][0]
-    record.gates_judged("nothing")
+    record.preflight_checked("nothing")
     assert len(record.to_dict()["gates"]) == 1
 
 
@@ -55,7 +55,7 @@ def test_the_page_shows_what_needs_a_person_first() -> None:
     assert notes["shown"] == "confirmed"
 
     record = Record(BEGIN)
-    record.gates_judged(closed()["gates"])
+    record.preflight_checked(closed()["gates"])
     page = render(record.to_dict())
     assert "<h2>Preflight checks</h2>" in page and "Fax &amp; printer." in page
     assert "&lt;b&gt;somebody&lt;/b&gt;" in page and "<b>somebody</b>" not in page

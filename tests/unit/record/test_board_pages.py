@@ -119,7 +119,7 @@ def test_the_record_repeats_the_plan_only_while_steps_are_left_and_never_in_prin
 def test_passed_checks_without_a_plan_are_not_called_planned(with_plan: bool, result: str) -> None:
     record = rolled(two_nodes(), steps=0, check_mode=True) if with_plan else Record(BEGIN, check_mode=True)
     record.host_seen("n1", two_nodes().hosts["n1"]["exchange"])
-    record.gates_judged([gate("n1")], BEGIN)
+    record.preflight_checked([gate("n1")], BEGIN)
     made = ended(record)
     assert made["outcome"] == "planned" and summary(made, "checked.html")[1].endswith(result)
     assert ("This is what the update would do" in render(made)) is with_plan

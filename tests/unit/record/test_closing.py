@@ -45,8 +45,8 @@ def test_a_run_that_stopped_says_who_is_out_what_lacks_and_which_database_has_on
         }
     )
     for name in (first, third):
-        record.stands(name, {"exchange": "running", "today": {"service": "in"}}, BEGIN.isoformat())
-    record.stands(second, {"exchange": "running", "today": {"service": "out"}}, BEGIN.isoformat())
+        record.status_read(name, {"exchange": "running", "today": {"service": "in"}}, BEGIN.isoformat())
+    record.status_read(second, {"exchange": "running", "today": {"service": "out"}}, BEGIN.isoformat())
     record.task_failed(second, "The installer ended with 1603.")
     record.run_finished(BEGIN.isoformat())
     found = record.to_dict()
@@ -68,7 +68,7 @@ def test_nothing_is_claimed_of_a_server_that_no_longer_responds() -> None:
     record = stopped(plan)
     for name in plan["turns"]:
         record.server_checked(name, {"found": {"web": {"owa": ""}}})
-        record.stands(name, {"problem": "It does not respond."}, BEGIN.isoformat())
+        record.status_read(name, {"problem": "It does not respond."}, BEGIN.isoformat())
     record.run_finished(BEGIN.isoformat())
     page = render(record.to_dict())
     assert not any(claim in page for claim in (">all<", ">never<", ">yes<", "always available"))

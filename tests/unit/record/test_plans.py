@@ -59,7 +59,7 @@ def write(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Any:
         callback._begin()
         assert callback._record is not None
         callback._record.started_by(user="rossi", control_node="ctl1")
-        callback._record.gates_judged(gates, "2026-11-20T09:00:00.000Z")
+        callback._record.preflight_checked(gates, "2026-11-20T09:00:00.000Z")
         told = {"plan": plan, "schedule": make_schedule(plan, {}), "repeated": repeated}
         callback._write_plan(told, approved=approved)
 

@@ -122,7 +122,7 @@ def test_an_outage_lasts_while_the_server_is_seen_to_lack_what_it_needs() -> Non
     record = rolled(world)
     assert ended(record)["servers"]["mbx1"]["outages"][0]["to"]
     status = {"exchange": "stopped", "stopped": [], "rotation": None, "cluster": None, "problem": ""}
-    record.stands("mbx1", status, at(90))
+    record.status_read("mbx1", status, at(90))
     assert record.to_dict()["servers"]["mbx1"]["outages"][0]["to"] is None
 
 

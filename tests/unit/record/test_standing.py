@@ -108,7 +108,7 @@ def test_many_servers_take_a_line() -> None:
 def test_terminal_page_and_record_have_it() -> None:
     record = Record(AT)
     record.plan_made(plan_with_virtual_servers("c/EVS1"))
-    record.stands("n1", node("failed"), AT)
+    record.status_read("n1", node("failed"), AT)
     record.run_finished(AT)
     found = record.to_dict()
     assert found["standing"]["away"] == ["c/EVS1"]
