@@ -117,7 +117,7 @@ def is_name_of_update(written: str, key: str, kb: str | None) -> bool:
 
 def article_number(written: str) -> str:
     """Return a KB number in any spelling as KBnnnnnnn, or "" for another name."""
-    article = _ARTICLE.fullmatch(_plain(written))
+    article = _ARTICLE.fullmatch(_bare(written))
     return f"KB{article[1]}" if article else ""
 
 
