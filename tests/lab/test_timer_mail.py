@@ -86,6 +86,13 @@ def test_a_shutdown_ends_the_wait_for_the_window(site, lab):
     assert "22:00 Asia/Tokyo" in result.body and "The run waits" not in result.body and RERUN in result.body
 
 
+def test_a_changed_password_is_named_as_the_cause_and_is_not_shown(site, lab):
+    write(site, "password.yml", "ansible_password: hunter2\n")
+    result = site.run("verify", unit_for_lab(site, "-e", "@password.yml"))
+    assert result.subject.startswith("ex1 is UNREACHABLE; verify failed: ex1 does not accept user ")
+    assert "hunter2" not in result.body + "".join(result.attachments.values())
+
+
 @pytest.mark.parametrize(
     "content",
     ["$ANSIBLE_VAULT;1.1;AES256\n3132\n", "vault_exadmin_password: 'hunter2\nother: [\n"],
@@ -99,6 +106,7 @@ def test_variables_that_cannot_be_read(site, content):
     assert "hunter2" not in result.subject + result.body + result.attachments["output.txt"]
 
 
+@pytest.mark.integration
 def test_the_list_of_builds_cannot_be_read(site):
     (site.folder / "documents").mkdir()
     result = site.run("catalogue", site.unit("-e", "catalogue_source=documents"))

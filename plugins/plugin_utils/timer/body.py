@@ -16,7 +16,7 @@ from ..record.data_format import ChangeRecord
 from ..record.expected_outages import summarise_names
 from ..record.failure import problem_lines
 from ..record.gate_summary import merge_hosts, summarise_gates
-from ..record.next_step import BY_CAUSE, Cause, NextStep
+from ..record.next_step import BY_CAUSE, CONFIRM, Cause, NextStep
 from ..record.summary import summary
 from ..record.times import format_date
 from .commands import Service
@@ -98,7 +98,10 @@ def _with_gaps(lines: list[str]) -> list[str]:
 
 
 def _reservations(record: ChangeRecord) -> list[str]:
-    """Return what has failed nothing: the reasons of other verdicts than patched, and the warnings of ``ready``."""
+    """Return what has failed nothing: the reasons of other verdicts than patched, and the warnings of ``ready``.
+
+    Those that are follow-up tasks are in the last lines already.
+    """
     hosts: dict[str, list[str]] = {}
     for host, verdict in record["verdicts"].items():
         for reason in verdict["reasons"]:
@@ -108,6 +111,7 @@ def _reservations(record: ChangeRecord) -> list[str]:
     if "readiness" in record and record["readiness"]["ready"]:
         warnings = merge_hosts(summarise_gates(record["gates"], None)["warnings"])
         rows += [{"host": row["host"], "what": row["observed"], "remedy": row["remedy"]} for row in warnings]
+    rows = [row for row in rows if not any(row["what"] in task for task in record["due"])]
     return ["Warnings:", *(line.strip() for line in problem_lines(rows))] if rows else []
 
 
@@ -120,7 +124,7 @@ def _confirmation(record: ChangeRecord, service: Service) -> list[str]:
     if not updates:
         return []
     heading = "When you have read the release notes, confirm it"
-    return service.describe_playbook(heading, "confirm", ["-e", f"update={','.join(updates)}"])
+    return service.describe_playbook(heading, CONFIRM, ["-e", f"update={','.join(updates)}"])
 
 
 def _failed_checks(record: ChangeRecord, check: str) -> list[str]:
@@ -132,6 +136,9 @@ def _failed_checks(record: ChangeRecord, check: str) -> list[str]:
 def _next_step(run: EndedRun, service: Service) -> list[str]:
     """Return the next step. The routine ones are left to the timer."""
     step = run.saved.status.next_step if run.saved and run.record else None
+    if step and step.playbook == CONFIRM:
+        # That command is above, and asks for the name instead of having a placeholder.
+        return service.describe_step(NextStep("When everything is done,"))
     if step and not step.is_routine and run.end is not End.UNKNOWN:
         return service.describe_step(step)
     if run.end is End.SUCCEEDED:

@@ -22,6 +22,8 @@ from .ended_run import End, EndedRun
 
 LONGEST = 160
 """Characters. The body has the rest."""
+_DETAILS = re.compile(r"^The host is not reachable: | \(https?://[^\s)]*\)")
+"""Parts of a problem that would push its cause out of a phone's view."""
 
 
 def write_subject(run: EndedRun) -> str:
@@ -127,5 +129,7 @@ def _failure(run: EndedRun) -> str:
         return count_verdicts(record["verdicts"].values())
     problem = record["problems"][0]
     sentence = re.split(r"(?<=\.)\s+(?=[A-Z])|\n", problem["what"], maxsplit=1)[0].removesuffix(".")
-    place = f" on {problem['host']}" if problem["host"] else ""
-    return f"{playbook} failed{place}: {sentence.removeprefix(problem['host'] + ': ')}"
+    host = problem["host"]
+    cause = _DETAILS.sub("", sentence.removeprefix(f"{host}: "))
+    place = f" on {host}" if host and not cause.startswith(f"{host} ") else ""
+    return f"{playbook} failed{place}: {cause}"
