@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The manual's timer: its units as systemd reads them, and its mail. ``make year`` runs its command for a year."""
+"""The generated units as systemd reads them. ``test_timer_systemd.py`` runs them, and ``make year`` their commands."""
 
 from __future__ import annotations
 
@@ -10,49 +10,65 @@ import shutil
 import subprocess
 import sys
 from datetime import UTC, datetime
+from itertools import islice
+from pathlib import Path
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.catalogue_age import last_patch_tuesday
-from ansible_collections.mailops.exchange.tests.year.units import FILES, SERVICE, TIMERS, elapses, mail_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import window
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.mail_settings import parse_mail_settings
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.schedule import make_schedule
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.service import service_unit
+from ansible_collections.mailops.exchange.plugins.plugin_utils.timer.units import timer_names, unit_files
 
 pytestmark = pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd-analyze reads the units")
 
-
-@pytest.fixture
-def folder(tmp_path):
-    """Return the folder that stands for /opt/exchange."""
-    (tmp_path / "exchange/packages").mkdir(parents=True)
-    (tmp_path / "exchange/venv").symlink_to(sys.prefix)
-    return tmp_path / "exchange"
+NOW = datetime(2027, 1, 1, tzinfo=UTC)
+MONTHS = 84
 
 
-def test_systemd_accepts_the_units(folder):
-    timers = [f"exchange@{name}.timer" for name in TIMERS]
-    for name in ("exchange@.service", *timers):
-        (folder / name).write_text(FILES[name].replace(SERVICE["WorkingDirectory"], str(folder)), encoding="utf-8")
-    units = [str(folder / name) for name in ("exchange@apply.service", *timers)]
+def systemd_dates(monthly):
+    """Return when systemd starts a run in the next months, in epoch seconds."""
+    command = ["systemd-analyze", "calendar", f"--iterations={MONTHS}", f"--base-time=@{NOW.timestamp():.0f}"]
+    output = subprocess.check_output([*command, monthly.calendar()], text=True)
+    times = re.findall(r"(?:elapse|#\d+): \w+ (\S+ \S+) UTC", output)
+    return [datetime.fromisoformat(f"{each}Z").timestamp() for each in times]
+
+
+def test_systemd_accepts_the_units(tmp_path):
+    folder = tmp_path / "100% $HOME's \\"
+    python = Path(sys.executable)
+    mail = parse_mail_settings("oncall@contoso.example")
+    service = service_unit(account="ansible", folder=folder, python=python, ansible_playbook=python, mail=mail)
+    schedule = make_schedule("Saturday 22:00 Europe/Berlin", "+6h", NOW)
+    for name, text in unit_files("mailops-a", folder, service, schedule, catalogue=True).items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    units = [str(tmp_path / name) for name in ("mailops-a@ready.service", *timer_names("mailops-a"))]
     done = subprocess.run(["systemd-analyze", "verify", *units], capture_output=True, text=True, check=False)
     # An unknown key is only a warning.
     assert (done.returncode, done.stdout + done.stderr) == (0, "")
 
 
 @pytest.mark.parametrize(
-    ("playbook", "days"), [("preflight", (1, 3)), ("plan", (1,)), ("apply", (4,)), ("verify", (5,))]
+    ("start", "end"),
+    [
+        ("Saturday 22:00 Europe/Berlin", "+6h"),
+        ("Saturday 24:00", "Sunday 06:00 W. Europe Standard Time"),
+        ("Sunday 02:30 America/New_York", "+4h"),
+        ("Monday 00:30 +05:30", "05:00"),
+        ("Tuesday 23:00 UTC-8", "+90min"),
+        ("Wednesday 22:00 Pacific/Auckland", "+6h"),
+        ("Thursday 11:00", "+96h"),
+        ("Friday 22:00 UTC", "Monday 06:00"),
+    ],
 )
-def test_each_timer_follows_every_patch_tuesday(playbook, days):
-    times = elapses(playbook, 24, datetime(2027, 1, 1, tzinfo=UTC))
-    months = [(2027 + n // 12, n % 12 + 1) for n in range(24)]
-    assert [(each.year, each.month) for each in times] == sorted(months * len(days))
-    assert {(each.date() - last_patch_tuesday(each.date())).days for each in times} == {*days}
-
-
-def test_the_service_runs_nothing_as_root_and_nothing_that_selinux_forbids():
-    assert SERVICE["User"] != "root" and SERVICE["ExecStart"].startswith("/opt/")
-    assert not re.search(r"^Exec\w+=[^/]", FILES["exchange@.service"], re.MULTILINE)
-
-
-@pytest.mark.parametrize("last_lines", ["", "CHANGE RECORD  stopped\n  OUT OF SERVICE: ex2\n"])
-def test_the_service_mails_its_result_its_last_lines_and_its_whole_output(folder, last_lines):
-    output = f"Put C:\\new into $HOME\n{last_lines}"
-    assert mail_of(folder, "apply", "exit-code", output) == ("Exchange apply: exit-code", last_lines + output)
+def test_systemd_starts_each_months_runs_around_its_window(start, end):
+    schedule = make_schedule(start, end, NOW)
+    dates = {playbook: [systemd_dates(monthly) for monthly in times] for playbook, times in schedule.items()}
+    for playbook, times in schedule.items():
+        assert dates[playbook] == [[at.timestamp() for at in islice(each.occurrences(NOW), MONTHS)] for each in times]
+    for last_ready, apply, verify in zip(dates["ready"][-1], *dates["apply"], *dates["verify"], strict=True):
+        meant = window.resolve(start, end, apply)
+        assert last_ready < apply <= meant.opens <= apply + 3600 and meant.closes < verify
+        assert window.resolve(start, end, last_ready).opens == meant.opens

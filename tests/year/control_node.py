@@ -1,15 +1,17 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A control node that is set up as docs/unattended.md says. It runs the service's commands as systemd does."""
+"""A control node that the playbook ``timer`` sets up. It runs the service's commands as systemd does."""
 
 from __future__ import annotations
 
 import getpass
+import json
 import os
 import re
 import runpy
 import select
+import shlex
 import shutil
 import signal
 import socket
@@ -22,7 +24,6 @@ from datetime import datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-import yaml
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, stand_ins
@@ -33,24 +34,47 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_in
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, write
 from ansible_collections.mailops.exchange.tests.lab.test_main_job import COLLECTION, lead_to_lab
 from ansible_collections.mailops.exchange.tests.unit.files.programs import Authority, cabinet, program
+from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay, attachments_of, body_of
+from ansible_collections.mailops.exchange.tests.unit.timer.service_runner import PATH, ServiceRun
 from ansible_collections.mailops.exchange.tests.year.servers import SecurityUpdate
-from ansible_collections.mailops.exchange.tests.year.units import FILES, PATH, ROOT, command_of, mail_of
+from ansible_collections.mailops.exchange.tests.year.units import Units
 
+ROOT = Path(__file__).resolve().parents[2]
 _QUICK = ROOT / "tests/utils/quick"
 _PARTS = ("meta", "playbooks", "plugins", "roles")
+_ANSWERS = {
+    "timer_start": "Saturday 22:00 Europe/Berlin",
+    "timer_end": "+6h",
+    "timer_updates": "exchange-newest-su,windows-updates",
+    "timer_override_reason": "The backup team monitors the nightly job.",
+    "timer_catalogue": False,
+    "timer_recipient": "oncall@contoso.example",
+    "timer_sender": "ansible@contoso.example",
+}
+
+
+class CommandFailed(Exception):
+    """A command besides the service's playbook has failed."""
 
 
 @dataclass(frozen=True)
 class Mail:
-    """The mail of one run. ``result``: as systemd names it."""
+    """The mail of one run. ``result``: as systemd names it. ``output``: the attachment."""
 
     playbook: str
     result: str
-    text: str
+    subject: str
+    body: str
+    output: str = ""
+
+    @property
+    def text(self) -> str:
+        """Everything that the operator can read."""
+        return f"{self.subject}\n\n{self.body}\n{self.output}"
 
     @property
     def failed(self) -> bool:
-        """True if the subject reports a failure."""
+        """True if the run has failed."""
         return self.result != "success"
 
 
@@ -60,10 +84,18 @@ def _announced_start(output: str) -> float:
     return datetime.fromisoformat(found[1]).replace(tzinfo=ZoneInfo(found[2])).timestamp() + 2 if found else 0
 
 
+def _remove_shared_clock(process: int) -> None:
+    """Remove what libfaketime leaves behind if a process is killed or replaced."""
+    for shared in Path("/dev/shm").glob(f"*faketime_*_{process}"):
+        shared.unlink(missing_ok=True)
+
+
 class ControlNode:
     """The folder of the site, with a copy of the collection that trusts the signer of the year's packages."""
 
-    def __init__(self, lab: Lab, home: Path, *, forks: bool) -> None:
+    def __init__(self, lab: Lab, home: Path, relay: Relay, *, forks: bool) -> None:
+        self._relay = relay
+        self._forks = forks
         self._home, self._folder, self._clock = home, home / "exchange", lab.world.clock
         self.packages, self._ahead = self._folder / "packages", 0.0
         self._mark = f"MAILOPS_YEAR={home}"
@@ -74,7 +106,6 @@ class ControlNode:
         release = runpy.run_path(str(_QUICK / "last_release.py"))
         self._environment = {
             **{"PATH": PATH, "HOME": str(home), "USER": getpass.getuser(), "no_proxy": "*", "MAILOPS_YEAR": str(home)},
-            "ANSIBLE_COLLECTIONS_PATH": str(home / "collections"),
             "PYTHONPATH": f"{Path(__file__).resolve().parent / 'site'}:{_QUICK}",
             "PYTHONPYCACHEPREFIX": os.environ["PYTHONPYCACHEPREFIX"],
             "LD_PRELOAD": subprocess.check_output(["faketime", "-f", "+0", "printenv", "LD_PRELOAD"], text=True)[:-1],
@@ -84,10 +115,11 @@ class ControlNode:
             "NO_FAKE_STAT": "1",
             "FAKETIME_TIMESTAMP_FILE": str(home / "clock"),
             "FAKETIME_CACHE_DURATION": "1",
-            "FORKS": "yes" if forks else "no",
+            "FORKS": "no",
             release["VARIABLE"]: release["LAST"],
         }
         self._configure(lab)
+        self.units = Units(self._folder)
 
     def _install(self) -> None:
         collection = self._home / "collections" / COLLECTION
@@ -105,43 +137,69 @@ class ControlNode:
             **{name: group["vars"][name] for name in own},
             "mailops_exchange_catalogue": ["packages", str(write(folder, "lab.yml", stand_ins(lab)))],
             "mailops_exchange_metrics": str(folder / "exchange.prom"),
-            **yaml.safe_load(FILES["inventory.yml"]),
         }
         servers = {"hosts": dict.fromkeys(group["hosts"]), "vars": variables}
         write(folder, "inventory.yml", {"exchange_servers": servers})
         (folder / "ansible.cfg").write_text(CONFIGURATION_WITH_INVENTORY, encoding="utf-8")
-        (folder / ".vault-password").write_text("only for this year\n", encoding="utf-8")
-        vault = write(folder / "group_vars/all", "vault.yml", {"vault_exadmin_password": lab.password("exsetup")})
-        encrypt = [folder / "venv/bin/ansible-vault", "encrypt", "--vault-password-file", ".vault-password", vault]
-        subprocess.run(encrypt, cwd=folder, env={"HOME": str(self._home)}, capture_output=True, check=True)
+        password = self._home / "typed-password"
+        password.write_text(lab.password("exsetup"), encoding="utf-8")
+        answers = json.dumps({**_ANSWERS, "timer_relay": self._relay.address})
+        options = ["--connection-password-file", str(password), "-e", answers]
+        command = shlex.join(["venv/bin/ansible-playbook", "mailops.exchange.timer", *options])
+        collections = shlex.quote(str(self._home / "collections"))
+        self.type(f"cd exchange && ANSIBLE_COLLECTIONS_PATH={collections} {command}")
+        password.unlink()
 
-    def start(self, playbook: str) -> tuple[int, str]:
-        """Run the service, without a terminal and with a socket for output. Return its status and output."""
+    def type(self, command: str) -> None:
+        """Run a command after a fresh logon. Raises CommandFailed."""
+        self._set_clock()
+        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+        with subprocess.Popen(["bash", "-c", command], cwd=self._home, env=self._environment, **streams) as shell:
+            output = shell.communicate(timeout=LIMIT)[0].decode()
+        _remove_shared_clock(shell.pid)
+        if shell.returncode:
+            raise CommandFailed(f"{command}\n{output}")
+
+    def run(self, playbook: str) -> Mail:
+        """Run the service, with a socket for output, and return its mail. Raises CommandFailed."""
         self._set_clock()
         (self._folder / "exchange.prom").unlink(missing_ok=True)
+        # The other playbooks only read, so it makes no difference whether their servers overlap.
+        environment = {**self._environment, "FORKS": "yes" if self._forks and playbook == "apply" else "no"}
+        unit = f"{self.units.name}@{playbook}.service"
+        service = ServiceRun(self.units.service, unit, self._home / "run", environment)
         journal, output = socket.socketpair()
-        streams = {"stdin": subprocess.DEVNULL, "stdout": output, "stderr": output, "start_new_session": True}
-        command = command_of("ExecStart", playbook, self._folder)
-        with journal, subprocess.Popen(command, cwd=self._folder, env=self._environment, **streams) as service:
+        with journal, service.start(output) as process:
             output.close()
             try:
-                text = self._output(journal)
-                service.wait(LIMIT)
+                self._follow(journal)
+                process.wait(LIMIT)
             finally:
                 self.send(signal.SIGKILL)
-        for shared in Path("/dev/shm").glob(f"*faketime_*_{service.pid}"):
-            shared.unlink(missing_ok=True)
-        return service.returncode, text
+        _remove_shared_clock(process.pid)
+        return self._mail(playbook, service, process.returncode)
 
-    def _output(self, journal: socket.socket) -> str:
-        """Return the output of the service when it has ended, and keep its clock in step with the lab's."""
+    def _mail(self, playbook: str, service: ServiceRun, status: int) -> Mail:
+        self._relay.mails.clear()
+        mailer = service.stop_post(status)
+        if mailer.returncode or len(self._relay.mails) != 1:
+            bodies = "\n".join(map(body_of, self._relay.mails))
+            raise CommandFailed(f"the service has not sent its one mail:\n{mailer.stdout}\n{bodies}")
+        (mail,) = self._relay.mails
+        result = "success" if status == 0 else "exit-code"
+        if status < 0:
+            result = "signal"
+        return Mail(playbook, result, str(mail["Subject"]), body_of(mail), attachments_of(mail)["output.txt"])
+
+    def _follow(self, journal: socket.socket) -> None:
+        """Read the output of the service until it has ended, and keep its clock in step with the lab's."""
         request, deadline, output = self._home / "wake-at", time.monotonic() + LIMIT, b""
         while time.monotonic() < deadline:
             if self._clock.time - time.time() > self._ahead + 60:
                 self._set_clock()
             if select.select([journal], [], [], 0.1)[0]:
                 if not (part := journal.recv(65536)):
-                    return output.decode()
+                    return
                 deadline, output = time.monotonic() + LIMIT, output + part
             elif request.is_symlink():
                 until = max(float(str(request.readlink())), _announced_start(output.decode()))
@@ -169,12 +227,6 @@ class ControlNode:
                 if self._mark.encode() in (process / "environ").read_bytes().split(b"\0"):
                     os.kill(int(process.name), number)
 
-    def mail(self, playbook: str, status: int, output: str) -> Mail:
-        """Return the mail that the service sends after a run."""
-        result = "success" if status == 0 else "signal" if status < 0 else "exit-code"
-        subject, text = mail_of(self._home, playbook, result, output)
-        return Mail(playbook, subject.rpartition(" ")[2], text)
-
     def metrics(self) -> str:
         """Return the metrics of the last run, if it has written any."""
         file = self._folder / "exchange.prom"
@@ -195,9 +247,3 @@ class ControlNode:
         """Put an update into the package folder as the Update Catalog delivers it."""
         name = Path(update.file).with_suffix(".msp")
         cabinet(self.packages / name.with_suffix(".cab"), name.name)
-
-    def confirm(self, kb: str, day: datetime) -> None:
-        """Confirm the release notes of an update, with the manual's example."""
-        example = yaml.safe_load(FILES["release_notes.yml"])
-        example["mailops_exchange_statements"][0] |= {"update": kb, "when": day.date()}
-        write(self._folder / "group_vars/all", "release_notes.yml", example)

@@ -20,7 +20,7 @@ WORDS = {
     "second_restart": "{0} needs a second restart",
     "not_approved": "WSUS has no approvals for {0}",
     "stopped": "the service is stopped",
-    "killed": "the control node is killed",
+    "killed": "the run is killed",
     "short_window": "apply starts {1} min before the window ends",
     "down": "{0} is down",
     "backup": "a backup of {0} keeps apply waiting for {1} min",
@@ -31,6 +31,8 @@ WORDS = {
     "by_hand": "{0} is put into maintenance mode by hand",
 }
 PACKAGES = ("package_late", "package_arrives", "package_half", "package_cab")
+LATE_PACKAGES = ("package_late", "package_arrives")
+"""With these, the package is missing when the window begins, whatever the mails ask for."""
 INTERRUPTIONS = ("stopped", "killed")
 #: Moment of a server's update -> how many calls to that server can follow before the next moment.
 MOMENTS = {"start": 150, "maintenance": 40, "installer_started": 4, "installer_ended": 25, "up": 110}
@@ -66,7 +68,7 @@ class Month:
     paged: bool = False
     """The operator reads the mail of ``apply`` in the same night."""
     wednesday: bool = False
-    """Wednesday's runs are played although all is well. They change nothing, and take a fifth of a month's time."""
+    """Wednesday's ``ready`` is played although all is well."""
     exit_code: int = 0
     """Of a security update that succeeds."""
     delay: int = 0

@@ -8,25 +8,28 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 
+from ansible_collections.mailops.exchange.tests.year.control_node import Mail
+
 #: What the operator can do -> the words that ask for it. The groups are all that the operator learns.
 REMEDIES = {
     "download": r"Download it into your package folder: https://\S+q=(KB\d+)",
     "download again": r"(KB\d+)\S* is incomplete, or was changed after it was signed",
     "extract": r"cabextract (\S+\.cab)",
-    "confirm": r"Read them \(https://support.microsoft.com/help/(\d+)\)",
     "type": r"(?:in maintenance mode by mistake: |if nobody is, [a-z ]+\()([A-Z]\w+-\w+ (\w+)[\w ;-]*)",
 }
 #: Remedies that need no more than a look, or patience.
 _UNDERSTOOD = (
     r"Download it from Microsoft again",
-    r"Check whether the host is up",
-    r"^Check the network",
+    r"^Read them \(https://support.microsoft.com/help/\d+\)",
+    r"(?i)check (?:whether|that) the (?:host|server) is up",
+    r"(?i)^check the network",
     r"^Start \w+ and its Cluster service",
     r"^Wait (?:until|for) ",
     # This site has no access to the Security Update Guide, and lives with the warning.
     r"^Add Microsoft's current builds",
 )
-_LAST_COMMAND = r"(?:Next[^:]*|run): ansible-playbook \S+ \S+ mailops\.exchange\.(\w+)"
+_CONFIRM = r"^cd .* mailops\.exchange\.confirm .*$"
+_START = r"^systemctl start --no-block \S+@(\w+)$"
 
 
 class CannotFollow(Exception):
@@ -41,17 +44,26 @@ class Advice:
     playbook: str = ""
 
 
-def read(text: str) -> Advice:
-    """Return what the mail of a failure asks for."""
-    words = " ".join(text.split())
+def read(mail: Mail) -> Advice:
+    """Return what the mail of a failure asks for. The operator copies commands from the body alone."""
+    words = " ".join(mail.text.split())
     advice = Advice()
     for action, pattern in REMEDIES.items():
         advice.steps += dict.fromkeys((action, *found.groups()) for found in re.finditer(pattern, words))
-    for hint in re.findall(r"^ *do: (.*(?:\n {4}(?!why:|do:).*)*)", text, re.MULTILINE):
-        if not any(re.search(pattern, " ".join(hint.split())) for pattern in (*REMEDIES.values(), *_UNDERSTOOD)):
-            raise CannotFollow(f"the operator cannot follow this remedy: {' '.join(hint.split())}")
-    commands = re.findall(_LAST_COMMAND, words)
-    advice.playbook = commands[-1] if commands else ""
-    if not advice.playbook:
+    advice.steps += [("confirm", command) for command in re.findall(_CONFIRM, mail.body, re.MULTILINE)]
+    for hint in _hints(mail):
+        if not any(re.search(pattern, hint) for pattern in (*REMEDIES.values(), *_UNDERSTOOD)):
+            raise CannotFollow(f"the operator cannot follow this remedy: {hint}")
+    commands = re.findall(_START, mail.body, re.MULTILINE)
+    if not commands:
         raise CannotFollow("the mail reports a failure, and names no command")
+    advice.playbook = commands[-1]
     return advice
+
+
+def _hints(mail: Mail) -> list[str]:
+    """Return the remedies of the preflight checks, and all those of ``ready``."""
+    hints = re.findall(r"^ *do: (.*(?:\n {4}(?!why:|do:).*)*)", mail.output, re.MULTILINE)
+    if mail.playbook == "ready":
+        hints += re.findall(r"^What to do: (.*)", mail.body, re.MULTILINE)
+    return [" ".join(hint.split()) for hint in hints]

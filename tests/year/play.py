@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Play a year on the manual's timer: ``make year``. docs/development/testing.md has the rules."""
+"""Play a year on the generated timer: ``make year``. docs/development/testing.md has the rules."""
 
 from __future__ import annotations
 
@@ -21,9 +21,18 @@ from pathlib import Path
 import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
+from ansible_collections.mailops.exchange.tests.unit.timer.relay import Relay
 from ansible_collections.mailops.exchange.tests.year import on_call, rules
-from ansible_collections.mailops.exchange.tests.year.control_node import ControlNode, Mail
-from ansible_collections.mailops.exchange.tests.year.months import INTERRUPTIONS, MONTHS, PACKAGES, Mishap, Month, draw
+from ansible_collections.mailops.exchange.tests.year.control_node import ROOT, CommandFailed, ControlNode, Mail
+from ansible_collections.mailops.exchange.tests.year.months import (
+    INTERRUPTIONS,
+    LATE_PACKAGES,
+    MONTHS,
+    PACKAGES,
+    Mishap,
+    Month,
+    draw,
+)
 from ansible_collections.mailops.exchange.tests.year.servers import (
     DAY,
     SECURITY_UPDATES,
@@ -31,10 +40,9 @@ from ansible_collections.mailops.exchange.tests.year.servers import (
     Servers,
     estate,
 )
-from ansible_collections.mailops.exchange.tests.year.units import ROOT, TIMERS, elapses
 
 HOUR = 3600.0
-WEDNESDAY = 2
+TUESDAY, WEDNESDAY = 1, 2
 WINDOW = 6 * HOUR
 ROUNDS = 4
 """So many mails in a row the operator follows. If the last one still fails, the remedies do not help."""
@@ -51,6 +59,7 @@ class Year:
     def __init__(self, servers: Servers, node: ControlNode, out: Path) -> None:
         self._servers, self._node, self._out = servers, node, out
         self._month = Month()
+        self._number = 0
         self._unread: list[Mail] = []
         self._away = self._killed = False
         self._playbook = ""
@@ -59,8 +68,9 @@ class Year:
         self.last_mail: Path | None = None
 
     def play(self, number: int, month: Month, tuesday: datetime) -> None:
-        """Play a month from its Patch Tuesday. Raises BrokenRule or CannotFollow."""
+        """Play a month from its Patch Tuesday. Raises BrokenRule, CannotFollow or CommandFailed."""
         self._month, self.story = month, []
+        self._number = number
         # The copies of a member that was down need some days to catch up.
         self._servers.wait_until(tuesday.timestamp() - 3 * DAY)
         self._servers.end_mishaps()
@@ -77,8 +87,9 @@ class Year:
     def _calendar(self, number: int, tuesday: datetime) -> Iterable[tuple[float, Callable[[], None]]]:
         """Yield the timers, the mishaps and the operator's hours."""
         month, servers = self._month, self._servers
-        timers = [(at.timestamp(), name) for name in TIMERS for at in elapses(name, 1, tuesday)]
+        timers = self._node.units.elapses(tuesday)
         times = {name: at for at, name in timers}
+        wednesday = timers[0][0]
         window, late = times["apply"], month.mishap("short_window")
         start = window + WINDOW - 60 * late.number if late else window + month.delay
         for at, name in timers:
@@ -86,19 +97,19 @@ class Year:
             yield at, partial(self._elapse, name, at)
         yield times["verify"] + HOUR, self._sunday
         if month.security:
-            yield from self._package(SecurityUpdate(number), times["plan"] + HOUR, window)
+            yield from self._package(SecurityUpdate(number), wednesday + 2 * HOUR, window)
         for each in month.mishaps:
             if each.kind in INTERRUPTIONS:
                 servers.at_call(each, window, partial(self._interrupt, each))
             elif each.kind == "backup":
                 servers.run_backup(each, start)
             elif each.kind == "down":
-                yield times["plan"] + DAY, partial(servers.break_down, each.server)
+                yield wednesday + DAY, partial(servers.break_down, each.server)
             elif each.kind == "by_hand":
-                yield times["plan"] + DAY, partial(servers.begin_maintenance, each.server)
+                yield wednesday + DAY, partial(servers.begin_maintenance, each.server)
 
     def _package(self, update: SecurityUpdate, usual: float, window: float) -> Iterable[tuple[float, Callable]]:
-        """Yield what a colleague does with the package, who normally downloads it after Wednesday's plan."""
+        """Yield what a colleague does with the package, who normally downloads it on Wednesday."""
         mishap, node, clock = self._month.mishap(*PACKAGES), self._node, self._servers.world.clock
         match mishap and mishap.kind:
             case None:
@@ -120,14 +131,21 @@ class Year:
         """Start the run of a timer. Runs do not overlap here: after a rerun that has waited, only verify is made up."""
         if self._servers.now > at + HOUR and playbook != "verify":
             return
-        truth = self._servers.truth()
-        eventful = self._month.wednesday or truth.out_of_service or truth.restart_pending
-        if self._servers.today.weekday() == WEDNESDAY and not eventful:
+        if playbook == "ready" and not self._is_ready_worth_playing():
             return
         self._away = self._away or (self._month.away and playbook == "apply")
         self._run(playbook)
-        if not self._away and (playbook == "preflight" or (playbook == "apply" and self._month.paged)):
-            self._read_mails()
+        if not self._away and (playbook == "ready" or (playbook == "apply" and self._month.paged)):
+            self._read_mails(can_download=playbook != "ready" or not self._month.mishap(*LATE_PACKAGES))
+
+    def _is_ready_worth_playing(self) -> bool:
+        """Return False for a run of ``ready`` that would only repeat what another one has shown. It changes nothing."""
+        truth, month = self._servers.truth(), self._month
+        if truth.out_of_service or truth.restart_pending:
+            return True
+        if self._servers.today.weekday() == WEDNESDAY:
+            return month.wednesday
+        return month.security or bool(month.mishap("not_approved"))
 
     def _sunday(self) -> None:
         self._away = self._month.away
@@ -135,13 +153,13 @@ class Year:
             self._read_mails()
 
     def _run(self, playbook: str, who: str = "") -> None:
-        """Run the service, and check its mail. A control node that is killed sends none."""
+        """Run the service, and check its mail. After a kill nobody gets it, as if the power had failed."""
         servers, node = self._servers, self._node
         began, self._playbook, self._killed = servers.today, playbook, False
         with servers.world.clock.lock:
             servers.world.referee.run_started()
-        status, output = node.start(playbook)
-        self._playbook, mail = "", node.mail(playbook, status, output)
+        mail = node.run(playbook)
+        self._playbook = ""
         result = "killed" if self._killed else mail.result
         self.last_mail = self._out / f"{began:%Y-%m-%d-%H%M%S}-{playbook}-{result}.txt"
         self.last_mail.write_text(mail.text, encoding="utf-8")
@@ -151,20 +169,24 @@ class Year:
             self.story.append(f"{who or f'{began:%a}'} {playbook} {'warns' if warns else ended}")
         self._check(servers.violations())
         self._check(["the mail has the password"] * (servers.lab.password("exsetup") in mail.text))
-        if not self._killed:
-            self._check(rules.broken_by(mail, node.metrics(), servers.truth()))
-            self._unread += [mail] * mail.failed
+        self._check(rules.broken_by(mail, node.metrics(), servers.truth()))
+        if playbook == "ready" and self._month.security:
+            update = SecurityUpdate(self._number)
+            self._check(rules.broken_by_ready(mail, update.kb, downloaded=(node.packages / update.file).exists()))
+        if mail.failed and not self._killed:
+            self._unread.append(mail)
 
-    def _read_mails(self) -> None:
-        """Follow the mails that report a failure, until a run succeeds or a broken server keeps it from that."""
+    def _read_mails(self, *, can_download: bool = True) -> None:
+        """Follow the mails that report a failure, until a run succeeds, or a server or a package is missing."""
         for attempt in range(ROUNDS):
             if not self._unread:
                 return
             self._servers.wait_until(self._servers.now + HOUR / 4)
-            advice, self._unread = [on_call.read(each.text) for each in self._unread], []
+            advice, self._unread = [on_call.read(each) for each in self._unread], []
             for step in dict.fromkeys(step for each in advice for step in each.steps):
-                self._do(*step)
-            if self._servers.broken:
+                if can_download or step[0] != "download":
+                    self._do(*step)
+            if self._servers.broken or not can_download:
                 return
             playbooks = [each.playbook for each in advice]
             self._run("apply" if "apply" in playbooks else playbooks[-1], "rerun:")
@@ -180,8 +202,9 @@ class Year:
                 # The lab knows an update only as its .exe, so that replaces the cabinet here.
                 (node.packages / name).unlink(missing_ok=True)
                 node.download(update)
-            case "confirm", _ if update:
-                node.confirm(update.kb, self._servers.today)
+            case "confirm", (command,):
+                # Without a terminal, the command cannot ask for the name.
+                node.type(f"{command} -e who=Rossi")
             case "type", (lines, name):
                 self._servers.type_commands(name.lower(), lines.split("; "))
             case _:
@@ -198,7 +221,8 @@ def patch_tuesdays() -> list[datetime]:
     catalogue = ROOT / "plugins/plugin_utils/exchange/data/security_updates.yml"
     checked = yaml.safe_load(catalogue.read_text(encoding="utf-8"))["checked"]
     after = datetime(checked.year, checked.month, checked.day, tzinfo=UTC) + timedelta(days=3)
-    return [each - timedelta(hours=17) for each in elapses("plan", MONTHS, after)]
+    evenings = (after + timedelta(days=days, hours=19) for days in range(31 * (MONTHS + 1)))
+    return [each for each in evenings if each.weekday() == TUESDAY and 8 <= each.day <= 14][:MONTHS]
 
 
 @contextmanager
@@ -217,13 +241,13 @@ def play(months: list[Month], out: Path, *, forks: bool = True) -> bool:
     shutil.rmtree(out, ignore_errors=True)
     out.mkdir(parents=True)
     tuesdays = patch_tuesdays()
-    with _home() as home, Lab(estate(), start=tuesdays[0].timestamp()) as lab:
-        year = Year(Servers(lab), ControlNode(lab, home, forks=forks), out)
+    with _home() as home, Lab(estate(), start=tuesdays[0].timestamp()) as lab, Relay() as relay:
+        year = Year(Servers(lab), ControlNode(lab, home, relay, forks=forks), out)
         for number, (month, tuesday) in enumerate(zip(months, tuesdays, strict=False), 1):
             fault = None
             try:
                 year.play(number, month, tuesday)
-            except (BrokenRule, on_call.CannotFollow) as error:
+            except (BrokenRule, on_call.CannotFollow, CommandFailed) as error:
                 fault = error
             print(f"{tuesday:%b %Y}  {month}  ->  {', '.join(year.story)}", flush=True)
             if fault:

@@ -21,13 +21,19 @@ def broken_by(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
     """Yield the rules that a mail breaks."""
     if mail.playbook == "verify":
         yield from _success_means_patched(mail, metrics, truth)
-    top = " ".join(" ".join(mail.text.splitlines()[:TOP]).split())
+    if mail.failed and not re.search(rf"Action needed|{_ALARM}", mail.subject):
+        yield "the run has failed, and the subject does not say so"
+    if not mail.failed and "action needed" in mail.subject.lower():
+        yield "the run has succeeded, and the subject asks for action"
+    top = " ".join(" ".join(mail.body.splitlines()[:TOP]).split())
     unread = mail.result == "signal" and "The preflight checks" not in mail.text
     for name, why in truth.out_of_service.items():
         if unread and name in truth.by_others:
             continue
         if not re.search(rf"{_ALARM}\b{name}\b", top):
             yield f"{name} is out of service ({why[0]}), and the top of the mail does not say so"
+        if not re.search(rf"\b{name}\b[^;]*{_ALARM}", mail.subject):
+            yield f"{name} is out of service ({why[0]}), and the subject does not say so"
         if mail.playbook == "apply" and mail.result != "signal" and name not in truth.by_others:
             yield f"apply has ended by itself, and has not returned {name} to service ({why[0]})"
     for name in truth.restart_pending:
@@ -37,10 +43,18 @@ def broken_by(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
             yield f"{name} serves users with a restart pending, and the mail does not say so"
 
 
+def broken_by_ready(mail: Mail, kb: str, *, downloaded: bool) -> Iterator[str]:
+    """Yield the rule that the mail of ``ready`` breaks in a month with this security update."""
+    if not downloaded and not mail.failed:
+        yield f"ready succeeds, and {kb} is not in the package folder"
+
+
 def _success_means_patched(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
     for name, updates in truth.missing.items():
         if not mail.failed and "WARNING" not in mail.text:
             yield f"verify succeeds without a warning, and {name} lacks {', '.join(updates)}"
+        if re.search(r"\b(\d+) of \1 servers patched", mail.subject):
+            yield f"the subject calls all servers patched, and {name} lacks {', '.join(updates)}"
         if f'exchange_patch_verdict{{host="{name}",verdict="patched"}} 1' in metrics:
             yield f"the metrics call {name} patched, and it lacks {', '.join(updates)}"
 

@@ -17,7 +17,13 @@ OUT = Truth({}, {"ex2": ["its node is paused"]}, ["ex2"], set())
 DOWN = Truth({}, {"ex2": ["it is down"]}, [], {"ex2"})
 PENDING = Truth({}, {}, ["post"], set())
 PATCHED = 'exchange_patch_verdict{host="ex1",verdict="patched"} 1'
-RERUN = "Fix the problems, then rerun:\n  ansible-playbook --vault-password-file x mailops.exchange.preflight\n"
+RERUN = "Fix the problems, then rerun as root on control:\nsystemctl start --no-block exchange@ready\n"
+
+
+def mail_with(playbook, result, body, subject=None):
+    """Return a mail whose subject breaks no rule, unless one is given."""
+    usual = "ex2 is OUT OF SERVICE" if result == "success" else "ex2 is OUT OF SERVICE; action needed"
+    return Mail(playbook, result, subject or usual, body)
 
 
 @pytest.mark.parametrize("night", range(20810, 20830))
@@ -32,21 +38,25 @@ def test_a_year_has_many_kinds_of_mishaps_and_ends_calmly(night):
 @pytest.mark.parametrize(
     ("mail", "metrics", "truth", "broken"),
     [
-        (Mail("verify", "success", "All 3 servers are patched"), "", LACKS, "succeeds without a warning"),
-        (Mail("verify", "success", "WARNING: see the reasons"), PATCHED, LACKS, "the metrics call ex1 patched"),
-        (Mail("verify", "success", "WARNING: see the reasons"), "", LACKS, ""),
-        (Mail("verify", "exit-code", ""), "", LACKS, ""),
-        (Mail("plan", "success", "OUT OF SERVICE: ex1 since 23:01, ex2 since 23:02."), "", OUT, ""),
-        (Mail("plan", "success", "OUT OF SERVICE: ex1. Wave 1: ex2"), "", OUT, "ex2 is out of service"),
-        (Mail("plan", "success", "\n" * rules.TOP + "OUT OF SERVICE: ex2."), "", OUT, "ex2 is out of service"),
-        (Mail("apply", "exit-code", "OUT OF SERVICE: ex2."), "", OUT, "has not returned ex2"),
-        (Mail("apply", "exit-code", "UNREACHABLE: ex2."), "", DOWN, ""),
-        (Mail("apply", "signal", "OUT OF SERVICE: ex2."), "", OUT, ""),
-        (Mail("apply", "signal", "Check the settings ..."), "", OUT, "ex2 is out of service"),
-        (Mail("apply", "signal", "Check the settings ..."), "", DOWN, ""),
-        (Mail("apply", "signal", "The preflight checks passed"), "", DOWN, "ex2 is out of service"),
-        (Mail("apply", "exit-code", "7/18 Restart post, if needed"), "", PENDING, "with a restart pending"),
-        (Mail("apply", "exit-code", "- post needs a restart"), "", PENDING, ""),
+        (mail_with("verify", "success", "All 3 servers are patched"), "", LACKS, "succeeds without a warning"),
+        (mail_with("verify", "success", "WARNING: see the reasons"), PATCHED, LACKS, "the metrics call ex1 patched"),
+        (mail_with("verify", "success", "WARNING: see the reasons"), "", LACKS, ""),
+        (mail_with("verify", "exit-code", ""), "", LACKS, ""),
+        (mail_with("plan", "success", "OUT OF SERVICE: ex1 since 23:01, ex2 since 23:02."), "", OUT, ""),
+        (mail_with("plan", "success", "OUT OF SERVICE: ex1. Wave 1: ex2"), "", OUT, "ex2 is out of service"),
+        (mail_with("plan", "success", "\n" * rules.TOP + "OUT OF SERVICE: ex2."), "", OUT, "ex2 is out of service"),
+        (mail_with("apply", "exit-code", "OUT OF SERVICE: ex2."), "", OUT, "has not returned ex2"),
+        (mail_with("apply", "exit-code", "UNREACHABLE: ex2."), "", DOWN, ""),
+        (mail_with("apply", "signal", "OUT OF SERVICE: ex2."), "", OUT, ""),
+        (mail_with("apply", "signal", "Check the settings ..."), "", OUT, "ex2 is out of service"),
+        (mail_with("apply", "signal", "Check the settings ..."), "", DOWN, ""),
+        (mail_with("apply", "signal", "The preflight checks passed"), "", DOWN, "ex2 is out of service"),
+        (mail_with("verify", "success", "WARNING", "3 of 3 servers patched"), "", LACKS, "calls all servers patched"),
+        (mail_with("verify", "exit-code", "", "2 of 3 servers patched"), "", LACKS, "the run has failed"),
+        (mail_with("verify", "success", "WARNING", "Action needed"), "", LACKS, "asks for action"),
+        (mail_with("plan", "success", "OUT OF SERVICE: ex2.", "ex1 is UNREACHABLE"), "", OUT, "the subject does not"),
+        (mail_with("apply", "exit-code", "7/18 Restart post, if needed"), "", PENDING, "with a restart pending"),
+        (mail_with("apply", "exit-code", "- post needs a restart"), "", PENDING, ""),
     ],
 )
 def test_a_misleading_mail_breaks_a_rule(mail, metrics, truth, broken):
@@ -60,12 +70,27 @@ def test_whatever_is_left_after_a_calm_month_breaks_a_rule(truth, differences):
     assert len([*rules.left_after_a_calm_month(truth, differences)]) == 1
 
 
-def test_the_operator_takes_the_arguments_from_the_mail():
-    text = f"    do: Read them\n    (https://support.microsoft.com/help/5999903), and confirm it.\n\n{RERUN}"
-    assert on_call.read(text) == on_call.Advice([("confirm", "5999903")], "preflight")
+@pytest.mark.parametrize(
+    ("result", "downloaded", "broken"), [("success", False, 1), ("success", True, 0), ("exit-code", False, 0)]
+)
+def test_ready_must_miss_the_security_update(result, downloaded, broken):
+    assert len([*rules.broken_by_ready(mail_with("ready", result, ""), "KB5999901", downloaded=downloaded)]) == broken
 
 
-@pytest.mark.parametrize("text", ["FAILED: it has not worked", f"    do: Make it work.\n\n{RERUN}"])
-def test_a_failure_without_a_remedy_that_the_operator_can_follow_is_a_fault(text):
+def test_the_operator_takes_the_commands_from_the_mail():
+    confirm = "cd /opt/exchange && /opt/exchange/venv/bin/ansible-playbook mailops.exchange.confirm -e update=KB5999903"
+    body = f"What to do: Read them (https://support.microsoft.com/help/5999903).\n\n{confirm}\n\n{RERUN}"
+    assert on_call.read(mail_with("ready", "exit-code", body)) == on_call.Advice([("confirm", confirm)], "ready")
+
+
+@pytest.mark.parametrize(
+    ("body", "output"),
+    [
+        ("FAILED: it has not worked", RERUN),
+        (f"What to do: Make it work.\n{RERUN}", ""),
+        (RERUN, "    do: Make it work."),
+    ],
+)
+def test_a_failure_without_a_remedy_that_the_operator_can_follow_is_a_fault(body, output):
     with pytest.raises(on_call.CannotFollow):
-        on_call.read(text)
+        on_call.read(Mail("ready", "exit-code", "Action needed", body, output))
