@@ -119,7 +119,7 @@ def test_a_failure_in_the_last_play_counts_unless_it_was_rescued(
 def test_only_a_running_step_is_said_to_continue(at_work: set[str] | None, continues: bool) -> None:
     record = Record("2026-12-26T20:00:00.000Z")
     record.plan_made(PLAN)
-    record.step_done("n2", {"step": PLAN["turns"]["n2"]["steps"][0]}, record.started)
+    record.step_done("n2", {"step": PLAN["turns"]["n2"]["steps"][0]}, record.start_time)
     lines = interruption_lines(record.to_dict(), PLAN, at_work)
     assert any("continues on the server" in line for line in lines) is continues
 
