@@ -21,7 +21,7 @@ from ..dag.outage import has_quorum_without, is_drained, lost_databases
 from ..dag.state import Dag
 from ..exchange.catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX, REPLICATION
 from ..exchange.maintenance import dags, obsolete_state
-from ..exchange.maintenance.components import INACTIVE, WIDE, Components
+from ..exchange.maintenance.components import INACTIVE, SERVER_WIDE_OFFLINE, Components
 from ..hosts.caller import Expected
 from ..hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ..hosts.errors import HostError, Refused, Unreadable, WaitTimeout
@@ -65,7 +65,7 @@ class OutageGuard:
     def check_offline(self) -> None:
         """Raise Refused if the server accepts the connections of users."""
         if self._is_offline() is False:
-            raise self._serves_users(f"{WIDE} is Active")
+            raise self._serves_users(f"{SERVER_WIDE_OFFLINE} is Active")
 
     def check_no_users(self) -> None:
         """Raise Refused if the server is not offline, or has an active database that another member could have."""
@@ -165,7 +165,7 @@ class OutageGuard:
             return True
         # Microsoft does not document the registry's values, so the cmdlet counts more.
         states = self._ask_exchange(lambda shell: Components(shell, self.name).read())
-        return INACTIVE in states[WIDE].values() if states else in_registry
+        return INACTIVE in states[SERVER_WIDE_OFFLINE].values() if states else in_registry
 
     def _find_quorum_risk(self) -> str:
         """Return why the cluster cannot spare the member, or "" if it can."""

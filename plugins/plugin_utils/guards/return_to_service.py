@@ -12,7 +12,7 @@ from ..dag.manual_commands import end_maintenance_commands, service_commands, se
 from ..exchange.catalogue.modern_exchange import EDGE, INSTALLED_KEYS, TOOLS, read_unfinished_setup, role_of
 from ..exchange.installer import broken_jobs
 from ..exchange.maintenance import edge
-from ..exchange.maintenance.components import ACTIVE, OF_SETUP, SETUP
+from ..exchange.maintenance.components import ACTIVE, SETUP_COMPONENTS, SETUP_REQUESTER
 from ..exchange.maintenance.running_installers import wait_for_installers
 from ..exchange.maintenance.service_snapshot import ServiceSnapshot
 from ..exchange.state_files.server_record import MAINTENANCE, OTHER_SERVICES, read_entry, read_record
@@ -101,5 +101,5 @@ def _manual_commands(session: Session) -> list[str]:
         return [*commands, f"Restart-Service {edge.SERVICE}"]
     name = computer_name(session)
     if read_unfinished_setup(session):
-        commands += [set_state_command(name, component, SETUP, ACTIVE) for component in OF_SETUP]
+        commands += [set_state_command(name, component, SETUP_REQUESTER, ACTIVE) for component in SETUP_COMPONENTS]
     return [*commands, *end_maintenance_commands(name, entries.get(MAINTENANCE))]

@@ -97,9 +97,12 @@ def test_until_when_a_cluster_keeps_a_node_out() -> None:
         assert re.fullmatch(r"\d{4}/\d\d/\d\d \d\d:\d\d", cluster.quarantined_until("n1"))
         assert cluster.quarantined_until("n2") == ""
         member = Membership(cluster._session, MagicMock(ExchangeShell), "N1", "DAG1", "", 60)
-        assert member.why_outside()[1] == "Start-ClusterNode N1 -ClearQuarantine clears it"
+        assert member.why_not_in_cluster()[1] == "Start-ClusterNode N1 -ClearQuarantine clears it"
         lab.world.hosts["n1"].events.clear()
-        assert "service is running" in member.why_outside()[0] and "-ClearQuarantine" in member.why_outside()[1]
+        assert (
+            "service is running" in member.why_not_in_cluster()[0]
+            and "-ClearQuarantine" in member.why_not_in_cluster()[1]
+        )
 
 
 def test_a_node_that_wmi_refuses_to_resume(monkeypatch: pytest.MonkeyPatch) -> None:

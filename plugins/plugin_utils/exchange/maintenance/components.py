@@ -18,19 +18,26 @@ from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
 from ...dag.names import quote
 from ...hosts.errors import Unreadable
-from .dags import REQUESTER, requesters
+from .dags import MAINTENANCE_REQUESTER, requesters
 
-ACTIVE, INACTIVE, DRAINING = "Active", "Inactive", "Draining"
-TRANSPORT, WIDE, CALLS, COPIES = "HubTransport", "ServerWideOffline", "UMCallRouter", "HighAvailability"
-SAVED_COMPONENTS = (TRANSPORT, CALLS, COPIES, WIDE)
+ACTIVE = "Active"
+INACTIVE = "Inactive"
+DRAINING = "Draining"
+
+HUB_TRANSPORT = "HubTransport"
+SERVER_WIDE_OFFLINE = "ServerWideOffline"
+UM_CALL_ROUTER = "UMCallRouter"
+HIGH_AVAILABILITY = "HighAvailability"
+SAVED_COMPONENTS = (HUB_TRANSPORT, UM_CALL_ROUTER, HIGH_AVAILABILITY, SERVER_WIDE_OFFLINE)
 """Components that a maintenance changes. Exchange 2019 and later have no UMCallRouter, and early builds of 2013 no
 HighAvailability."""
-SETUP, OF_SETUP = "Functional", (WIDE, "Monitoring", "RecoveryActionsEnabled")
+SETUP_REQUESTER = "Functional"
+SETUP_COMPONENTS = (SERVER_WIDE_OFFLINE, "Monitoring", "RecoveryActionsEnabled")
 """Requester and components of setup, which takes these offline and leaves them so if it fails [V]."""
-EVERYWHERE = (TRANSPORT, WIDE)
+COMMON_COMPONENTS = (HUB_TRANSPORT, SERVER_WIDE_OFFLINE)
 """Components of every server with cmdlets [V]."""
 
-States = dict[str, dict[str, str]]
+ComponentStates = dict[str, dict[str, str]]
 """Component -> requester -> requested state."""
 
 
@@ -40,22 +47,23 @@ class Components:
 
     shell: ExchangeShell
     name: str
-    switched: float | None = None
-    """When the whole server last went out of service or returned, so that its users' outage began or ended."""
+    switched_at: float | None = None
+    """When ServerWideOffline was last changed, which begins or ends the downtime of the server's users."""
 
-    def read(self) -> States:
+    def read(self) -> ComponentStates:
         """Return the requested states of each component. Raises Unreadable if an important one is unknown."""
-        states: States = {}
-        for each in self.shell.read("Get-ServerComponentState", Identity=self.name):
+        states: ComponentStates = {}
+        for row in self.shell.read("Get-ServerComponentState", Identity=self.name):
             try:
                 # The server's own registry takes precedence. A request that is only in the directory counts, too.
-                asked = {**(values.requesters(each.value("RemoteStates")) or {}), **requesters(each)}
-                self._check(each, asked)
-                states[each["Component"]] = asked
+                directory_requests = values.requesters(row.value("RemoteStates")) or {}
+                requests = {**directory_requests, **requesters(row)}
+                self._check_requester_is_known(row, requests)
+                states[row["Component"]] = requests
             except Unreadable:
-                if each["Component"] in (*SAVED_COMPONENTS, *OF_SETUP):
+                if row["Component"] in (*SAVED_COMPONENTS, *SETUP_COMPONENTS):
                     raise
-        if missing := [component for component in EVERYWHERE if component not in states]:
+        if missing := [component for component in COMMON_COMPONENTS if component not in states]:
             raise NotKnown(
                 f"Get-ServerComponentState returns nothing for {' and '.join(missing)} on {self.name}",
                 remedy=f"run Get-ServerComponentState {quote(self.name)} in the Exchange Management Shell",
@@ -63,19 +71,20 @@ class Components:
         return states
 
     @staticmethod
-    def _check(row: Answer, asked: Mapping[str, str]) -> None:
+    def _check_requester_is_known(row: Answer, requests: Mapping[str, str]) -> None:
         """Raise NotKnown if a component is not active although no requester is known, because then some are missing.
 
         If the whole server is offline, that is the reason for all other components.
         """
-        own = row["Component"] == WIDE or not row.value("ServerWideOfflineIsOffline")
-        if own and row["State"] != ACTIVE and not any(state != ACTIVE for state in asked.values()):
+        has_own_state = row["Component"] == SERVER_WIDE_OFFLINE or not row.value("ServerWideOfflineIsOffline")
+        has_requester = any(state != ACTIVE for state in requests.values())
+        if has_own_state and row["State"] != ACTIVE and not has_requester:
             raise NotKnown(
                 f"{row['Component']} is {row['State']}, and the requester of that state is unknown",
                 remedy="run Get-ServerComponentState in the Exchange Management Shell",
             )
 
-    def ask(self, states: States, component: str, requester: str, state: str) -> bool:
+    def request_state(self, states: ComponentStates, component: str, requester: str, state: str) -> bool:
         """Request a state. Return False if it was requested already, or if the product has no such component.
 
         ``states``: the states requested so far, which this updates.
@@ -90,15 +99,19 @@ class Components:
             "State": state,
         }
         self.shell.change("Set-ServerComponentState", **parameters)
-        if component == WIDE:
-            self.switched = self.shell.clock.now()
+        if component == SERVER_WIDE_OFFLINE:
+            self.switched_at = self.shell.clock.now()
         states[component][requester] = state
         return True
 
 
-def maintenance_components(states: States) -> dict[str, str]:
+def maintenance_components(states: ComponentStates) -> dict[str, str]:
     """Return the components that are out of service for maintenance, with their states."""
-    return {name: asked[REQUESTER] for name, asked in states.items() if asked.get(REQUESTER, ACTIVE) != ACTIVE}
+    return {
+        component: requests[MAINTENANCE_REQUESTER]
+        for component, requests in states.items()
+        if requests.get(MAINTENANCE_REQUESTER, ACTIVE) != ACTIVE
+    }
 
 
 def requests_against_service(shell: ExchangeShell, name: str) -> list[tuple[str, str]]:
@@ -107,7 +120,10 @@ def requests_against_service(shell: ExchangeShell, name: str) -> list[tuple[str,
     The list is empty for a server that is in service.
     """
     states = Components(shell, name).read()
-    requests = [(component, who) for component, asked in states.items() for who in asked if asked[who] != ACTIVE]
-    if not any(component in EVERYWHERE for component, unused in requests):
-        return []
-    return [(component, who) for component, who in requests if component in EVERYWHERE or who == REQUESTER]
+    requests: list[tuple[str, str]] = []
+    for component, requested_states in states.items():
+        for requester, state in requested_states.items():
+            if state != ACTIVE and (component in COMMON_COMPONENTS or requester == MAINTENANCE_REQUESTER):
+                requests.append((component, requester))
+    is_out_of_service = any(component in COMMON_COMPONENTS for component, _requester in requests)
+    return requests if is_out_of_service else []

@@ -25,8 +25,9 @@ from ..catalogue.modern_exchange import SETUP_KEY, folder_of
 from ..state_files.json_files import parse_json, path_of, question, write_json
 from .configuration_settings import changed_settings
 
-FOLDER, STATE_FILE = "configuration", "configuration.json"
-_MOST = 8
+FOLDER = "configuration"
+STATE_FILE = "configuration.json"
+_MAX_NAMED_SETTINGS = 8
 """Up to so many lost settings of a file are named. More of them come from the new version, not from customisation."""
 _BUILD = re.compile(r"\d+(?:\.\d+)+")
 
@@ -40,29 +41,33 @@ class Backup(SavedConfiguration):
 def back_up_files(session: Session, update: str, build: str) -> None:
     """Copy the files, unless that was done for the same update. Raises CommandFailed if they cannot be copied."""
     answers = session.ask([question(session, STATE_FILE)], values=[SETUP_KEY])
-    state_file = parse(session, content(path_of(session, STATE_FILE), session.token, answers.outputs[0]))
+    state_file = parse_state_file(session, content(path_of(session, STATE_FILE), session.token, answers.outputs[0]))
     if state_file is not None and state_file["update"] == update:
+        # The key ``told`` says whether the differences have been reported.
         if not state_file["told"]:
             return
         if state_file["place"] == session.place:
-            _write(session, state_file["update"], state_file["build"], told=False)
+            _write_state_file(session, state_file["update"], state_file["build"], is_reported=False)
             return
-    root, folder = folder_of(answers.registry.key(SETUP_KEY)), session.own(rf"{FOLDER}\{build}")
-    if not root or _copy(session, check_name(root, "folder"), folder).exit_code:
+    exchange_folder = folder_of(answers.registry.key(SETUP_KEY))
+    backup_folder = session.own(rf"{FOLDER}\{build}")
+    if not exchange_folder or _copy_files(session, check_name(exchange_folder, "folder"), backup_folder).exit_code:
         raise CommandFailed(
-            f"the Exchange configuration files cannot be backed up to {folder}, and Setup would overwrite them",
+            f"the Exchange configuration files cannot be backed up to {backup_folder}, and Setup would overwrite them",
             remedy="Check the free space on the drive, or manually copy Exchange's Bin folder and all other files you "
             "have customized there.",
         )
-    _write(session, update, build, told=False)
+    _write_state_file(session, update, build, is_reported=False)
 
 
-def _copy(session: Session, root: str, folder: str) -> Output:
+def _copy_files(session: Session, exchange_folder: str, backup_folder: str) -> Output:
     """Copy the files to a folder for administrators only, as they may contain connection strings and keys."""
-    return session.run(session.closed_first() + _copying(root, folder), changes=True, timeout=1800)
+    return session.run(
+        session.closed_first() + _copy_command_line(exchange_folder, backup_folder), changes=True, timeout=1800
+    )
 
 
-def parse(session: Session, text: str | None) -> Backup | None:
+def parse_state_file(session: Session, text: str | None) -> Backup | None:
     """Return the state file of the last copy from its text, or None if it is not valid, so that a new copy is made.
 
     An earlier release wrote whole paths (``folder``, ``root``), of which only the build is used: no path from a state
@@ -74,15 +79,16 @@ def parse(session: Session, text: str | None) -> Backup | None:
         return None
     if saved is None or not {"update", "told"} <= set(saved):
         return None
-    build = str(saved.get("build") or str(saved.get("folder")).rpartition("\\")[2])
+    last_folder_name = str(saved.get("folder")).rpartition("\\")[2]
+    build = str(saved.get("build") or last_folder_name)
     if not _BUILD.fullmatch(build):
         return None
     place = session.place if "build" in saved else ROOT
     return {"update": str(saved["update"]), "build": build, "told": bool(saved["told"]), "place": place}
 
 
-def _write(session: Session, update: str, build: str, *, told: bool) -> None:
-    write_json(session, STATE_FILE, SavedConfiguration(update=update, build=build, told=told))
+def _write_state_file(session: Session, update: str, build: str, *, is_reported: bool) -> None:
+    write_json(session, STATE_FILE, SavedConfiguration(update=update, build=build, told=is_reported))
 
 
 def find_settings_lost_in_setup(session: Session) -> list[str]:
@@ -90,77 +96,88 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
 
     If the files cannot be compared, one text says so, and that is no error: the update itself is installed.
     """
-    state_file = parse(session, session.read_text(path_of(session, STATE_FILE)))
+    state_file = parse_state_file(session, session.read_text(path_of(session, STATE_FILE)))
     if state_file is None or state_file["told"]:
         return []
-    folder = rf"{state_file['place']}\{FOLDER}\{state_file['build']}"
-    root = "those of Exchange"
+    backup_folder = rf"{state_file['place']}\{FOLDER}\{state_file['build']}"
+    exchange_folder = "those of Exchange"
     try:
-        root = check_name(folder_of(session.registry_key(SETUP_KEY)) or "", "folder")
-        told = [
-            f"{session.host}: {_words(f'{root}{chr(92)}{name}', settings)} {folder}\\{name}."
-            for name, settings in _changes(session, folder, root).items()
-        ]
-        _write(session, state_file["update"], state_file["build"], told=True)
+        exchange_folder = check_name(folder_of(session.registry_key(SETUP_KEY)) or "", "folder")
+        follow_ups = []
+        for name, settings in _changed_settings_by_file(session, backup_folder, exchange_folder).items():
+            message = _replaced_file_message(f"{exchange_folder}\\{name}", settings)
+            follow_ups.append(f"{session.host}: {message} {backup_folder}\\{name}.")
+        _write_state_file(session, state_file["update"], state_file["build"], is_reported=True)
     except (Unreachable, ConnectionLost):
         raise
     except HostError as error:
         return [
             f"{session.host}: it is unknown whether Setup overwrote customized settings ({error.message}). Compare "
-            f"the files in {root} with the backup in {folder}."
+            f"the files in {exchange_folder} with the backup in {backup_folder}."
         ]
-    return told
+    return follow_ups
 
 
-def _copying(root: str, folder: str) -> str:
+def _copy_command_line(exchange_folder: str, backup_folder: str) -> str:
     """Return a command line that copies the files, and ends with 0 if there are copies.
 
     The exit code of xcopy does not tell a folder without such files from a full disk.
     """
-    saved = load_data("configuration_files.yml")["saved"]
-    copies = [
-        f'for %I in ({" ".join(saved["folders"])}) do @if exist "{root}\\%I\\"'
-        f' xcopy "{root}\\%I\\*.config" "{folder}\\%I" /i /s /c /h /r /y /q',
-        *(_copying_one(f"{root}\\{name}", f"{folder}\\{name}") for name in saved["files"]),
+    to_back_up = load_data("configuration_files.yml")["saved"]
+    copy_commands = [
+        f'for %I in ({" ".join(to_back_up["folders"])}) do @if exist "{exchange_folder}\\%I\\"'
+        f' xcopy "{exchange_folder}\\%I\\*.config" "{backup_folder}\\%I" /i /s /c /h /r /y /q',
+        *(_copy_file_command(f"{exchange_folder}\\{name}", f"{backup_folder}\\{name}") for name in to_back_up["files"]),
     ]
-    line = " & ".join(f"({each}) >nul 2>nul" for each in copies)
-    return f'{line} & (if exist "{folder}\\Bin\\*.config" (exit 0) else (exit 1))'
+    line = " & ".join(f"({copy_command}) >nul 2>nul" for copy_command in copy_commands)
+    return f'{line} & (if exist "{backup_folder}\\Bin\\*.config" (exit 0) else (exit 1))'
 
 
-def _copying_one(path: str, to: str) -> str:
+def _copy_file_command(path: str, target_path: str) -> str:
     r"""Return a command that copies one file.
 
     To xcopy a target that ends with a backslash is a folder, which it creates. Before the closing quote there are two
     backslashes: most programs take ``\"`` for a quotation mark, and read two as one. To Windows both are the same.
     """
-    target = quote(to[: to.rindex("\\") + 1])
-    return f"if exist {quote(path)} xcopy {quote(path)} {target} /h /r /y /q"
+    target_folder = quote(target_path[: target_path.rindex("\\") + 1])
+    return f"if exist {quote(path)} xcopy {quote(path)} {target_folder} /h /r /y /q"
 
 
-def _changes(session: Session, folder: str, root: str) -> dict[str, list[str] | None]:
+def _changed_settings_by_file(
+    session: Session, backup_folder: str, exchange_folder: str
+) -> dict[str, list[str] | None]:
     """Return file -> changed settings, or None instead of these if the file cannot be compared by settings.
 
     Files that the new version no longer has are left out.
     """
-    names = _differing(session, folder, root)
-    texts = session.read_texts([f"{place}\\{name}" for place in (folder, root) for name in names])
-    changes = {
-        name: changed_settings(decode_file(session, old), decode_file(session, new))
-        for name, old, new in zip(names, texts, texts[len(names) :], strict=False)
-        if old is not None and new is not None
-    }
-    return {name: settings for name, settings in changes.items() if settings != []}
+    names = _differing_files(session, backup_folder, exchange_folder)
+    texts = session.read_texts([f"{place}\\{name}" for place in (backup_folder, exchange_folder) for name in names])
+    old_texts = texts[: len(names)]
+    new_texts = texts[len(names) :]
+    changes: dict[str, list[str] | None] = {}
+    for name, old, new in zip(names, old_texts, new_texts, strict=False):
+        if old is None or new is None:
+            continue
+        settings = changed_settings(decode_file(session, old), decode_file(session, new))
+        if settings != []:
+            changes[name] = settings
+    return changes
 
 
-def _differing(session: Session, folder: str, root: str) -> list[str]:
+def _differing_files(session: Session, backup_folder: str, exchange_folder: str) -> list[str]:
     """Return the files that differ in any byte. Most are the same, and need not be read."""
-    table: Mapping[str, list[str]] = load_data("configuration_files.yml")["compared"]
+    files_by_folder: Mapping[str, list[str]] = load_data("configuration_files.yml")["compared"]
     lines = []
-    for part in ("Bin", "ClientAccess", "F", "T"):
-        names = " ".join(f'"{at}\\{name}"' for at, some in table.items() if at.startswith(part) for name in some)
+    # One command line for the subfolders that begin with each prefix.
+    for prefix in ("Bin", "ClientAccess", "F", "T"):
+        quoted_paths = []
+        for subfolder, file_names in files_by_folder.items():
+            if subfolder.startswith(prefix):
+                quoted_paths += [f'"{subfolder}\\{name}"' for name in file_names]
+        names = " ".join(quoted_paths)
         lines.append(
-            f'for %I in ({names}) do @if exist "{folder}\\%~I"'
-            f' (fc /b "{folder}\\%~I" "{root}\\%~I" >nul 2>nul || echo %~I)'
+            f'for %I in ({names}) do @if exist "{backup_folder}\\%~I"'
+            f' (fc /b "{backup_folder}\\%~I" "{exchange_folder}\\%~I" >nul 2>nul || echo %~I)'
         )
     printed = [line.strip() for output in session.run_all(lines) for line in output.stdout.split("\n")]
     return [name for name in printed if name]
@@ -174,11 +191,12 @@ def decode_file(session: Session, text: str) -> str:
         return text
 
 
-def _words(path: str, settings: list[str] | None) -> str:
+def _replaced_file_message(path: str, settings: list[str] | None) -> str:
     if settings is None:
         return f"Setup replaced {path}, and its settings cannot be compared. The previous file:"
-    more = f" and {len(settings) - _MOST} more" if len(settings) > _MOST else ""
+    named = ", ".join(settings[:_MAX_NAMED_SETTINGS])
+    more = f" and {len(settings) - _MAX_NAMED_SETTINGS} more" if len(settings) > _MAX_NAMED_SETTINGS else ""
     return (
-        f"Setup replaced {path}, and these settings changed: {', '.join(settings[:_MOST])}{more}. Reapply the ones "
+        f"Setup replaced {path}, and these settings changed: {named}{more}. Reapply the ones "
         "you still need. The previous file:"
     )

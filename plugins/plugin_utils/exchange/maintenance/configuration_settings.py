@@ -14,7 +14,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from xml.etree import ElementTree as ET
 
-_NAMES = ("key", "name", "path", "id")
+_NAMING_ATTRIBUTES = ("key", "name", "path", "id")
 """Attributes that distinguish an element from others of the same kind."""
 _BUILD = re.compile(r"\b15\.[0-2]\.\d+(?:\.\d+)?\b")
 """Version of Exchange, which setup writes into some values. That is no customisation."""
@@ -27,40 +27,54 @@ def changed_settings(old: str, new: str) -> list[str] | None:
 
     Settings that only ``new`` has are defaults of the newer version.
     """
-    before, after = _read(old), _read(new)
+    before = _parse_settings(old)
+    after = _parse_settings(new)
     if before is None or after is None:
         return None
     return sorted(name for name, values in before.items() if after.get(name) != values)
 
 
-def _read(text: str) -> Settings | None:
+def _parse_settings(text: str) -> Settings | None:
     """Return name -> sorted values, as a name may occur more than once, or None if the text is not XML."""
     try:
         root = ET.fromstring(text.strip())
     except ET.ParseError:
         return None
-    values_of: defaultdict[str, list[str]] = defaultdict(list)
-    for name, value in _settings(root, ""):
-        values_of[name].append(_BUILD.sub("", value.strip()))
-    return {name: sorted(values) for name, values in values_of.items()}
+    values_by_name: defaultdict[str, list[str]] = defaultdict(list)
+    for name, value in _walk_settings(root, ""):
+        values_by_name[name].append(_BUILD.sub("", value.strip()))
+    return {name: sorted(values) for name, values in values_by_name.items()}
 
 
-def _settings(element: ET.Element, above: str) -> Iterator[tuple[str, str]]:
+def _walk_settings(element: ET.Element, parent_path: str) -> Iterator[tuple[str, str]]:
     """Yield name and value of each setting.
 
     An entry with a key is called ``appSettings/NAME``, an attribute ``system.web/httpRuntime maxRequestLength``.
     """
     for child in element:
-        kind = child.tag.rpartition("}")[2]
-        known = next((name for name in _NAMES if name in child.attrib), None)
-        own = child.attrib.get(known, "") if known else ""
-        here = f"{above}{own}" if (kind, known) == ("add", "key") else f"{above}{kind}{f'[{own}]' if own else ''}"
-        rest = {name: value for name, value in child.attrib.items() if name != known}
-        if set(rest) == {"value"}:
-            yield here, rest["value"]
+        tag = _without_namespace(child.tag)
+        naming_attribute = next((name for name in _NAMING_ATTRIBUTES if name in child.attrib), None)
+        element_name = child.attrib[naming_attribute] if naming_attribute else ""
+        if tag == "add" and naming_attribute == "key":
+            path = f"{parent_path}{element_name}"
+        elif element_name:
+            path = f"{parent_path}{tag}[{element_name}]"
         else:
-            yield from ((f"{here} {name.rpartition('}')[2]}", value) for name, value in rest.items())
+            path = f"{parent_path}{tag}"
+
+        other_attributes = {name: value for name, value in child.attrib.items() if name != naming_attribute}
+        if set(other_attributes) == {"value"}:
+            yield path, other_attributes["value"]
+        else:
+            for name, value in other_attributes.items():
+                yield f"{path} {_without_namespace(name)}", value
+
         text = (child.text or "").strip()
-        if text or not (rest or len(child)):
-            yield here, text
-        yield from _settings(child, f"{here}/")
+        is_bare_element = not other_attributes and len(child) == 0
+        if text or is_bare_element:
+            yield path, text
+        yield from _walk_settings(child, f"{path}/")
+
+
+def _without_namespace(name: str) -> str:
+    return name.rpartition("}")[2]

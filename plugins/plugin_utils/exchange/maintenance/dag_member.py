@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Maintenance of a member of a database availability group: what it needs in addition to that of a single server.
+"""Maintenance mode of a DAG member: the steps that it needs in addition to those of a standalone server.
 
 The order follows Microsoft's document [V]: block the activation of databases, pause the cluster's node, move active
 databases away, and make another member the primary active manager. Afterwards the original state is restored in reverse
@@ -40,9 +40,9 @@ from ..catalogue.modern_exchange import REPLICATION
 from . import activation_block, dags, member_view, missed_failover
 from .dag_hold import RebalancingHold
 from .database_moves import (
-    ARRIVES,
-    COMMENT,
+    MOVE_COMMENT,
     SKIP_PREFERRED_MAXIMUM,
+    SWITCHOVER_SECONDS,
     Moves,
     copy_not_ready_reason,
     reason_of,
@@ -54,12 +54,14 @@ from .database_moves import (
 # Checks that a member must pass itself. The others of Test-ReplicationHealth are about its group, or about copies that
 # may have been suspended on purpose.
 _OWN_CHECKS = frozenset({"ClusterService", "ReplayService", "ActiveManager", "TasksRpcListener", "TcpListener"})
-_PASSED, _NOT_PASSED = "Passed", ("Undefined", "Warning", "Failed")
+_PASSED = "Passed"
+_NOT_PASSED = ("Undefined", "Warning", "Failed")
 # The same values as in Exchange's own script [V].
-_TRIES, _PAUSE = 2, 60.0
-_MOVES = 3
+_SWITCHOVER_ATTEMPTS = 2
+_RETRY_SECONDS = 60.0
+_MAX_WAITS_PER_DATABASE = 3
 """How many moves of each database are waited for."""
-_INDEX_MENDS = 900.0
+_INDEX_RECOVERY_SECONDS = 900.0
 """Seconds for which a content index may be failed without a break. After a start of the search services it is failed
 for some minutes, and Exchange reseeds some indexes by itself [R]. One that has failed for longer needs an
 administrator."""
@@ -67,7 +69,7 @@ administrator."""
 
 @dataclass
 class Membership:
-    """One member. ``group``: name of its database availability group; ``policy``: its current activation policy."""
+    """One member. ``group``: name of its DAG; ``policy``: its current activation policy."""
 
     session: Session
     shell: ExchangeShell
@@ -78,20 +80,23 @@ class Membership:
     at_once: Sequence[str] = ()
     """Other members that are out of service at the same time, because the operator allows it."""
     standby_copies: bool = False
-    """See ``Dag.standby_copies``."""
+    """Whether the operator allows switchovers to standby copies. See ``Dag.standby_copies``."""
     own_policy: str | None = None
     """Its policy before the run has blocked it for its switchovers, or None if the run has not."""
     _failovers: dict[str, dict[str, str]] = field(default_factory=dict)
-    """Database of a member that is down -> the result of the one attempt to activate it."""
+    """Database of a member that is down -> problem and remedy of the one attempt to activate it, {} if it worked."""
     switched_over: list[str] = field(default_factory=list)
     """Databases that ``step_back`` has found active here."""
-    _members: Mapping[str, MemberFacts] = field(default_factory=dict)
+    _members_at_check: Mapping[str, MemberFacts] = field(default_factory=dict)
     """The members at the check."""
-    _asked: tuple[int | None, Sequence[str]] = (None, ())
-    suspended: list[str] = field(default_factory=list)
+    _copies_left: int | None = None
+    """How many copies of each database have to remain on other members. Set by ``check``."""
+    _dead_members: Sequence[str] = ()
+    """Other members that will not return. Set by ``check``."""
+    suspended_copy_messages: list[str] = field(default_factory=list)
     """Messages on copies here that were suspended while the member was away. Set by ``wait_until_healthy``."""
 
-    _staying: list[str] = field(default_factory=list)
+    _must_stay: list[str] = field(default_factory=list)
     """Members that must not leave while this one is away. Set by ``check``."""
 
     @cached_property
@@ -104,112 +109,142 @@ class Membership:
         """Return what to save of the member. Raises Refused if its absence would cost the majority or a database.
 
         ``dead``: other members that will not return. With any of them, the cluster itself has to confirm that it keeps
-        its majority. ``brief``: the caller calls ``leaving`` afterwards, which reads the components of all members.
+        its majority. ``brief``: the caller calls ``members_in_maintenance`` afterwards, which reads the components of
+        all members.
         """
-        plain, nodes, dag = self._read_status(dead, brief=brief)
-        against = self._against(dag, copies_left)
-        waits = dict.fromkeys(dag.databases, _MOVES)
+        facts, nodes, dag = self._read_status(dead, brief=brief)
+        objections_found = self._objections(dag, copies_left)
+        waits_left = dict.fromkeys(dag.databases, _MAX_WAITS_PER_DATABASE)
         # Objections that exist only while databases are moving to another member disappear within moments.
-        while against and (moving := {name for name in moving_databases(states_of(dag)) if waits.get(name)}):
-            if self._against(after_switchover(dag, moving), copies_left):
+        while objections_found:
+            moving = {name for name in moving_databases(states_of(dag)) if waits_left.get(name)}
+            if not moving or self._objections(after_switchover(dag, moving), copies_left):
                 break
-            arrived = self._wait_for(moving)
-            waits |= {name: waits[name] - 1 if arrived else 0 for name in moving}
-            plain, nodes, dag = self._read_status(dead, brief=brief)
-            against = self._against(dag, copies_left)
-        self._members = plain["members"]
-        self._asked = (copies_left, dead)
-        gone = [other.name for other in dag.members.values() if other.is_lost]
-        if not against and len(dag.members) > 1 and not self._cluster.can_spare(self.name, complete=not gone):
-            why, remedy = "", VOTES
-            if gone:
-                why, remedy = f", because {', '.join(gone)} is down", member_removal_advice(gone, self.group)
-            against = [Objection(f"Its cluster reports that it would lose quorum{why}.", remedy, "quorum")]
-        if not against and leaves_all_blocked(dag, self.name):
-            server = self.shell.one("Get-ExchangeServer", Identity=self.name)
-            if build := values.version(server["AdminDisplayVersion"]):
-                against = no_client_access(dag, self.name, build)
-        if against:
+            have_arrived = self._wait_for_switchovers(moving)
+            for name in moving:
+                waits_left[name] = waits_left[name] - 1 if have_arrived else 0
+            facts, nodes, dag = self._read_status(dead, brief=brief)
+            objections_found = self._objections(dag, copies_left)
+        self._members_at_check = facts["members"]
+        self._copies_left = copies_left
+        self._dead_members = dead
+
+        lost_members = [other.name for other in dag.members.values() if other.is_lost]
+        if not objections_found:
+            objections_found = self._quorum_objections(dag, lost_members)
+        if not objections_found:
+            objections_found = self._client_access_objections(dag)
+        if objections_found:
             error = Refused(
                 f"{self.name} in {self.group} cannot enter maintenance mode now: "
-                f"{' '.join(each.what for each in against)}",
-                remedy=" ".join(dict.fromkeys(each.remedy for each in against)),
-                rule=against[0].rule,
+                f"{' '.join(objection.what for objection in objections_found)}",
+                remedy=" ".join(dict.fromkeys(objection.remedy for objection in objections_found)),
+                rule=objections_found[0].rule,
             )
             self.session.caller.refuse(error, *self._expectations(dag, copies_left))
-        self._staying = [each for each in dag.members if each not in (self.name, *self.at_once, *gone)]
-        here = {name: each for name, each in dag.databases.items() if self.name in each.copies}
-        lagged = {name for name, each in here.items() if each.copies[self.name].lag}
-        own = {name: each.copies[self.name] for name, each in here.items()}
-        ill = {
-            name
-            for name, copy in own.items()
-            if lacking(replace(copy, replay_queue=0) if copy.lag else copy, name, self.name)
-        }
+        self._must_stay = [name for name in dag.members if name not in (self.name, *self.at_once, *lost_members)]
+        return self._state_to_save(dag, nodes)
+
+    def _quorum_objections(self, dag: Dag, lost_members: list[str]) -> list[Objection]:
+        """Return an objection if the cluster itself reports that it cannot do without this member."""
+        if len(dag.members) <= 1 or self._cluster.can_spare(self.name, complete=not lost_members):
+            return []
+        cause = ""
+        remedy = VOTES
+        if lost_members:
+            cause = f", because {', '.join(lost_members)} is down"
+            remedy = member_removal_advice(lost_members, self.group)
+        return [Objection(f"Its cluster reports that it would lose quorum{cause}.", remedy, "quorum")]
+
+    def _client_access_objections(self, dag: Dag) -> list[Objection]:
+        """Return an objection if all remaining members are blocked, and clients would lose access in this build."""
+        if not leaves_all_blocked(dag, self.name):
+            return []
+        server = self.shell.one("Get-ExchangeServer", Identity=self.name)
+        build = values.version(server["AdminDisplayVersion"])
+        return no_client_access(dag, self.name, build) if build else []
+
+    def _state_to_save(self, dag: Dag, nodes: Mapping[str, str]) -> SavedMember:
+        """Return the state of the member before its maintenance, for the state file."""
+        databases = {name: database for name, database in dag.databases.items() if self.name in database.copies}
+        replicated = {name for name, database in databases.items() if len(database.copies) > 1}
+        without_users = {name for name, database in databases.items() if database.idle}
+        own_copies = {name: database.copies[self.name] for name, database in databases.items()}
+        unhealthy = set()
+        for name, copy in own_copies.items():
+            # A lagged copy has a long replay queue on purpose.
+            without_lag = replace(copy, replay_queue=0) if copy.lag else copy
+            if lacking(without_lag, name, self.name):
+                unhealthy.add(name)
         return {
             "group": self.group,
             "policy": self.own_policy or self.policy,
             "paused": nodes.get(self.name) == PAUSED,
-            "active": [name for name in dag.active_on(self.name) if name in here and len(here[name].copies) > 1],
+            "active": [name for name in dag.active_on(self.name) if name in replicated],
             # These are not waited for afterwards, because they were unhealthy before or serve no users.
-            "not_ready": sorted(ill | {name for name, each in here.items() if each.idle}),
+            "not_ready": sorted(unhealthy | without_users),
             # Of these only the replay of logs is not waited for. Earlier releases listed them under ``not_ready``.
-            "lagged": sorted(lagged),
+            "lagged": sorted(name for name, copy in own_copies.items() if copy.lag),
             # Copies with a complete index. Exchange 2013 and 2016 move no database to a copy without one.
-            "indexed": sorted(name for name, copy in own.items() if copy.index == HEALTHY),
+            "indexed": sorted(name for name, copy in own_copies.items() if copy.index == HEALTHY),
         }
 
     def may_leave(self, copies_left: int | None, dead: Sequence[str]) -> bool:
         """Return whether the others can do without this member. Wait for members that are down, as during a restart."""
 
-        def able() -> bool | None:
-            dag = self._read_status(dead)[2]
-            if not self._against(dag, copies_left):
+        def others_can_take_over() -> bool | None:
+            _facts, _nodes, dag = self._read_status(dead)
+            if not self._objections(dag, copies_left):
                 return True
             # A member in maintenance mode does not return by itself.
-            away = [each for each in dag.members.values() if each.name not in (self.name, *self.at_once)]
-            return None if any(not (each.up or each.is_lost) for each in away) else False
+            others = [member for member in dag.members.values() if member.name not in (self.name, *self.at_once)]
+            may_be_restarting = any(not member.up and not member.is_lost for member in others)
+            return None if may_be_restarting else False
 
         try:
-            return self.session.wait(able, what=f"the other members of {self.group}", timeout=BACK, interval=15)
+            return self.session.wait(
+                others_can_take_over, what=f"the other members of {self.group}", timeout=BACK, interval=15
+            )
         except WaitTimeout:
             return False
 
-    def leaving(self) -> list[str]:
+    def members_in_maintenance(self) -> list[str]:
         """Return the other members that are in maintenance mode, or entering it, although the check has passed.
 
         Each run first begins with its own member, and then calls this. So if two do that at once, at least one sees the
         other.
         """
-        return [name for name in self._staying if dags.read_maintenance_components(self.shell, name)]
+        return [name for name in self._must_stay if dags.read_maintenance_components(self.shell, name)]
 
     def _read_status(self, dead: Sequence[str], *, brief: bool = False) -> tuple[DagFacts, dict[str, str], Dag]:
-        """Return the group's current state as plain data, the states of its cluster's nodes, and the ``Dag``."""
+        """Return the DAG's current state as facts, the states of its cluster's nodes, and the ``Dag``."""
         if brief:
-            plain = member_view.read_for_member(self.shell, self.group, self.name, dead)
+            facts = member_view.read_for_member(self.shell, self.group, self.name, dead)
         else:
-            plain = dags.read_groups(self.shell, [self.group], dead)[self.group]
-        nodes = {name.upper(): state for name, state in self._cluster.read_status().nodes.items()}
-        for member, each in plain["members"].items():
-            each["node"] = nodes.get(member, each["node"])
-            if member == self.name and self.own_policy:
-                each["policy"] = self.own_policy
-        return plain, nodes, replace(Dag.read(self.group, plain), standby_copies=self.standby_copies)
+            facts = dags.read_groups(self.shell, [self.group], dead)[self.group]
+        nodes = {node.upper(): state for node, state in self._cluster.read_status().nodes.items()}
+        for name, member in facts["members"].items():
+            member["node"] = nodes.get(name, member["node"])
+            if name == self.name and self.own_policy:
+                member["policy"] = self.own_policy
+        return facts, nodes, replace(Dag.read(self.group, facts), standby_copies=self.standby_copies)
 
-    def _against(self, dag: Dag, copies_left: int | None) -> list[Objection]:
+    def _objections(self, dag: Dag, copies_left: int | None) -> list[Objection]:
         # If another member is away, all other objections follow from that.
         return members_away(dag, self.name, *self.at_once) or objections(dag, self.name, copies_left, self.at_once)
 
     def _expectations(self, dag: Dag, copies_left: int | None) -> list[Expected]:
         """Return what other tasks can establish so that the member may leave, or nothing if that is not enough."""
-        held = [name for name, each in dag.members.items() if each.held and name not in (self.name, *self.at_once)]
-        expected = [Expected(f"{name} has left maintenance mode", "server_maintenance") for name in held]
-        remaining = {each.rule for each in self._against(after_maintenance(dag, held), copies_left)}
-        if "limit" in remaining:
+        in_maintenance = [
+            name for name, item in dag.members.items() if item.held and name not in (self.name, *self.at_once)
+        ]
+        expected = [Expected(f"{name} has left maintenance mode", "server_maintenance") for name in in_maintenance]
+        remaining_rules = {item.rule for item in self._objections(after_maintenance(dag, in_maintenance), copies_left)}
+        if "limit" in remaining_rules:
             expected.append(Expected(f"other members have room for the databases of {self.name}", "database_move"))
-        return [] if remaining - {"limit"} else expected
+        return [] if remaining_rules - {"limit"} else expected
 
-    def _wait_for(self, moving: Collection[str]) -> bool:
+    def _wait_for_switchovers(self, moving: Collection[str]) -> bool:
         """Wait some minutes for these databases to arrive on another member, and return whether they have."""
 
         def have_arrived() -> bool | None:
@@ -218,7 +253,7 @@ class Membership:
 
         what = f"{', '.join(sorted(moving))} to be activated on another member"
         try:
-            return self.session.wait(have_arrived, what=what, timeout=ARRIVES, interval=5)
+            return self.session.wait(have_arrived, what=what, timeout=SWITCHOVER_SECONDS, interval=5)
         except WaitTimeout:
             return False
 
@@ -237,12 +272,14 @@ class Membership:
         ``nodes``: nodes of the cluster, read a moment ago. Returns whether there was anything to do. Raises
         CommandFailed if a database cannot be moved.
         """
-        changed = self._cluster.pause(self.name, nodes)
-        changed = self._give_databases() or changed
-        now = self._cluster.read_if_owned(self.name, nodes)
-        if now is None:
+        has_paused = self._cluster.pause(self.name, nodes)
+        has_switched_over = self._switch_over_databases()
+        changed = has_paused or has_switched_over
+        # The owner of the cluster's core group is the Primary Active Manager.
+        cluster_status = self._cluster.read_if_owned(self.name, nodes)
+        if cluster_status is None:
             return changed
-        others = [name for name, state in now.nodes.items() if state == UP]
+        others = [name for name, state in cluster_status.nodes.items() if state == UP]
         # A member that is about to leave, too, would have to pass the role on.
         others.sort(key=lambda name: name.upper() in self.at_once)
         if not others:
@@ -250,7 +287,8 @@ class Membership:
                 f"no other member of {self.group} can become the Primary Active Manager",
                 remedy="check which cluster nodes are down or paused, and bring them back",
             )
-        return self._cluster.move_core(others[0], now) or changed
+        has_moved_manager = self._cluster.move_core(others[0], cluster_status)
+        return changed or has_moved_manager
 
     def wait_for_others(self) -> dict[str, str]:
         """Wait for members that were lost while this one was drained, which takes minutes: they may just be restarting.
@@ -258,85 +296,93 @@ class Membership:
         Returns the nodes of the cluster and their states.
         """
         nodes = self._cluster.nodes()
-        there = {name for name, each in self._members.items() if each["up"] and name != self.name}
-        lost = sorted(name for name, state in nodes.items() if state == DOWN and name.upper() in there)
-        if lost and not self.may_leave(*self._asked):
+        up_at_check = {name for name, member in self._members_at_check.items() if member["up"] and name != self.name}
+        gone_down = sorted(name for name, state in nodes.items() if state == DOWN and name.upper() in up_at_check)
+        if gone_down and not self.may_leave(self._copies_left, self._dead_members):
             raise Refused(
-                f"{self.name} in {self.group} cannot enter maintenance mode now: {', '.join(lost)} has gone down "
+                f"{self.name} in {self.group} cannot enter maintenance mode now: {', '.join(gone_down)} has gone down "
                 "since the check",
-                remedy=f"find out what is wrong with {lost[0]}, and bring it back",
+                remedy=f"find out what is wrong with {gone_down[0]}, and bring it back",
                 rule="one-away",
             )
-        return self._cluster.nodes() if lost else nodes
+        return self._cluster.nodes() if gone_down else nodes
 
     def mail_targets(self, planned: Sequence[str] = ()) -> Iterator[str]:
         """Yield the full names of the servers to which mail can be redirected, the best one first.
 
         ``planned``: the choice of a plan. Its members that were in service at the check come first, and its servers
-        outside the group last. The other members, beginning with those of the same site, are only read if needed.
+        outside the DAG last. The other members, beginning with those of the same site, are only read if needed.
         """
-        away = (self.name, *self.at_once)
-        serving = [name for name, each in self._members.items() if each["up"] and not each["held"] and name not in away]
-        yield from (each for each in planned if short(each) in serving)
+        leaving = (self.name, *self.at_once)
+        # ``held`` are the components of a member that are in maintenance mode.
+        in_service = [
+            name
+            for name, member in self._members_at_check.items()
+            if member["up"] and not member["held"] and name not in leaving
+        ]
+        yield from (target for target in planned if short(target) in in_service)
         # Mail that is not redirected is delivered as usual.
         with suppress(CmdletFailed, Unreadable):
-            places = member_view.with_places(self.shell, self._members)
-            serving.sort(key=lambda name: places[name]["site"] != places[self.name]["site"])
-            yield from (fqdn for name in serving if (fqdn := places[name]["fqdn"]) and fqdn not in planned)
-        yield from (each for each in planned if short(each) not in self._members)
+            members = member_view.with_places(self.shell, self._members_at_check)
+            in_service.sort(key=lambda name: members[name]["site"] != members[self.name]["site"])
+            for name in in_service:
+                fqdn = members[name]["fqdn"]
+                if fqdn and fqdn not in planned:
+                    yield fqdn
+        yield from (target for target in planned if short(target) not in self._members_at_check)
 
-    def _give_databases(self) -> bool:
+    def _switch_over_databases(self) -> bool:
         """Move databases that are still active here to members that Exchange chooses. Return whether there were any."""
         rows = dags.copies(self.shell, server=self.name)
-        here = dags.active_replicated_databases(self.shell, self.name, rows)
-        if not here:
+        still_active = dags.active_replicated_databases(self.shell, self.name, rows)
+        if not still_active:
             return False
-        self.switched_over += here
+        self.switched_over += still_active
         # If the content index of the active copy is poor, a switchover cannot make search worse.
-        poor = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
+        with_poor_index = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
         attempts: Counter[str] = Counter()
-        while here:
-            self.session.progress(
-                f"{', '.join(here)} {'is' if len(here) == 1 else 'are'} still active, and will be switched over"
-            )
-            why = ""
+        while still_active:
+            verb = "is" if len(still_active) == 1 else "are"
+            self.session.progress(f"{', '.join(still_active)} {verb} still active, and will be switched over")
+            refusal = ""
             # One by one, because moving all at once would include the dismounted ones.
-            for name in here:
+            for name in still_active:
                 attempts[name] += 1
+                skipped_checks = {"SkipClientExperienceChecks": True} if name in with_poor_index else {}
                 try:
                     self.shell.change(
                         "Move-ActiveMailboxDatabase",
                         Identity=name,
-                        MoveComment=COMMENT,
-                        **({"SkipClientExperienceChecks": True} if name in poor else {}),
+                        MoveComment=MOVE_COMMENT,
+                        **skipped_checks,
                         **self._standby_parameters(name),
                     )
                 except CmdletFailed as error:
                     # No other switchover begins until this one has succeeded.
-                    why = reason_of(error)
+                    refusal = reason_of(error)
                     break
-            here = dags.active_replicated_databases(self.shell, self.name)
-            if stuck := [name for name in here if attempts[name] >= _TRIES]:
+            still_active = dags.active_replicated_databases(self.shell, self.name)
+            if stuck := [name for name in still_active if attempts[name] >= _SWITCHOVER_ATTEMPTS]:
+                cause = f": {refusal}" if refusal else ""
                 raise CommandFailed(
-                    f"{', '.join(stuck)} did not switch over from {self.name}{f': {why}' if why else ''}",
+                    f"{', '.join(stuck)} did not switch over from {self.name}{cause}",
                     remedy=f"check which other copy can take over: Get-MailboxDatabaseCopyStatus {quote(stuck[0])}",
                 )
-            if here:
-                self.session.clock.sleep(_PAUSE)
+            if still_active:
+                self.session.clock.sleep(_RETRY_SECONDS)
         return True
 
     def _standby_parameters(self, database: str) -> dict[str, Any]:
         """Return the parameters that name a standby copy, if that is allowed and Exchange would find no target."""
         if not self.standby_copies:
             return {}
-        dead = self._asked[1]
-        dag = self._read_status(dead, brief=True)[2]
+        _facts, _nodes, dag = self._read_status(self._dead_members, brief=True)
         target = find_standby_target(dag, database, self.at_once)
         if target is None:
             return {}
         self.session.progress(f"users of {database} will be served from its standby copy on {target.member}")
-        skipped = {SKIP_PREFERRED_MAXIMUM: True} if target.exceeds_preferred else {}
-        return {"ActivateOnServer": target.member, **skipped}
+        skipped_checks = {SKIP_PREFERRED_MAXIMUM: True} if target.exceeds_preferred else {}
+        return {"ActivateOnServer": target.member, **skipped_checks}
 
     # ---- back in service ---------------------------------------------------------------------------------------
 
@@ -345,8 +391,10 @@ class Membership:
         try:
             RebalancingHold(self.session, self.shell, self.group).reload(self.timeout, meanwhile)
         except (CmdletFailed, CommandFailed, Refused, Unreadable, WaitTimeout) as error:
-            what = f"{self.name} may not rebalance databases until its service {REPLICATION} is restarted after the run"
-            return [f"{what}: {error.message}"]
+            warning = (
+                f"{self.name} may not rebalance databases until its service {REPLICATION} is restarted after the run"
+            )
+            return [f"{warning}: {error.message}"]
         return []
 
     def rejoin(self, saved: SavedMember, seconds: float) -> bool:
@@ -357,14 +405,16 @@ class Membership:
         if saved.get("paused"):
             return True
 
-        def back() -> bool:
+        def resume_node() -> bool:
             self._cluster.resume(self.name)
             return True
 
         what = f"{self.name} to join its cluster"
         # Until the node has joined, its cluster does not respond, or reports that the node takes no part.
         try:
-            return self.session.wait(back, what=what, timeout=seconds, tolerate=(Unreadable, Refused), interval=5)
+            return self.session.wait(
+                resume_node, what=what, timeout=seconds, tolerate=(Unreadable, Refused), interval=5
+            )
         except (WaitTimeout, CommandFailed) as error:
             self.session.progress(error.message)
         try:
@@ -378,25 +428,27 @@ class Membership:
         """Return whether the node of the member is paused. Raises Unreadable."""
         return any(name.upper() == self.name and state == PAUSED for name, state in self._cluster.nodes().items())
 
-    def why_outside(self) -> tuple[str, str]:
+    def why_not_in_cluster(self) -> tuple[str, str]:
         """Return what is known of why the node has not joined its cluster, and what to do."""
-        until, runs = "", False
+        quarantine_end = ""
         with suppress(HostError):
-            until = self._cluster.quarantined_until(self.name)
-        if until:
-            return f", which keeps it in quarantine until {until}", f"{end_quarantine_command(self.name)} clears it"
+            quarantine_end = self._cluster.quarantined_until(self.name)
+        if quarantine_end:
+            remedy = f"{end_quarantine_command(self.name)} clears it"
+            return f", which keeps it in quarantine until {quarantine_end}", remedy
+        service_is_running = False
         with suppress(HostError):
-            runs = self.session.services([CLUSTER_SERVICE])[CLUSTER_SERVICE].state == "running"
-        resume = f"Resume-ClusterNode {quote(self.name)}"
-        if not runs:
-            return "", f"start the service {CLUSTER_SERVICE} on {self.name}, then {resume}"
+            service_is_running = self.session.services([CLUSTER_SERVICE])[CLUSTER_SERVICE].state == "running"
+        resume_command = f"Resume-ClusterNode {quote(self.name)}"
+        if not service_is_running:
+            return "", f"start the service {CLUSTER_SERVICE} on {self.name}, then {resume_command}"
         return (
             ", although its Cluster service is running",
-            f"if Get-ClusterNode shows it as Paused, {resume}. If it is Down, it is quarantined, by default for two "
-            f"hours: {end_quarantine_command(self.name)} clears the quarantine",
+            f"if Get-ClusterNode shows it as Paused, {resume_command}. If it is Down, it is quarantined, by default "
+            f"for two hours: {end_quarantine_command(self.name)} clears the quarantine",
         )
 
-    def allow(self, saved: SavedMember) -> None:
+    def restore_policy(self, saved: SavedMember) -> None:
         """Restore the previous activation policy, unless it was changed in the meantime."""
         if saved["policy"] != BLOCKED and self.policy == BLOCKED:
             self._set_policy(saved["policy"])
@@ -404,30 +456,37 @@ class Membership:
     def wait_until_healthy(self, saved: SavedMember, seconds: float) -> None:
         """Wait until the copies have caught up and replication works. Raises CommandFailed with what is unhealthy.
 
-        Copies that were suspended in the meantime are not waited for (see ``suspended``). Nor are copies and content
-        indexes that have failed for good, once everything else is healthy.
+        Copies that were suspended in the meantime are not waited for (see ``suspended_copy_messages``). Nor are copies
+        and content indexes that have failed for good, once everything else is healthy.
         """
-        ill: dict[str, str] = {}
-        lost: dict[str, str] = {}
-        since: dict[str, float] = {}
+        # Each of these two is problem -> its repair command, or "" if none is known.
+        temporary: dict[str, str] = {}
+        permanent: dict[str, str] = {}
+        # Of the temporary problems, only a failed content index has a repair command. That is the key here.
+        index_failed_since: dict[str, float] = {}
 
-        def well() -> bool | None:
-            nonlocal ill, lost, since
-            ill, lost = self._troubles(saved)
+        def is_healthy() -> bool | None:
+            nonlocal temporary, permanent, index_failed_since
+            temporary, permanent = self._find_problems(saved)
             now = self.session.clock.now()
-            since = {line: since.get(line, now) for line in ill.values() if line}
-            stays = [said for said, line in ill.items() if line and now - since[line] >= _INDEX_MENDS]
-            lost |= {said: ill.pop(said) for said in stays}
-            return None if ill else not lost
+            index_failed_since = {
+                repair: index_failed_since.get(repair, now) for repair in temporary.values() if repair
+            }
+            for problem, repair in list(temporary.items()):
+                if repair and now - index_failed_since[repair] >= _INDEX_RECOVERY_SECONDS:
+                    permanent[problem] = temporary.pop(problem)
+            if temporary:
+                return None
+            return not permanent
 
         with suppress(WaitTimeout):
-            if self.session.wait(well, what=f"the database copies on {self.name}", timeout=seconds):
+            if self.session.wait(is_healthy, what=f"the database copies on {self.name}", timeout=seconds):
                 return
-        lines = filter(None, [*ill.values(), *lost.values()])
+        repairs = "".join(f"{repair}; " for repair in [*temporary.values(), *permanent.values()] if repair)
         raise CommandFailed(
-            "; ".join([*ill, *lost]),
+            "; ".join([*temporary, *permanent]),
             remedy=f"run Test-ReplicationHealth {quote(self.name)} and Get-MailboxDatabaseCopyStatus -Server "
-            f"{quote(self.name)}; {''.join(f'{line}; ' for line in lines)}continue only when these copies are "
+            f"{quote(self.name)}; {repairs}continue only when these copies are "
             "healthy, because no other member can be updated until then",
         )
 
@@ -442,51 +501,51 @@ class Membership:
     def _activate_stranded(self, rows: list[Answer], lagged: Collection[str]) -> dict[str, str]:
         """Try once to activate each database whose member is down. Return problem -> remedy for the refusals."""
         refused: dict[str, str] = {}
-        usable = [row for row in rows if row["DatabaseName"] not in lagged]
-        for database, member in missed_failover.find_stranded(self.session, usable).items():
+        not_lagged = [row for row in rows if row["DatabaseName"] not in lagged]
+        for database, member in missed_failover.find_stranded(self.session, not_lagged).items():
             if database not in self._failovers:
                 self._failovers[database] = missed_failover.activate(self.session, self.shell, database, member)
             refused |= self._failovers[database]
         return refused
 
-    def bring_back(self, saved: SavedMember) -> None:
+    def fail_back_databases(self, saved: SavedMember) -> None:
         """Activate the databases that were active here before, even if their index was incomplete then."""
         moves = Moves(self.session, self.shell, self.timeout)
         for database in saved.get("active") or ():
-            moves.move(database, self.name, indexed=saved.get("indexed") is None or database in saved["indexed"])
+            # A state file without the key ``indexed`` counts every index as complete.
+            had_complete_index = saved.get("indexed") is None or database in saved["indexed"]
+            moves.move(database, self.name, indexed=had_complete_index)
 
-    def _troubles(self, saved: SavedMember) -> tuple[dict[str, str], dict[str, str]]:
+    def _find_problems(self, saved: SavedMember) -> tuple[dict[str, str], dict[str, str]]:
         """Return problems that may end by themselves, and permanent ones, each with its repair command if known."""
         checks = self.shell.read("Test-ReplicationHealth", Identity=self.name)
-        passing = {
-            f"{each['Check']}: {each['Error'] or 'failed'}": ""
-            for each in checks
-            if each["Check"] in _OWN_CHECKS and not _has_passed(each)
-        }
-        lost: dict[str, str] = {}
-        if not passing:
-            excused, lagged, indexed = (
-                each or () for each in (saved.get("not_ready"), saved.get("lagged"), saved.get("indexed"))
-            )
-            rows = [row for row in dags.copies(self.shell, server=self.name) if row["DatabaseName"] not in excused]
-            self.suspended = [f"{why}." for row in rows if (why := suspended_copy_message(row))]
-            lost = self._activate_stranded(rows, lagged)
-            for row in rows:
-                name = row["DatabaseName"]
-                if self._failovers.get(name):
-                    continue
-                if not (
-                    what := copy_not_ready_reason(row, lagged=name in lagged, indexed=name in indexed)
-                ) or suspended_copy_message(row):
-                    continue
-                said = f"its copy of {name} {what}"
-                if line := repair_copy_command(row):
-                    lost[said] = line
-                else:
-                    # While the copy still lacks logs, its index is not the problem.
-                    waits = copy_not_ready_reason(row, lagged=name in lagged, indexed=False)
-                    passing[said] = "" if waits else repair_index_command(row)
-        return passing, lost
+        failed_checks = [check for check in checks if check["Check"] in _OWN_CHECKS and not _has_passed(check)]
+        if failed_checks:
+            return {f"{check['Check']}: {check['Error'] or 'failed'}": "" for check in failed_checks}, {}
+
+        not_waited_for = saved.get("not_ready") or ()
+        lagged = saved.get("lagged") or ()
+        indexed = saved.get("indexed") or ()
+        rows = [row for row in dags.copies(self.shell, server=self.name) if row["DatabaseName"] not in not_waited_for]
+        self.suspended_copy_messages = [f"{message}." for row in rows if (message := suspended_copy_message(row))]
+        temporary: dict[str, str] = {}
+        permanent = self._activate_stranded(rows, lagged)
+        for row in rows:
+            name = row["DatabaseName"]
+            if self._failovers.get(name):
+                continue
+            reason = copy_not_ready_reason(row, lagged=name in lagged, indexed=name in indexed)
+            if not reason or suspended_copy_message(row):
+                continue
+            problem = f"its copy of {name} {reason}"
+            if repair := repair_copy_command(row):
+                permanent[problem] = repair
+            elif copy_not_ready_reason(row, lagged=name in lagged, indexed=False):
+                # While the copy still lacks logs, its index is not the problem.
+                temporary[problem] = ""
+            else:
+                temporary[problem] = repair_index_command(row)
+        return temporary, permanent
 
     # ---- parts -------------------------------------------------------------------------------------------------
 

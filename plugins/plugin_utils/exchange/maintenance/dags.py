@@ -1,17 +1,20 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Database availability groups, as Exchange's cmdlets report them: members, active manager, databases and copies.
+"""Read database availability groups (DAGs) with Exchange's cmdlets: members, active manager, databases and copies.
 
-All groups take five cmdlets and one more for each member, however many databases there are. A single one is read member
+All DAGs take five cmdlets and one more for each member, however many databases there are. A single one is read member
 by member, so that the size of the organisation does not matter.
+
+In the facts, ``held`` are the components of a member that are in maintenance mode, and ``moves_home_every`` is the
+interval of the automatic failback.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import Any, Literal
+from typing import Any
 
 from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
@@ -23,21 +26,21 @@ from ...dag.state import HEALTHY
 from ...formats.dag import CopyFacts, DagFacts, MemberFacts
 from ...hosts.errors import Refused, Unreadable
 
-REQUESTER = "Maintenance"
+MAINTENANCE_REQUESTER = "Maintenance"
 _ACTIVE = "Active"
 # States that only an active copy has [V]. In any other, it is changing its state, or its server does not respond.
-_MOUNTED = {"Mounted": True, "Dismounted": False}
-_SILENT = "ServiceDown"
+_IS_MOUNTED_BY_STATUS = {"Mounted": True, "Dismounted": False}
+_SERVICE_DOWN = "ServiceDown"
 # Values of WitnessShareInUse [V for Primary, Microsoft's page on a witness in Azure; for InvalidConfiguration, public
 # scripts for maintenance; Alternate: R]. Any other value means that no witness has a vote.
-_WITNESS = {"Primary": True, "Alternate": True, "InvalidConfiguration": False}
-_QUEUES: dict[Literal["copy_queue", "replay_queue"], int] = {"copy_queue": COPY_QUEUE, "replay_queue": REPLAY_QUEUE}
-_READINGS, _PAUSE = 9, 15.0
-"""How often the queue of a copy has to be long in a row before it counts, and the seconds between two readings."""
+_WITNESS_HAS_VOTE = {"Primary": True, "Alternate": True, "InvalidConfiguration": False}
+_MAX_READINGS = 9
+"""How often the queue of a copy has to be long in a row before it counts."""
+_SECONDS_BETWEEN_READINGS = 15.0
 
 
 def read_groups(shell: ExchangeShell, names: Sequence[str] = (), dead: Sequence[str] = ()) -> dict[str, DagFacts]:
-    """Return the groups of the organisation by name, or only those in ``names``, if there are any.
+    """Return the DAGs of the organisation by name, or only those in ``names``, if there are any.
 
     ``dead``: members that will not return, according to the operator. Raises Refused for an unknown name.
     """
@@ -52,25 +55,30 @@ def read_until_caught_up(
     Queues change every second, and a mailbox move fills them for moments. So a healthy copy is reported as behind only
     if it is so in every reading for two minutes. Otherwise it is reported with its latest short queues.
     """
-    caught_up: dict[tuple[str, str], CopyFacts] = {}
-    for left in reversed(range(_READINGS)):
-        dags, behind = read(), False
+    short_queues: dict[tuple[str, str], CopyFacts] = {}
+    for readings_left in reversed(range(_MAX_READINGS)):
+        dags = read()
+        any_is_behind = False
         for key, copy in _replicating_copies(dags, member):
-            if all(copy[queue] < limit for queue, limit in _QUEUES.items()):
-                caught_up[key] = {"copy_queue": copy["copy_queue"], "replay_queue": copy["replay_queue"]}
-            copy.update(caught_up.get(key, {}))
-            behind = behind or key not in caught_up
-        if not (behind and left):
+            if copy["copy_queue"] < COPY_QUEUE and copy["replay_queue"] < REPLAY_QUEUE:
+                short_queues[key] = {"copy_queue": copy["copy_queue"], "replay_queue": copy["replay_queue"]}
+            if key in short_queues:
+                copy.update(short_queues[key])
+            else:
+                any_is_behind = True
+        if not any_is_behind or readings_left == 0:
             break
-        shell.clock.sleep(_PAUSE)
+        shell.clock.sleep(_SECONDS_BETWEEN_READINGS)
     return dags
 
 
-def _replicating_copies(groups: Mapping[str, DagFacts], only: str) -> Iterator[tuple[tuple[str, str], CopyFacts]]:
+def _replicating_copies(
+    groups: Mapping[str, DagFacts], only_member: str
+) -> Iterator[tuple[tuple[str, str], CopyFacts]]:
     """Yield the copies that should be up to date, by database and member: healthy, not lagged, and in service."""
     for group in groups.values():
         for name, database in group["databases"].items():
-            if only and only not in database["copies"]:
+            if only_member and only_member not in database["copies"]:
                 continue
             for member, copy in database["copies"].items():
                 if copy["status"] == HEALTHY and not copy["lag"] and not group["members"][member]["held"]:
@@ -81,19 +89,24 @@ def _read_once(shell: ExchangeShell, names: Sequence[str], dead: Sequence[str]) 
     groups = named_groups(shell, names)
     if not groups:
         return {}
-    members = sorted(short(name) for each in groups.values() for name in each["Servers"])
-    single = len(names) == 1
-    asked = [{"Identity": name} for name in members] if single else [{}]
-    places = {short(each["Name"]): each for which in asked for each in shell.read("Get-ExchangeServer", **which)}
-    servers = [each for which in asked for each in shell.read("Get-MailboxServer", **which)]
-    # The members of several groups can have their turns at once, and together would need too many shells.
-    held = shell.for_each(members, read_maintenance_components, side_by_side=not single)
+    members = sorted(short(name) for group in groups.values() for name in group["Servers"])
+    is_single_dag = len(names) == 1
+    # Without an identity, a cmdlet returns all servers of the organisation.
+    queries = [{"Identity": name} for name in members] if is_single_dag else [{}]
+    exchange_servers = {
+        short(server["Name"]): server for query in queries for server in shell.read("Get-ExchangeServer", **query)
+    }
+    mailbox_servers = [server for query in queries for server in shell.read("Get-MailboxServer", **query)]
+    # The members of several DAGs can be updated at once, and together would need too many shells.
+    in_maintenance = shell.for_each(members, read_maintenance_components, side_by_side=not is_single_dag)
     dags = {}
     for name, group in groups.items():
-        own = map(short, group["Servers"])
-        settings = {each: place_of(places.get(each)) | settings_of(group, each, servers) for each in own}
-        dags[name] = group_facts(group, settings, held, dead)
-    if single:
+        settings = {
+            member: place_of(exchange_servers.get(member)) | settings_of(group, member, mailbox_servers)
+            for member in map(short, group["Servers"])
+        }
+        dags[name] = group_facts(group, settings, in_maintenance, dead)
+    if is_single_dag:
         add_databases(dags, *databases_on(shell, members, members))
     else:
         add_databases(dags, shell.read("Get-MailboxDatabase"), copies(shell))
@@ -101,21 +114,23 @@ def _read_once(shell: ExchangeShell, names: Sequence[str], dead: Sequence[str]) 
 
 
 def named_groups(shell: ExchangeShell, names: Sequence[str]) -> dict[str, Answer]:
-    """Return these groups with their status, or all. Raises Refused for an unknown name."""
+    """Return these DAGs with their status, or all. Raises Refused for an unknown name."""
     wanted = {name.casefold() for name in names}
     rows: list[Answer] = []
     if len(names) == 1:
         # If the name is wrong, the list of all groups shows that.
         with suppress(CmdletFailed):
             rows = shell.read("Get-DatabaseAvailabilityGroup", Identity=names[0], Status=True)
-    groups = {str(each["Name"]): each for each in rows or shell.read("Get-DatabaseAvailabilityGroup", Status=True)}
-    known = {name.casefold() for name in groups}
-    if missing := [name for name in names if name.casefold() not in known]:
+    if not rows:
+        rows = shell.read("Get-DatabaseAvailabilityGroup", Status=True)
+    groups = {str(group["Name"]): group for group in rows}
+    existing = {name.casefold() for name in groups}
+    if missing := [name for name in names if name.casefold() not in existing]:
         raise Refused(
             f"the organization has no DAG {', '.join(missing)}",
             remedy=f"specify any of {', '.join(groups)}, or none for all" if groups else "omit it",
         )
-    return {name: each for name, each in groups.items() if not wanted or name.casefold() in wanted}
+    return {name: group for name, group in groups.items() if not wanted or name.casefold() in wanted}
 
 
 def databases_on(
@@ -127,28 +142,35 @@ def databases_on(
     server that is down returns [U]. So is one whose copies disagree on the active one, as it has moved in between.
     """
     databases: dict[str, Answer] = {}
-    rows: dict[str, list[Answer]] = {}
-    unsure: set[str] = set()
+    rows_by_database: dict[str, list[Answer]] = {}
+    to_read_again: set[str] = set()
     for member in members:
-        own: list[Answer] = []
+        member_rows: list[Answer] = []
         with suppress(CmdletFailed):
-            own = copies(shell, server=member)
-        for row in own:
-            rows.setdefault(str(row["DatabaseName"]), []).append(row)
-        if not own or (member in listed_for and any(row["DatabaseName"] not in databases for row in own)):
-            listed = {str(each["Name"]): each for each in shell.read("Get-MailboxDatabase", Server=member)}
+            member_rows = copies(shell, server=member)
+        for row in member_rows:
+            rows_by_database.setdefault(str(row["DatabaseName"]), []).append(row)
+        has_unlisted_database = any(row["DatabaseName"] not in databases for row in member_rows)
+        if not member_rows or (member in listed_for and has_unlisted_database):
+            listed = {str(database["Name"]): database for database in shell.read("Get-MailboxDatabase", Server=member)}
             databases |= listed
-            unsure |= set() if own else set(listed)
-    active = {name: {short(row["ActiveDatabaseCopy"]) for row in each} - {""} for name, each in rows.items()}
-    unsure |= {name for name, where in active.items() if len(where) > 1}
-    rows |= {name: copies(shell, database=name) for name in sorted(unsure)}
-    return list(databases.values()), [row for name in sorted(rows, key=str.casefold) for row in rows[name]]
+            if not member_rows:
+                to_read_again.update(listed)
+
+    for name, rows in rows_by_database.items():
+        active_on = {short(row["ActiveDatabaseCopy"]) for row in rows} - {""}
+        if len(active_on) > 1:
+            to_read_again.add(name)
+    for name in sorted(to_read_again):
+        rows_by_database[name] = copies(shell, database=name)
+    all_rows = [row for name in sorted(rows_by_database, key=str.casefold) for row in rows_by_database[name]]
+    return list(databases.values()), all_rows
 
 
 def copies(shell: ExchangeShell, *, server: str = "", database: str = "") -> list[Answer]:
     """Return the state of database copies: all, those on a server, or those of a database."""
-    chosen = {"Server": server} if server else {"Identity": database or "*"}
-    return shell.read("Get-MailboxDatabaseCopyStatus", **chosen)
+    parameters = {"Server": server} if server else {"Identity": database or "*"}
+    return shell.read("Get-MailboxDatabaseCopyStatus", **parameters)
 
 
 def active_replicated_databases(shell: ExchangeShell, member: str, rows: Sequence[Answer] | None = None) -> list[str]:
@@ -157,11 +179,11 @@ def active_replicated_databases(shell: ExchangeShell, member: str, rows: Sequenc
     ``rows``: the member's copies, read a moment ago.
     """
     rows = copies(shell, server=member) if rows is None else rows
-    active = [str(each["DatabaseName"]) for each in rows if each["ActiveCopy"] and each["Status"] != "Dismounted"]
+    active = [str(row["DatabaseName"]) for row in rows if row["ActiveCopy"] and row["Status"] != "Dismounted"]
     if not active:
         return []
     databases = shell.read("Get-MailboxDatabase", Server=member)
-    replicated = {str(each["Name"]) for each in databases if each["ReplicationType"] == "Remote"}
+    replicated = {str(row["Name"]) for row in databases if row["ReplicationType"] == "Remote"}
     return [name for name in active if name in replicated]
 
 
@@ -170,61 +192,82 @@ def active_copies(rows: Iterable[Answer]) -> dict[str, tuple[str, bool | None]]:
 
     None instead of the latter means that it is unknown, for example because the active copy is not among ``rows``.
     """
-    places: dict[str, tuple[str, bool | None]] = {}
+    active_by_database: dict[str, tuple[str, bool | None]] = {}
     for row in rows:
-        name, here = str(row["DatabaseName"]), short(row["MailboxServer"])
-        active = short(row["ActiveDatabaseCopy"]) or (here if row["ActiveCopy"] else "")
-        mounted = _MOUNTED.get(row["Status"]) if active == here else places.get(name, ("", None))[1]
-        places[name] = (active, mounted)
-    return places
+        name = str(row["DatabaseName"])
+        server = short(row["MailboxServer"])
+        active_server = short(row["ActiveDatabaseCopy"])
+        if not active_server and row["ActiveCopy"]:
+            active_server = server
+        if active_server == server:
+            mounted = _IS_MOUNTED_BY_STATUS.get(row["Status"])
+        else:
+            # Only the active copy shows it, and its row may have come before this one.
+            _server, mounted = active_by_database.get(name, ("", None))
+        active_by_database[name] = (active_server, mounted)
+    return active_by_database
 
 
 def rebalancing_interval(group: Answer) -> float | None:
-    """Return the interval in seconds at which a group moves databases back, or None if it never does.
+    """Return the interval in seconds of a DAG's automatic failback, or None if it has none.
 
-    Groups of Exchange 2013 never do.
+    DAGs of Exchange 2013 have none.
     """
-    every = values.seconds(group.get("PreferenceMoveFrequency"))
+    interval = values.seconds(group.get("PreferenceMoveFrequency"))
     # "Never" is a time span below zero [V].
-    return every if every is not None and every > 0 else None
+    return interval if interval is not None and interval > 0 else None
 
 
 def maintenance_components(states: Iterable[Answer]) -> dict[str, str]:
     """Return the components of a server that are out of service for maintenance, with states. Raises Unreadable."""
-    asked = {each["Component"]: requesters(each).get(REQUESTER) for each in states}
-    return {name: state for name, state in asked.items() if state not in (None, _ACTIVE)}
+    requested_states = {row["Component"]: requesters(row).get(MAINTENANCE_REQUESTER) for row in states}
+    return {name: state for name, state in requested_states.items() if state not in (None, _ACTIVE)}
 
 
 def requesters(state: Answer) -> dict[str, str]:
     """Return requester -> requested state of a component, from the server's own registry. Raises Unreadable."""
-    asked = values.requesters(state["LocalStates"])
-    if asked is None:
+    requests = values.requesters(state["LocalStates"])
+    if requests is None:
         raise Unreadable(
             f"the requesters of the state of {state['Component']} cannot be read",
             remedy="run Get-ServerComponentState in the Exchange Management Shell",
         )
-    return asked
+    return requests
 
 
 def group_facts(
-    group: Answer, settings: Mapping[str, MemberFacts], held: Mapping[str, Mapping[str, str]], dead: Sequence[str]
+    group: Answer,
+    settings: Mapping[str, MemberFacts],
+    in_maintenance: Mapping[str, Mapping[str, str]],
+    dead: Sequence[str],
 ) -> DagFacts:
-    """Return a group without its databases. ``settings``: what is known of the members from other cmdlets."""
+    """Return a DAG without its databases. ``settings``: what is known of the members from other cmdlets."""
     running = {short(name) for name in group["OperationalServers"]}
     paused = {short(name) for name in group["ServersInMaintenance"] or []}
-    lost = {short(name) for name in dead}
+    dead_members = {short(name) for name in dead}
     members: dict[str, MemberFacts] = {}
-    for name in sorted(short(each) for each in group["Servers"]):
-        # The list may mean paused nodes, or members in maintenance [U]. The latter show by their components.
-        node = "down" if name not in running else "paused" if name in paused and not held[name] else "up"
-        known = settings.get(name, MemberFacts())
-        members[name] = {"up": node != "down", "node": node, **known, "held": held[name], "dead": name in lost}
-    witness = _WITNESS.get(str(group.value("WitnessShareInUse")))
+    for name in sorted(short(server) for server in group["Servers"]):
+        if name not in running:
+            node = "down"
+        elif name in paused and not in_maintenance[name]:
+            # The list may mean paused nodes, or members in maintenance [U]. The latter show by their components.
+            node = "paused"
+        else:
+            node = "up"
+        member_settings = settings.get(name, MemberFacts())
+        members[name] = {
+            "up": node != "down",
+            "node": node,
+            **member_settings,
+            "held": in_maintenance[name],
+            "dead": name in dead_members,
+        }
+    witness_works = _WITNESS_HAS_VOTE.get(str(group.value("WitnessShareInUse")))
     return {
         "members": members,
         "manager": short(group["PrimaryActiveManager"]) or None,
         "witness": short(group["WitnessServer"]) or None,
-        "witness_works": witness,
+        "witness_works": witness_works,
         "moves_home_every": rebalancing_interval(group),
         "databases": {},
     }
@@ -235,12 +278,13 @@ def place_of(server: Answer | None) -> MemberFacts:
     if server is None:
         return {"site": None, "fqdn": None}
     # "contoso.example/Configuration/Sites/Rome"
-    return {"site": str(server["Site"] or "").rpartition("/")[2] or None, "fqdn": server["Fqdn"].lower()}
+    site_path = str(server["Site"] or "")
+    return {"site": site_path.rpartition("/")[2] or None, "fqdn": server["Fqdn"].lower()}
 
 
 def settings_of(group: Answer, name: str, servers: Iterable[Answer]) -> MemberFacts:
     """Return the activation settings of a member from the output of Get-MailboxServer. Raises NotKnown."""
-    server = next((each for each in servers if short(each["Name"]) == name), None)
+    server = next((row for row in servers if short(row["Name"]) == name), None)
     if server is None:
         raise NotKnown(f"{name} is a member of {group['Name']}, but Get-MailboxServer does not list it")
     return {
@@ -261,41 +305,43 @@ def read_maintenance_components(shell: ExchangeShell, name: str) -> dict[str, st
 
 
 def add_databases(groups: Mapping[str, DagFacts], databases: Iterable[Answer], rows: Sequence[Answer]) -> None:
-    """Add each database with its copies to the group of its servers. ``rows``: the state of all copies."""
-    home = {member: group for group in groups.values() for member in group["members"]}
-    settings = {str(each["Name"]).casefold(): each for each in databases}
-    active = active_copies(rows)
+    """Add each database with its copies to the DAG of its servers. ``rows``: the state of all copies."""
+    dag_of = {member: group for group in groups.values() for member in group["members"]}
+    settings_by_name = {str(database["Name"]).casefold(): database for database in databases}
+    active_by_database = active_copies(rows)
     for row in rows:
-        name, server = str(row["DatabaseName"]), short(row["MailboxServer"])
-        if server not in home:
+        name = str(row["DatabaseName"])
+        server = short(row["MailboxServer"])
+        if server not in dag_of:
             continue
-        where, mounted = active[name]
-        own = settings.get(name.casefold())
-        database = home[server]["databases"].setdefault(
-            name,
-            {"active": where or None, "mounted": mounted, "recovery": bool(own and own.get("Recovery")), "copies": {}},
+        active_server, mounted = active_by_database[name]
+        database_settings = settings_by_name.get(name.casefold())
+        is_recovery = bool(database_settings and database_settings.get("Recovery"))
+        database = dag_of[server]["databases"].setdefault(
+            name, {"active": active_server or None, "mounted": mounted, "recovery": is_recovery, "copies": {}}
         )
-        database["copies"][server] = _copy(row, own)
-        if row["Status"] == _SILENT:
-            home[server]["members"][server]["up"] = False
+        database["copies"][server] = _copy_facts(row, database_settings)
+        if row["Status"] == _SERVICE_DOWN:
+            dag_of[server]["members"][server]["up"] = False
 
 
-def _copy(row: Answer, database: Answer | None) -> CopyFacts:
+def _copy_facts(row: Answer, database: Answer | None) -> CopyFacts:
     """Return a copy with its state, and with the settings that its database has for it."""
     # Exchange 2013 and 2016 report the same preference in the state of all copies [V].
-    preference = _of_server(database and database.get("ActivationPreference"), row) or row["ActivationPreference"]
+    preference = _setting_of_copy(database, "ActivationPreference", row) or row["ActivationPreference"]
     return {
         "preference": int(preference or 1),
         "status": row["Status"],
         "copy_queue": row["CopyQueueLength"],
         "replay_queue": row["ReplayQueueLength"],
         "activation_suspended": row["ActivationSuspended"],
-        "lag": values.seconds(_of_server(database and database.get("ReplayLagTimes"), row)) or 0.0,
+        "lag": values.seconds(_setting_of_copy(database, "ReplayLagTimes", row)) or 0.0,
         "index": row["ContentIndexState"] or "NotApplicable",
     }
 
 
-def _of_server(pairs: Any, row: Answer) -> Any:
-    """Return the value for the server of a copy from a list of pairs, or None if there is none."""
+def _setting_of_copy(database: Answer | None, setting: str, row: Answer) -> Any:
+    """Return what a database has set for the copy in ``row``, or None. The setting is a list of server and value."""
+    pairs = database.get(setting) if database else None
     server = short(row["MailboxServer"])
-    return next((each for name, each in values.pairs(pairs).items() if short(name) == server), None)
+    return next((value for name, value in values.pairs(pairs).items() if short(name) == server), None)

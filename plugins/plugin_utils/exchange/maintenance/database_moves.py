@@ -23,18 +23,19 @@ from ...hosts.errors import CommandFailed, Refused, WaitTimeout
 from ...hosts.session import Session
 from .dags import active_copies, copies
 
-COMMENT = "mailops.exchange"
+MOVE_COMMENT = "mailops.exchange"
 """Comment on each move in the event log."""
 SKIP_PREFERRED_MAXIMUM = "SkipMaximumActiveDatabasesChecks"
 """Despite its name, MaximumActiveDatabases still applies [V, the reference of the cmdlet]."""
 # Part of the exception's name when a database was moved too often lately [V].
-_SUPPRESSED = "MoveSuppressed"
+_MOVE_SUPPRESSED = "MoveSuppressed"
 # Exchange's own script for maintenance tries twice, a minute apart [V].
-_TRIES, _PAUSE = 2, 60.0
-ARRIVES = 180.0
+_SWITCHOVER_ATTEMPTS = 2
+_RETRY_SECONDS = 60.0
+SWITCHOVER_SECONDS = 180.0
 """Seconds for a database to be mounted again after a switchover."""
 _IN_TRANSIT = ("Dismounting", "Mounting")
-_ENDED_BY = {
+_REPAIR_COMMANDS = {
     SUSPENDED: "Resume-MailboxDatabaseCopy {}",
     # The replication service has suspended what it cannot repair. Unlike a failed copy, it is not retried.
     FAILED_AND_SUSPENDED: "Update-MailboxDatabaseCopy {} -DeleteExistingFiles",
@@ -51,71 +52,77 @@ class Moves:
     session: Session
     shell: ExchangeShell
     timeout: float
-    _rows: Rows = field(default_factory=list)
+    _rows: Rows = field(default_factory=list)  # the status of the copies that have been read so far
 
     def where(self, database: str) -> str | None:
         """Return the member on which a database is active. Its copies are only read by the first call."""
-        if all(str(row["DatabaseName"]).casefold() != database.casefold() for row in self._rows):
+        if not any(_is_copy_of(row, database) for row in self._rows):
             try:
-                self._read(database)
+                self._read_copies(database)
             except CmdletFailed:
                 # If the name is wrong, the list of all copies shows that.
                 self._rows = copies(self.shell)
-        return self._find_active(self._rows, database)[0] or None
+        active_server, _is_mounted = self._find_active(self._rows, database)
+        return active_server or None
 
     def wait_for_arrival(self, database: str) -> str | None:
         """Return ``where``, after the end of a switchover that is in progress, such as the DAG's own failback."""
 
         def is_moving(rows: Rows) -> bool:
-            own = (row for row in rows if str(row["DatabaseName"]).casefold() == database.casefold())
-            return any(row["Status"] in _IN_TRANSIT for row in own)
+            return any(row["Status"] in _IN_TRANSIT for row in rows if _is_copy_of(row, database))
 
         self.where(database)
         if is_moving(self._rows):
             with suppress(WaitTimeout):
                 self.session.wait(
-                    lambda: None if is_moving(self._read(database)) else True,
+                    lambda: None if is_moving(self._read_copies(database)) else True,
                     what=f"the switchover of {database} that is in progress",
-                    timeout=ARRIVES,
+                    timeout=SWITCHOVER_SECONDS,
                     soon=True,
                 )
         return self.where(database)
 
-    def copy_failure(self, database: str, to: str) -> str:
-        """Return the ``copy_failure_message`` for the copy on ``to``."""
+    def copy_failure(self, database: str, target: str) -> str:
+        """Return the ``copy_failure_message`` for the copy on ``target``."""
         self.where(database)
-        return copy_failure_message(self._copy(self._rows, database, to))
+        return copy_failure_message(self._find_copy(self._rows, database, target))
 
     def is_dismounted(self, database: str) -> bool:
         """Return whether a database is dismounted. Then it serves no users, wherever it is."""
         self.where(database)
-        return self._find_active(self._rows, database)[1] is False
+        return self._is_mounted(database) is False
 
-    def move(self, database: str, to: str, *, indexed: bool = True, exceeds_preferred: bool = False) -> bool:
-        """Activate and mount a database on ``to``. Return whether it had to move.
+    def move(self, database: str, target: str, *, indexed: bool = True, exceeds_preferred: bool = False) -> bool:
+        """Activate and mount a database on ``target``. Return whether it had to move.
 
         ``indexed``: whether the content index there has to be complete. Otherwise Exchange is told to skip that check.
         It never has to be if no copy has a complete one. Raises Refused if there is no copy, and CommandFailed if
         Exchange does not make the move. ``exceeds_preferred``: skip the check of MaximumPreferredActiveDatabases.
         """
-        to = short(to)
-        if self.where(database) == to and self._find_active(self._rows, database)[1]:
+        target = short(target)
+        if self.where(database) == target and self._is_mounted(database):
             return False
-        rows = (row for row in self._rows if str(row["DatabaseName"]).casefold() == database.casefold())
+        rows = (row for row in self._rows if _is_copy_of(row, database))
         indexed = indexed and not has_no_index(row.value("ContentIndexState") for row in rows)
-        self._wait_until_ready(database, to, indexed)
-        skipped = {} if indexed else {"SkipClientExperienceChecks": True}
+        self._wait_until_ready(database, target, indexed)
+        skipped_checks = {} if indexed else {"SkipClientExperienceChecks": True}
         if exceeds_preferred:
-            skipped[SKIP_PREFERRED_MAXIMUM] = True
-        self._try(database, to, skipped)
+            skipped_checks[SKIP_PREFERRED_MAXIMUM] = True
+        self._request_switchover(database, target, skipped_checks)
         self.session.wait(
-            lambda: True if self._is_mounted_on(database, to) else None,
-            what=f"{database} to be mounted on {to}",
+            lambda: True if self._is_mounted_on(database, target) else None,
+            what=f"{database} to be mounted on {target}",
             timeout=self.timeout,
         )
         return True
 
+    def _is_mounted(self, database: str) -> bool | None:
+        """Return whether a database was mounted at the last reading, or None if that is unknown."""
+        _active_server, is_mounted = self._find_active(self._rows, database)
+        return is_mounted
+
     def _find_active(self, rows: Rows, database: str) -> tuple[str, bool | None]:
+        """Return the server on which a database is active, and whether it is mounted. Raises Refused."""
         active = {name.casefold(): state for name, state in active_copies(rows).items()}
         if database.casefold() not in active:
             raise Refused(
@@ -124,79 +131,87 @@ class Moves:
             )
         return active[database.casefold()]
 
-    def _read(self, database: str) -> Rows:
+    def _read_copies(self, database: str) -> Rows:
         """Read the copies of one database again."""
         rows = copies(self.shell, database=database)
-        self._rows = [each for each in self._rows if str(each["DatabaseName"]).casefold() != database.casefold()] + rows
+        rows_of_others = [row for row in self._rows if not _is_copy_of(row, database)]
+        self._rows = rows_of_others + rows
         return rows
 
-    def _is_mounted_on(self, database: str, to: str) -> bool:
-        where, mounted = self._find_active(self._read(database), database)
-        return where == to and bool(mounted)
+    def _is_mounted_on(self, database: str, target: str) -> bool:
+        active_server, mounted = self._find_active(self._read_copies(database), database)
+        return active_server == target and bool(mounted)
 
-    def _copy(self, rows: Rows, database: str, to: str) -> Answer:
-        name = database.casefold()
+    def _find_copy(self, rows: Rows, database: str, target: str) -> Answer:
         for row in rows:
-            if str(row["DatabaseName"]).casefold() == name and short(row["MailboxServer"]) == to:
+            if _is_copy_of(row, database) and short(row["MailboxServer"]) == target:
                 return row
         raise Refused(
-            f"{to} has no copy of {database}",
+            f"{target} has no copy of {database}",
             remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows which servers have one",
         )
 
-    def _wait_until_ready(self, database: str, to: str, indexed: bool) -> None:
+    def _wait_until_ready(self, database: str, target: str, indexed: bool) -> None:
         """Wait for a copy that is catching up, as after a restart. Its activation would be refused or take long."""
-        row = self._copy(self._rows, database, to)
+        row = self._find_copy(self._rows, database, target)
         if copy_not_ready_reason(row, indexed=indexed) is None:
             return
         # The end of maintenance mode starts the member's services, and waits for its copies.
-        healthy = Expected(f"the copy of {database} on {to} is healthy", "server_maintenance")
+        healthy = Expected(f"the copy of {database} on {target} is healthy", "server_maintenance")
         if not repair_copy_command(row) and self.session.caller.assumes(healthy):
             return
 
-        def ready() -> bool | None:
+        def is_ready() -> bool | None:
             nonlocal row
-            row = self._copy(self._read(database), database, to)
+            row = self._find_copy(self._read_copies(database), database, target)
             return True if copy_not_ready_reason(row, indexed=indexed) is None else None
 
         try:
-            self.session.wait(ready, what=f"the copy of {database} on {to}", timeout=self.timeout)
+            self.session.wait(is_ready, what=f"the copy of {database} on {target}", timeout=self.timeout)
         except WaitTimeout:
             raise CommandFailed(
-                f"{database} was not switched over: its copy on {to} {copy_not_ready_reason(row, indexed=indexed)}",
-                remedy=f"Get-MailboxDatabaseCopyStatus {copy_name(database, to)} | Format-List shows the cause",
+                f"{database} was not switched over: its copy on {target} {copy_not_ready_reason(row, indexed=indexed)}",
+                remedy=f"Get-MailboxDatabaseCopyStatus {copy_name(database, target)} | Format-List shows the cause",
             ) from None
 
-    def _try(self, database: str, to: str, skipped: dict[str, bool]) -> None:
-        for left in reversed(range(_TRIES)):
+    def _request_switchover(self, database: str, target: str, skipped_checks: dict[str, bool]) -> None:
+        """Ask Exchange for the switchover, and retry once if it refuses. Raises CommandFailed or WaitTimeout."""
+        for attempts_left in reversed(range(_SWITCHOVER_ATTEMPTS)):
             try:
                 self.shell.change(
                     "Move-ActiveMailboxDatabase",
                     Identity=database,
-                    ActivateOnServer=to,
-                    MoveComment=COMMENT,
-                    **skipped,
+                    ActivateOnServer=target,
+                    MoveComment=MOVE_COMMENT,
+                    **skipped_checks,
                 )
             except WaitTimeout:
                 # Only the output may be late.
-                if self._is_mounted_on(database, to):
+                if self._is_mounted_on(database, target):
                     return
                 raise
             except CmdletFailed as error:
-                self._read(database)
-                if self.wait_for_arrival(database) == to and self._find_active(self._rows, database)[1]:
+                self._read_copies(database)
+                if self.wait_for_arrival(database) == target and self._is_mounted(database):
                     return
-                if not left or _SUPPRESSED in error.reason:
-                    raise move_refused_error(error, f"{database} was not switched over to {to}", database, to) from None
-                self.session.progress(f"{database} was not switched over to {to}, retrying: {reason_of(error)}")
-                self.session.clock.sleep(_PAUSE)
+                if attempts_left == 0 or _MOVE_SUPPRESSED in error.reason:
+                    raise move_refused_error(
+                        error, f"{database} was not switched over to {target}", database, target
+                    ) from None
+                self.session.progress(f"{database} was not switched over to {target}, retrying: {reason_of(error)}")
+                self.session.clock.sleep(_RETRY_SECONDS)
             else:
                 return
 
 
+def _is_copy_of(row: Answer, database: str) -> bool:
+    return str(row["DatabaseName"]).casefold() == database.casefold()
+
+
 def repair_copy_command(row: Answer) -> str:
     """Return the command that repairs a copy which does not recover by itself, or "" for any other copy."""
-    return _ENDED_BY.get(row["Status"], "").format(copy_name(str(row["DatabaseName"]), short(row["MailboxServer"])))
+    template = _REPAIR_COMMANDS.get(row["Status"], "")
+    return template.format(copy_name(str(row["DatabaseName"]), short(row["MailboxServer"])))
 
 
 def repair_index_command(row: Answer) -> str:
@@ -211,11 +226,11 @@ def repair_index_command(row: Answer) -> str:
 
 def copy_failure_message(row: Answer) -> str:
     """Return why a copy does not become healthy by itself, with its comment and repair command, or "" if it does."""
-    if not (line := repair_copy_command(row)):
+    if not (repair := repair_copy_command(row)):
         return ""
     comment = f' ("{row["SuspendComment"]}")' if row.get("SuspendComment") else ""
     where = f"{row['DatabaseName']} on {short(row['MailboxServer'])}"
-    return f"the copy of {where} is {row['Status']}{comment}; to fix it, run {line}"
+    return f"the copy of {where} is {row['Status']}{comment}; to fix it, run {repair}"
 
 
 def suspended_copy_message(row: Answer) -> str:
@@ -242,19 +257,20 @@ def copy_not_ready_reason(row: Answer, *, lagged: bool = False, indexed: bool = 
 
 def reason_of(error: CmdletFailed) -> str:
     """Return the innermost of the sentences that Active Manager wraps around a reason."""
-    return error.message.rpartition(" Error: ")[2].partition(" [Database:")[0].strip()
+    innermost = error.message.rpartition(" Error: ")[2]
+    return innermost.partition(" [Database:")[0].strip()
 
 
-def move_refused_error(error: CmdletFailed, what: str, database: str, to: str) -> CommandFailed:
+def move_refused_error(error: CmdletFailed, what: str, database: str, target: str) -> CommandFailed:
     """Return the error for a move that Exchange has not made, with a remedy for its cause."""
-    if _SUPPRESSED in error.reason:
+    if _MOVE_SUPPRESSED in error.reason:
         return CommandFailed(
             f"{what}: it was moved too often recently, so Exchange is suppressing moves for a while",
             remedy=f"wait an hour, or move it now with Move-ActiveMailboxDatabase {quote(database)} "
-            f"-ActivateOnServer {quote(to)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
+            f"-ActivateOnServer {quote(target)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
         )
     return CommandFailed(
         f"{what}: {reason_of(error)}",
         remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows the state of its copies; repair the one on "
-        f"{to}, or activate another copy",
+        f"{target}, or activate another copy",
     )

@@ -22,26 +22,33 @@ class DatabaseStatus(TypedDict):
     mounted: bool | None
     """None if that is unknown."""
     copies: list[str]
+    """The servers with a copy, including the active one."""
     healthy: list[str]
-    """With ``copies``: the servers with such a copy, including the active one."""
+    """The servers with a healthy copy, including the active one."""
 
 
-def read(shell: ExchangeShell, holders: Collection[str]) -> dict[str, DatabaseStatus]:
+def read(shell: ExchangeShell, servers: Collection[str]) -> dict[str, DatabaseStatus]:
     """Return the databases by name, without recovery databases. This takes two cmdlets, however many there are.
 
-    ``holders``: return only databases with a copy on one of these servers, or all if empty.
+    ``servers``: return only databases with a copy on one of these servers, or all if empty.
     """
-    recovery = {each["Name"] for each in shell.read("Get-MailboxDatabase") if each.value("Recovery")}
-    rows = [row for row in dags.copies(shell) if row["DatabaseName"] not in recovery]
-    wanted = {short(name) for name in holders}
+    recovery_databases = {
+        database["Name"] for database in shell.read("Get-MailboxDatabase") if database.value("Recovery")
+    }
+    rows = [row for row in dags.copies(shell) if row["DatabaseName"] not in recovery_databases]
+    wanted_servers = {short(name) for name in servers}
     databases: dict[str, DatabaseStatus] = {}
     for name, (active, mounted) in dags.active_copies(rows).items():
-        own = {
+        is_healthy_on = {
             short(row["MailboxServer"]): copy_not_ready_reason(row) is None
             for row in rows
             if row["DatabaseName"] == name
         }
-        if not wanted or wanted & {*own}:
-            healthy = [server for server, well in own.items() if well]
-            databases[name] = {"active": active or None, "mounted": mounted, "copies": [*own], "healthy": healthy}
+        if not wanted_servers or wanted_servers.intersection(is_healthy_on):
+            databases[name] = {
+                "active": active or None,
+                "mounted": mounted,
+                "copies": list(is_healthy_on),
+                "healthy": [server for server, is_healthy in is_healthy_on.items() if is_healthy],
+            }
     return databases

@@ -21,14 +21,14 @@ from . import service_snapshot
 from .deferred_errors import DeferredErrors
 from .running_installers import wait_for_installers
 
-_STATES = {"auto": "running", "manual": "stopped"}
+_STATE_BY_START_TYPE = {"auto": "running", "manual": "stopped"}
 
 
 def default_start_type(name: str) -> str | None:
     """Return the start type of a service on an unchanged server, auto or manual, or None for an unknown service."""
     table: Mapping[str, list[str]] = load_data("services_today.yml")["usual"]
-    known = {each.casefold(): start_type for start_type, names in table.items() for each in names}
-    return known.get(name.casefold())
+    start_types = {service.casefold(): start_type for start_type, services in table.items() for service in services}
+    return start_types.get(name.casefold())
 
 
 def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, str]:
@@ -37,14 +37,14 @@ def wrongly_disabled_services(services: Mapping[str, Service]) -> dict[str, str]
     Without a sure sign of a failed update, return only those that can stay disabled for years without being noticed.
     """
     table = load_data("services_today.yml")
-    off = {
-        name: was
-        for name, each in stopped_by_installers(services).items()
-        if each.start_type == "disabled" and (was := default_start_type(name))
-    }
-    if off.keys() & set(table["never_disabled"]):
-        return off
-    return {name: was for name, was in off.items() if name in table["unnoticed"]}
+    disabled = {}
+    for name, service in stopped_by_installers(services).items():
+        if service.start_type == "disabled" and (start_type := default_start_type(name)):
+            disabled[name] = start_type
+    update_has_failed = any(name in disabled for name in table["never_disabled"])
+    if update_has_failed:
+        return disabled
+    return {name: start_type for name, start_type in disabled.items() if name in table["unnoticed"]}
 
 
 def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
@@ -53,21 +53,24 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
     Raises Refused while an installer is running.
     """
     table = load_data("services_today.yml")
-    kept = service_snapshot.ServiceSnapshot(session)
-    if not kept.is_over or not (disabled := wrongly_disabled_services(_all(session))):
-        return kept
+    snapshot = service_snapshot.ServiceSnapshot(session)
+    if not snapshot.is_over:
+        return snapshot
+    disabled = wrongly_disabled_services(_read_all_services(session))
+    if not disabled:
+        return snapshot
     if wait_for_installers(session):
-        disabled = wrongly_disabled_services(_all(session))
+        disabled = wrongly_disabled_services(_read_all_services(session))
+    state_file: service_snapshot.SavedServices = {}
+    for name, start_type in disabled.items():
+        state = "running" if name in table["running"] else _STATE_BY_START_TYPE[start_type]
+        state_file[name] = {"start_type": start_type, "state": state}
     # Written to the server, so that the next run can continue if this one is interrupted.
-    running_too = {name: "running" for name in table["running"]}
-    state_file: service_snapshot.SavedServices = {
-        name: {"start_type": was, "state": running_too.get(name, _STATES[was])} for name, was in disabled.items()
-    }
-    write_entries(session, {SERVICES: {**state_file, **(kept.state_file or {})}})
+    write_entries(session, {SERVICES: {**state_file, **(snapshot.state_file or {})}})
     return service_snapshot.ServiceSnapshot(session)
 
 
-def _all(session: Session) -> dict[str, Service]:
+def _read_all_services(session: Session) -> dict[str, Service]:
     """Return all services. Enable WMI, which reports them, if a failed update has left it disabled."""
     try:
         return session.all_services()
@@ -76,17 +79,17 @@ def _all(session: Session) -> dict[str, Service]:
     return session.all_services()
 
 
-def start(session: Session, wrong: DeferredErrors) -> tuple[service_snapshot.ServiceSnapshot, bool]:
+def start_services(session: Session, deferred: DeferredErrors) -> tuple[service_snapshot.ServiceSnapshot, bool]:
     """Start what was stopped, if the services can be read. Return the snapshot, and whether anything was started.
 
     Raises Refused while an installer is running.
     """
     try:
-        kept = snapshot_or_defaults(session)
-        return kept, kept.start()
+        snapshot = snapshot_or_defaults(session)
+        return snapshot, snapshot.start()
     except (Refused, ReadOnlyViolation, Unreachable):
         raise
     except HostError as error:
         # No error here keeps a server out of service, not even if WMI does not start.
-        wrong.errors.append(error)
+        deferred.errors.append(error)
         return service_snapshot.ServiceSnapshot(session), False

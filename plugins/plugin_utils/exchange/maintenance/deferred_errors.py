@@ -22,8 +22,8 @@ class DeferredErrors:
     """Kinds of errors that are only warnings, by the operator's choice."""
     warnings: list[str] = field(default_factory=list)
 
-    def attempt(self, action: Callable[[], object], about: str = "") -> bool:
-        """Run ``action``, and defer its error. Return whether it succeeded. ``about``: see ``tell_only``.
+    def attempt(self, action: Callable[[], object], kind: str = "") -> bool:
+        """Run ``action``, and defer its error. Return whether it succeeded. ``kind``: see ``tell_only``.
 
         Raises ConnectionLost: then the task begins again, and finds out what was done.
         """
@@ -32,47 +32,47 @@ class DeferredErrors:
         except ConnectionLost:
             raise
         except HostError as error:
-            if about in self.tell_only:
+            if kind in self.tell_only:
                 self.warnings.append(f"{error.message}; {error.remedy}" if error.remedy else error.message)
             else:
                 self.errors.append(error)
             return False
         return True
 
-    def add(self, what: str, remedy: str) -> None:
+    def add(self, message: str, remedy: str) -> None:
         """Add an error."""
-        self.errors.append(CommandFailed(what, remedy=remedy))
+        self.errors.append(CommandFailed(message, remedy=remedy))
 
-    def add_services(self, server: str, down: Sequence[str]) -> None:
+    def add_services(self, server: str, stopped_services: Sequence[str]) -> None:
         """Add an error for services that ran before and do not run now, in place of other errors about them.
 
         It comes first, because it may have caused the others.
         """
-        if not down:
+        if not stopped_services:
             return
-        what = f"{', '.join(down)} ran before, but {('is' if len(down) == 1 else 'are')} not running now"
-        others = [each for each in self.errors if each.details.get("service") not in down]
-        self.errors = [CommandFailed(what, remedy=start_services_advice(server, down)), *others]
+        verb = "is" if len(stopped_services) == 1 else "are"
+        message = f"{', '.join(stopped_services)} ran before, but {verb} not running now"
+        other_errors = [error for error in self.errors if error.details.get("service") not in stopped_services]
+        self.errors = [CommandFailed(message, remedy=start_services_advice(server, stopped_services)), *other_errors]
 
     def forget_services(self, started: Collection[str]) -> None:
         """Remove the errors about services that failed to start at first, and have started since."""
-        self.errors = [each for each in self.errors if each.details.get("service") not in started]
+        self.errors = [error for error in self.errors if error.details.get("service") not in started]
 
-    def check(self, what: str, **details: Any) -> None:
-        """Raise CommandFailed with all errors in one sentence that begins with ``what``, if there are any.
+    def raise_if_any(self, summary: str, **details: Any) -> None:
+        """Raise CommandFailed with all errors in one sentence that begins with ``summary``, if there are any.
 
         The details of the error say that the server is in service nevertheless. ``details``: whether its ``databases``
         may return to it, and when it was ``switched`` on for its users.
         """
         if self.errors:
-            remedies = dict.fromkeys(each.remedy.rstrip(".") for each in self.errors if each.remedy)
-            said = "; ".join(dict.fromkeys(each.message for each in self.errors))
-            raise CommandFailed(f"{what}: {said}", remedy="; ".join(remedies), serving=True, **details)
+            remedies = dict.fromkeys(error.remedy.rstrip(".") for error in self.errors if error.remedy)
+            messages = "; ".join(dict.fromkeys(error.message for error in self.errors))
+            raise CommandFailed(f"{summary}: {messages}", remedy="; ".join(remedies), serving=True, **details)
 
 
-def start_services_advice(server: str, down: Sequence[str]) -> str:
+def start_services_advice(server: str, stopped_services: Sequence[str]) -> str:
     """Return what to do about services that did not start by themselves."""
-    return (
-        f"start {' and '.join(down)} ({start_services_command(server, down)}); if that fails, check the System and "
-        f"Application logs on {server}"
-    )
+    names = " and ".join(stopped_services)
+    command = start_services_command(server, stopped_services)
+    return f"start {names} ({command}); if that fails, check the System and Application logs on {server}"

@@ -33,15 +33,17 @@ from .incomplete_recovery import IncompleteRecovery
 from .maintenance_result import MaintenanceResult
 
 SERVICE = "MSExchangeTransport"
-KEY = rf"{ROLES_KEY}\EdgeTransportRole"
+_ROLE_KEY = rf"{ROLES_KEY}\EdgeTransportRole"
 """Key that only an Edge Transport server has [V]."""
-RUNNING, PAUSED, STOPPED = "running", "paused", "stopped"
+RUNNING = "running"
+PAUSED = "paused"
+STOPPED = "stopped"
 # Class and properties as monitoring tools query them, names of the counters as in Microsoft's lists [V]. Messages that
 # cannot be delivered at all (poison, unreachable) are not included, because they would be waited for in vain.
-_QUEUES = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
-_UNTOLD = 60.0
+_QUEUE_COUNTER_CLASS = "Win32_PerfFormattedData_MSExchangeTransportQueues_MSExchangeTransportQueues"
+_MISSING_COUNTERS_SECONDS = 60.0
 """Seconds for which the counters may be missing."""
-_LENGTHS = (
+_QUEUE_LENGTH_COUNTERS = (
     "InternalAggregateDeliveryQueueLengthAllInternalQueues",
     "ExternalAggregateDeliveryQueueLengthAllExternalQueues",
     "SubmissionQueueLength",
@@ -50,7 +52,7 @@ _LENGTHS = (
 
 def is_edge(session: Session) -> bool:
     """Return whether the host is an Edge Transport server."""
-    return session.registry_key(KEY).there
+    return session.registry_key(_ROLE_KEY).there
 
 
 @dataclass
@@ -64,13 +66,13 @@ class EdgeMaintenance:
 
     def serving(self) -> bool:
         """Return whether the server accepts mail."""
-        return self._state() == RUNNING
+        return self._transport_state() == RUNNING
 
     def is_paused(self) -> bool:
         """Return whether transport is paused, so that it accepts no new mail."""
-        return self._state() == PAUSED
+        return self._transport_state() == PAUSED
 
-    def _state(self) -> str:
+    def _transport_state(self) -> str:
         service = self.session.services([SERVICE]).get(SERVICE)
         return STOPPED if service is None else service.state
 
@@ -79,67 +81,79 @@ class EdgeMaintenance:
 
         If a run has done so already, the state is checked again, because a restart ends the pause.
         """
-        state, state_file = self._state(), read_entry(self.session, MAINTENANCE)
-        served = state == RUNNING
+        state = self._transport_state()
+        state_file = read_entry(self.session, MAINTENANCE)
+        was_in_service = state == RUNNING
         if state_file is None:
             if state == PAUSED:
-                raise Refused(
-                    f"transport on {self.name} is paused, but not by this collection",
-                    remedy="ask who is working on the server; if it was left paused by mistake, run: sc continue "
-                    f"{SERVICE}",
-                )
+                raise self._paused_by_others_error()
             services_before = service_snapshot.take_snapshot(self.session)
-            if not served:
+            if not was_in_service:
                 # Taking the snapshot may have started the service, if an older state file said that it ran. Then it has
                 # to be paused.
-                state = self._state()
-            state_file = {"name": self.name, "role": EDGE, "transport": state == RUNNING, "offline": False}
-            state_file |= {"since": self.session.host_time(), TRACKS_HOOKS: True}
-            if broken_off and served:
+                state = self._transport_state()
+            state_file = {
+                "name": self.name,
+                "role": EDGE,
+                "transport": state == RUNNING,
+                "offline": False,
+                "since": self.session.host_time(),
+                TRACKS_HOOKS: True,
+            }
+            if broken_off and was_in_service:
                 state_file["served_broken"] = True
             write_entries(self.session, {MAINTENANCE: state_file, SERVICES: services_before})
-        changed = state == RUNNING and services.pause(self.session, SERVICE, self.timeout)
-        left = self._empty() if changed or not state_file.get("offline") else 0
-        if not state_file.get("offline"):
+        changed = False
+        if state == RUNNING:
+            changed = services.pause(self.session, SERVICE, self.timeout)
+        was_offline = state_file.get("offline")
+        messages_left = self._wait_for_empty_queues() if changed or not was_offline else 0
+        if not was_offline:
             write_entries(self.session, {MAINTENANCE: {**state_file, "offline": True}})
             changed = True
-        return {"changed": changed, "served": served, "messages_left": left}
+        return {"changed": changed, "served": was_in_service, "messages_left": messages_left}
 
     def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> MaintenanceResult:
         """Accept mail again, and restore the services.
 
         ``retry``: whether to wait again for services that did not run when the server was last returned to service.
         """
-        entries, state = read_record(self.session), None
-        state_file, before = entries.get(MAINTENANCE), IncompleteRecovery.read(entries.get(MISSING))
+        entries = read_record(self.session)
+        state_file = entries.get(MAINTENANCE)
+        last_recovery = IncompleteRecovery.read(entries.get(MISSING))
+        state = None
         with suppress(Unreadable):
-            state = self._state()
+            state = self._transport_state()
         if state_file is None and state == PAUSED:
-            raise Refused(
-                f"transport on {self.name} is paused, but not by this collection",
-                remedy="ask who is working on the server; if it was left paused by mistake, run: sc continue "
-                f"{SERVICE}",
-            )
-        wrong = DeferredErrors()
-        kept, started = default_start_types.start(self.session, wrong)
-        if state_file is None and before.lacks and not retry:
-            return {"changed": started, "served": state == RUNNING, "lifted": []}
+            raise self._paused_by_others_error()
+        deferred = DeferredErrors()
+        snapshot, has_started_services = default_start_types.start_services(self.session, deferred)
+        if state_file is None and last_recovery.has_unrecovered and not retry:
+            return {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
         if state_file is not None and state_file.get("transport", True):
-            wrong.attempt(self._resume)
-        down: list[str] = []
-        wrong.attempt(lambda: down.extend(kept.wait(self.timeout if wait else 0)))
-        wrong.add_services(self.name, down)
-        missing = IncompleteRecovery(tuple(down), before=before.before_installer)
-        missing.save(kept, wrong, down)
-        wrong.check(f"{self.name} is back in service, but not everything was restored", no_mail=missing.stops_mail)
+            deferred.attempt(self._resume_transport)
+        stopped_services: list[str] = []
+        deferred.attempt(lambda: stopped_services.extend(snapshot.wait(self.timeout if wait else 0)))
+        deferred.add_services(self.name, stopped_services)
+        unrecovered = IncompleteRecovery(tuple(stopped_services), before=last_recovery.before_installer)
+        unrecovered.save(snapshot, deferred, stopped_services)
+        deferred.raise_if_any(
+            f"{self.name} is back in service, but not everything was restored", no_mail=unrecovered.stops_mail
+        )
         if state_file is None:
-            return {"changed": started, "served": state == RUNNING, "lifted": []}
+            return {"changed": has_started_services, "served": state == RUNNING, "lifted": []}
         result: MaintenanceResult = {"changed": True, "served": state == RUNNING, "lifted": []}
-        if due := configuration_backup.find_settings_lost_in_setup(self.session):
-            result["due"] = due
+        if follow_ups := configuration_backup.find_settings_lost_in_setup(self.session):
+            result["due"] = follow_ups
         return result
 
-    def _resume(self) -> None:
+    def _paused_by_others_error(self) -> Refused:
+        return Refused(
+            f"transport on {self.name} is paused, but not by this collection",
+            remedy=f"ask who is working on the server; if it was left paused by mistake, run: sc continue {SERVICE}",
+        )
+
+    def _resume_transport(self) -> None:
         try:
             services.resume(self.session, SERVICE, self.timeout)
         except Unreadable:
@@ -150,28 +164,31 @@ class EdgeMaintenance:
 
     def _queue_length(self) -> int | None:
         """Return how many messages are waiting, or None while transport does not report it."""
-        counters = self.session.counters(_QUEUES, "_total")
-        return (
-            None if counters is None or _LENGTHS[0] not in counters else sum(counters.get(name, 0) for name in _LENGTHS)
-        )
+        counters = self.session.counters(_QUEUE_COUNTER_CLASS, "_total")
+        if counters is None or _QUEUE_LENGTH_COUNTERS[0] not in counters:
+            return None
+        return sum(counters.get(name, 0) for name in _QUEUE_LENGTH_COUNTERS)
 
-    def _empty(self) -> int | None:
+    def _wait_for_empty_queues(self) -> int | None:
         """Wait until the queues are empty. Return how many messages remain at the timeout, or None if unknown.
 
         If the counters are missing for a while, this stops waiting, because the messages are safe on the disk.
         """
-        last: list[int | None] = [None]
-        told = self.session.clock.now()
+        queue_length: int | None = None
+        last_reported_at = self.session.clock.now()
 
-        def empty() -> bool | None:
-            nonlocal told
-            last[0], now = self._queue_length(), self.session.clock.now()
-            told = now if last[0] is not None else told
-            return True if last[0] == 0 or now - told > _UNTOLD else None
+        def is_empty_or_unknown() -> bool | None:
+            nonlocal queue_length, last_reported_at
+            queue_length = self._queue_length()
+            now = self.session.clock.now()
+            if queue_length is not None:
+                last_reported_at = now
+            counters_are_missing = now - last_reported_at > _MISSING_COUNTERS_SECONDS
+            return True if queue_length == 0 or counters_are_missing else None
 
         with suppress(WaitTimeout):
-            self.session.wait(empty, what="the queues to drain", timeout=self.queue_timeout)
-        if last[0] != 0:
-            left = "queued messages stay" if last[0] is None else f"{last[0]} messages stay"
-            self.session.progress(f"{left} on the server's disk until it is back in service")
-        return last[0]
+            self.session.wait(is_empty_or_unknown, what="the queues to drain", timeout=self.queue_timeout)
+        if queue_length != 0:
+            subject = "queued messages stay" if queue_length is None else f"{queue_length} messages stay"
+            self.session.progress(f"{subject} on the server's disk until it is back in service")
+        return queue_length

@@ -21,6 +21,7 @@ from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
 
 IDLE: Final = "idle"
+"""Key in the saved health that exists until an installer starts. See ``IncompleteRecovery.before``."""
 
 
 @dataclass(frozen=True)
@@ -38,111 +39,127 @@ class IncompleteRecovery:
     installer starts.
     """
     member: SavedMember | None = None
-    """State file of a member of an availability group from before its maintenance, if its copies are still
-    unhealthy."""
+    """Saved state of a DAG member from before its maintenance, if its copies are still unhealthy."""
 
     def __bool__(self) -> bool:
         """Return whether anything is missing."""
-        return bool(self.before) or self.lacks
+        return bool(self.before) or self.has_unrecovered
 
     @property
-    def lacks(self) -> bool:
+    def has_unrecovered(self) -> bool:
         """True if something did not recover when the server returned to service."""
         return bool(self.services or self.databases or self.member)
 
     @property
     def stops_mail(self) -> bool:
-        """True if users have no mail because of that, unless their databases are active on other members of a group."""
+        """True if users have no mail because of that, unless their databases are active on other members of a DAG."""
         return bool(self.databases or MAIL.intersection(self.services))
 
     @property
     def before_installer(self) -> SavedHealth | None:
         """Health before the last update whose installer has started."""
-        return (self.before or {}).get(IDLE, self.before) or None
+        if not self.before:
+            return None
+        return self.before.get(IDLE, self.before) or None
 
     @classmethod
     def read(cls, state_file: SavedRecovery | None) -> IncompleteRecovery:
         """Return the contents of a state file, which are empty if there is none."""
         saved = state_file or {}
-        services, databases = tuple(saved.get("services") or ()), tuple(saved.get("databases") or ())
-        return cls(services, databases, saved.get("before") or None, saved.get("member"))
+        return cls(
+            services=tuple(saved.get("services") or ()),
+            databases=tuple(saved.get("databases") or ()),
+            before=saved.get("before") or None,
+            member=saved.get("member"),
+        )
 
     def plain(self) -> SavedRecovery | None:
         """Return the contents as plain data, or None if nothing is missing."""
-        lists: SavedRecovery = {"services": list(self.services), "databases": list(self.databases)}
-        return {**lists, "before": self.before, "member": self.member} if self else None
+        if not self:
+            return None
+        return {
+            "services": list(self.services),
+            "databases": list(self.databases),
+            "before": self.before,
+            "member": self.member,
+        }
 
     def with_services(self, session: Session, names: Sequence[str]) -> IncompleteRecovery:
-        """Add those of these services that do not run, as the state file with their states may be newer than their
-        failure.
+        """Return a copy that also has those of these services that do not run.
+
+        The snapshot of the services may be newer than their failure, so that it does not show them as missing.
 
         Disabled services are left out: by now only an administrator can have disabled them.
         """
-        others = [name for name in names if name not in self.services]
-        services = session.services(others) if others else {}
-        down = [name for name, each in services.items() if each.state != "running" and each.start_type != "disabled"]
-        return replace(self, services=(*self.services, *down))
+        unlisted = [name for name in names if name not in self.services]
+        services = session.services(unlisted) if unlisted else {}
+        stopped = [
+            name
+            for name, service in services.items()
+            if service.state != "running" and service.start_type != "disabled"
+        ]
+        return replace(self, services=(*self.services, *stopped))
 
     def save(
         self,
-        kept: ServiceSnapshot,
-        wrong: DeferredErrors,
-        retried: Container[str] | None,
-        left: SavedMaintenance | None = None,
+        snapshot: ServiceSnapshot,
+        deferred: DeferredErrors,
+        services_to_retry: Container[str] | None,
+        remaining_maintenance: SavedMaintenance | None = None,
     ) -> None:
         """Write what is missing at the end of a maintenance, in place of how the server was before.
 
-        ``retried``: services that a later run starts again, or None to keep the whole snapshot. ``left``: what remains
-        of the state file of the maintenance.
+        ``services_to_retry``: services that a later run starts again, or None to keep the whole snapshot.
+        ``remaining_maintenance``: what remains of the state file of the maintenance.
         """
-        changes: RecordChanges = {MISSING: self.plain(), MAINTENANCE: left}
-        if retried is not None:
-            wrong.attempt(lambda: changes.update({SERVICES: kept.only(retried)}))
-        if not kept.session.read_only:
-            wrong.attempt(lambda: write_entries(kept.session, changes))
+        changes: RecordChanges = {MISSING: self.plain(), MAINTENANCE: remaining_maintenance}
+        if services_to_retry is not None:
+            deferred.attempt(lambda: changes.update({SERVICES: snapshot.entries_to_retry(services_to_retry)}))
+        if not snapshot.session.read_only:
+            deferred.attempt(lambda: write_entries(snapshot.session, changes))
 
 
 def save_health_baseline(session: Session, before: SavedHealth | None) -> None:
     """Save the previous health of everything that is worse now, or None if nothing is worse any more."""
     if session.read_only:
         return
-    now = IncompleteRecovery.read(read_record(session).get(MISSING))
-    write_entries(session, {MISSING: replace(now, before=before).plain()})
+    saved = IncompleteRecovery.read(read_record(session).get(MISSING))
+    write_entries(session, {MISSING: replace(saved, before=before).plain()})
 
 
 def reset_health_baseline(session: Session) -> None:
     """Forget the health before earlier updates, because an installer starts."""
-    now = IncompleteRecovery.read(read_record(session).get(MISSING))
-    if now.before and IDLE in now.before:
-        before = now.before.copy()
+    saved = IncompleteRecovery.read(read_record(session).get(MISSING))
+    if saved.before and IDLE in saved.before:
+        before = saved.before.copy()
         del before[IDLE]
         if not session.read_only:
-            write_entries(session, {MISSING: replace(now, before=before).plain()})
+            write_entries(session, {MISSING: replace(saved, before=before).plain()})
 
 
 def read_current(session: Session) -> IncompleteRecovery:
     """Return the contents of a server's state file, with the health that counts now."""
     entries = read_record(session)
-    missing = IncompleteRecovery.read(entries.get(MISSING))
-    if missing.before and IDLE in missing.before and MAINTENANCE not in entries:
-        # The turn has ended without starting an installer.
-        return replace(missing, before=missing.before_installer)
-    return missing
+    recovery = IncompleteRecovery.read(entries.get(MISSING))
+    if recovery.before and IDLE in recovery.before and MAINTENANCE not in entries:
+        # The server's update has ended without starting an installer.
+        return replace(recovery, before=recovery.before_installer)
+    return recovery
 
 
 def observe(session: Session, *, member: bool = False) -> Unrecovered | None:
     """Return the contents of a server's state file as plain data, or None if everything has recovered.
 
-    ``no_mail``: whether users have no mail because of that. The databases of a ``member`` of an availability group are
+    ``no_mail``: whether users have no mail because of that. The databases of a ``member`` of a DAG are
     active on other members.
     """
-    missing = read_current(session)
-    if not missing:
+    recovery = read_current(session)
+    if not recovery:
         return None
     return {
-        "services": list(missing.services),
-        "databases": list(missing.databases),
-        "before": missing.before,
-        "member": missing.member,
-        "no_mail": missing.stops_mail and not member,
+        "services": list(recovery.services),
+        "databases": list(recovery.databases),
+        "before": recovery.before,
+        "member": recovery.member,
+        "no_mail": recovery.stops_mail and not member,
     }

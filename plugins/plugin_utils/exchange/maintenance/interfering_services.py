@@ -35,14 +35,15 @@ ACTIVE = frozenset({"running", "start_pending", "continue_pending", "pause_pendi
 """States of a service whose program is loaded."""
 START_TYPES = ("boot", "system", "auto", "manual", "disabled")
 
-_REFUSALS = {
-    5: "it cannot be stopped",
+_ACCESS_DENIED = 5
+_REFUSAL_REASONS = {
+    _ACCESS_DENIED: "it cannot be stopped",
     1051: "a running service depends on it",
     1052: "it does not accept stop requests",
     1061: "it is not accepting requests now",
 }
 """Win32 errors, which each channel returns as exit codes [V, WinError.h]."""
-_SINCE_2012 = "UALSVC"
+_SERVICE_SINCE_2012 = "UALSVC"
 """Service that servers have since 2012. No older Windows protects services [V, SERVICE_LAUNCH_PROTECTED_INFO]."""
 
 SavedServices = dict[str, SavedService]
@@ -82,30 +83,30 @@ def _is_complete(entries: Mapping[str, object]) -> TypeGuard[SavedServices]:
 def observe(
     session: Session,
     find: Find,
-    protected: Callable[[str], bool],
+    is_protected: Callable[[str], bool],
     services: Mapping[str, Service] | None = None,
 ) -> Interfering:
     """Return the services to stop, in their order, and the state file.
 
     ``find`` picks from all services. Running services that depend on one of these are to be stopped, too.
-    ``protected``: whether a service must keep running; then the services on which it depends are left alone.
+    ``is_protected``: whether a service must keep running; then the services on which it depends are left alone.
     ``services``: all of them, if they were read a moment ago.
 
     In the result, ``held`` are the interfering services that cannot be stopped, with the reason, and ``needed_by`` is
     service -> dependent services.
     """
     needed_by: dict[str, list[str]] = {}
-    running, held = _to_stop(session, find, protected, services, needed_by)
-    return {"running": running, "note": read_state_file(session), "held": held, "needed_by": needed_by}
+    running, unstoppable = _find_services_to_stop(session, find, is_protected, services, needed_by)
+    return {"running": running, "note": read_state_file(session), "held": unstoppable, "needed_by": needed_by}
 
 
-def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout: float) -> StoppedServices:
+def stop(session: Session, find: Find, is_protected: Callable[[str], bool], timeout: float) -> StoppedServices:
     """Save and stop the interfering services, as far as they can be stopped. Idempotent.
 
     ``timeout``: seconds for each service.
     """
-    running, held = _to_stop(session, find, protected)
-    left: dict[str, str] = {}
+    to_stop, unstoppable = _find_services_to_stop(session, find, is_protected)
+    left_running: dict[str, str] = {}
     state_file = read_state_file(session)
     if state_file:
         # Services that an earlier run has told to stop may still be stopping.
@@ -113,39 +114,39 @@ def stop(session: Session, find: Find, protected: Callable[[str], bool], timeout
             if service.state == "stop_pending":
                 with suppress(WaitTimeout):
                     session.stop_service(name, timeout)
-    if running:
-        new = [
-            name for name, entry in running.items() if name not in (state_file or {}) and entry["start_type"] == "auto"
-        ]
-        saved = _extend_saved(state_file or {}, running, delayed_services(session, new))
+    if to_stop:
+        already_saved = state_file or {}
+        automatic = [name for name, entry in to_stop.items() if entry["start_type"] == "auto"]
+        not_yet_saved = [name for name in automatic if name not in already_saved]
+        saved = _extend_saved(already_saved, to_stop, delayed_services(session, not_yet_saved))
         if saved != state_file:
             if not session.is_legacy:
-                # See ``obsolete_state``.
+                # By this time ``obsolete_state`` decides when the entries expire.
                 since = session.host_time()
                 saved = {name: {**entry, "since": since} for name, entry in saved.items()}
             write_entries(session, {OTHER_SERVICES: saved})
-        refused = _stop_each(session, running, timeout)
+        refused = _stop_each(session, to_stop, timeout)
         if refused:
-            left = _leave_running(session, refused, saved)
-    if left:
-        # The gates have reported the others.
-        session.progress(running_services_message(left))
-    left = {**held, **left}
-    stopped = [name for name in running if name not in left]
+            left_running = _leave_running(session, refused, saved)
+    if left_running:
+        # The preflight checks have reported the unstoppable ones.
+        session.progress(running_services_message(left_running))
+    left_running = {**unstoppable, **left_running}
+    stopped = [name for name in to_stop if name not in left_running]
     return {
         "changed": bool(stopped),
-        "before": dict.fromkeys([*running, *left], "running"),
-        "after": dict.fromkeys(stopped, "stopped") | dict.fromkeys(left, "running"),
-        "running": running,
-        "left": left,
+        "before": dict.fromkeys([*to_stop, *left_running], "running"),
+        "after": dict.fromkeys(stopped, "stopped") | dict.fromkeys(left_running, "running"),
+        "running": to_stop,
+        "left": left_running,
     }
 
 
-def _stop_each(session: Session, running: Mapping[str, InterferingService], timeout: float) -> dict[str, HostError]:
+def _stop_each(session: Session, to_stop: Mapping[str, InterferingService], timeout: float) -> dict[str, HostError]:
     """Disable and stop the services in their order. Return the errors of those that do not stop."""
     refused: dict[str, HostError] = {}
-    for name, entry in running.items():
-        session.progress(f"stopping {_words(name, entry)}: {entry['why']}")
+    for name, entry in to_stop.items():
+        session.progress(f"stopping {_service_label(name, entry)}: {entry['why']}")
         try:
             # Disable it first, so that nothing starts it again after the stop.
             if entry["start_type"] != "disabled":
@@ -162,34 +163,38 @@ def _leave_running(session: Session, refused: Mapping[str, HostError], saved: Sa
     They are removed from the state file. A service that is still stopping, or has stopped by now, stays in it, and is
     started at the end like the others. So does a service whose start type cannot be restored.
     """
-    left, keep = {}, dict(saved)
+    left_running = {}
+    still_saved = dict(saved)
     for name, service in session.services(sorted(refused)).items():
         if service.state not in ACTIVE:
             session.progress(f"continuing, although {name} has not stopped yet")
             continue
-        left[name] = _why(refused[name])
+        left_running[name] = _refusal_reason(refused[name])
         try:
             if service.start_type != saved[name]["start_type"]:
                 session.set_start_type(name, saved_start_type(saved[name]))
-            del keep[name]
+            del still_saved[name]
         except CommandFailed as error:
             session.progress(error.message)
-    if keep != saved:
-        write_entries(session, {OTHER_SERVICES: keep or None})
-    return left
+    if still_saved != saved:
+        write_entries(session, {OTHER_SERVICES: still_saved or None})
+    return left_running
 
 
-def _why(error: HostError) -> str:
+def _refusal_reason(error: HostError) -> str:
     code = getattr(error, "exit_code", None)
     if code is None:
         return "it did not stop in time"
-    return f"{_REFUSALS[code]}, error {code}" if code in _REFUSALS else f"error {code}"
+    return f"{_REFUSAL_REASONS[code]}, error {code}" if code in _REFUSAL_REASONS else f"error {code}"
 
 
-def running_services_message(left: Mapping[str, str]) -> str:
-    """Return a sentence on the services that keep running, or "" for none. ``left``: as ``stop`` returns it."""
-    names = ", ".join(f"{name} ({why})" for name, why in left.items())
-    return f"{names} {'keeps' if len(left) == 1 else 'keep'} running during the update" if left else ""
+def running_services_message(left_running: Mapping[str, str]) -> str:
+    """Return a sentence on the services that keep running, or "" for none. ``left_running``: as ``stop`` returns it."""
+    if not left_running:
+        return ""
+    names = ", ".join(f"{name} ({reason})" for name, reason in left_running.items())
+    verb = "keeps" if len(left_running) == 1 else "keep"
+    return f"{names} {verb} running during the update"
 
 
 def restore(session: Session, timeout: float) -> RestoredServices:
@@ -203,9 +208,10 @@ def restore(session: Session, timeout: float) -> RestoredServices:
         return {"changed": False, "before": {}, "after": {}, "gone": []}
     names = sorted(state_file, key=lambda name: state_file[name]["order"], reverse=True)
     services = session.services(names)
+    existing = [name for name in names if name in services]
     put_back_each(
         session,
-        [name for name in names if name in services],
+        existing,
         lambda name: _restore_one(session, services[name], state_file[name], timeout),
         f"{entry_path(session, OTHER_SERVICES)} has the previous state",
         state_file,
@@ -214,78 +220,96 @@ def restore(session: Session, timeout: float) -> RestoredServices:
     gone = [name for name in names if name not in services]
     for name in gone:
         session.progress(f"the service {name} no longer exists and is skipped")
-    before = {name: "running" if services[name].state in ACTIVE else "stopped" for name in names if name in services}
-    after = {
-        name: "running" if state_file[name]["state"] in ACTIVE else "stopped" for name in names if name in services
-    }
+    before = {name: _running_or_stopped(services[name].state) for name in existing}
+    after = {name: _running_or_stopped(state_file[name]["state"]) for name in existing}
     return {"changed": True, "before": before, "after": after, "gone": gone}
+
+
+def _running_or_stopped(state: str) -> str:
+    return "running" if state in ACTIVE else "stopped"
 
 
 def _restore_one(session: Session, service: Service, saved: SavedService, timeout: float) -> None:
     """Restore start type and state of one service from the state file."""
-    name, start_type = service.name, saved["start_type"]
-    starts = saved["state"] in ACTIVE and service.state != "running"
+    name = service.name
+    start_type = saved["start_type"]
+    must_start = saved["state"] in ACTIVE and service.state != "running"
     # A disabled service cannot be started, but one that was disabled after its start may be running.
-    first = "manual" if starts and start_type == "disabled" else start_type
-    if service.start_type != first:
-        session.set_start_type(name, saved_start_type(saved) if first == start_type else "manual")
-    if starts:
+    must_enable_for_start = must_start and start_type == "disabled"
+    if must_enable_for_start:
+        if service.start_type != "manual":
+            session.set_start_type(name, "manual")
+    elif service.start_type != start_type:
+        session.set_start_type(name, saved_start_type(saved))
+    if must_start:
         session.progress(f"starting {name} again")
         session.start_service(name, timeout)
-    if first != start_type:
-        session.set_start_type(name, str(start_type))
+    if must_enable_for_start:
+        session.set_start_type(name, "disabled")
 
 
-def _to_stop(
+def _find_services_to_stop(
     session: Session,
     find: Find,
-    protected: Callable[[str], bool],
-    known: Mapping[str, Service] | None = None,
+    is_protected: Callable[[str], bool],
+    known_services: Mapping[str, Service] | None = None,
     needed_by: dict[str, list[str]] | None = None,
 ) -> tuple[dict[str, InterferingService], dict[str, str]]:
-    """Return the services to stop, dependent services first, and those that cannot be stopped -> why.
+    """Return the services to stop, dependent services first, and those that cannot be stopped with the reason.
 
     ``needed_by`` is filled with the dependent services of each.
     """
-    services = session.all_services() if known is None else known
-    table: dict[str, ServiceFacts] = {
+    services = session.all_services() if known_services is None else known_services
+    service_facts: dict[str, ServiceFacts] = {
         name: {"display_name": service.display_name or "", "state": service.state, "start_type": service.start_type}
         for name, service in services.items()
     }
-    interfering = {name: entry.copy() for name, entry in find(table).items()}
-    names = {name.casefold(): name for name in services}
+    interfering = {name: entry.copy() for name, entry in find(service_facts).items()}
+    names_by_casefold = {name.casefold(): name for name in services}
     order: dict[str, InterferingService] = {}
-    held = dict.fromkeys(_launch_protected(session, list(interfering)) if _SINCE_2012 in services else (), _REFUSALS[5])
+    unstoppable: dict[str, str] = {}
+    if _SERVICE_SINCE_2012 in services:
+        unstoppable = dict.fromkeys(_launch_protected(session, list(interfering)), _REFUSAL_REASONS[_ACCESS_DENIED])
 
-    def stop_order(name: str, entry: InterferingService, above: tuple[str, ...]) -> dict[str, InterferingService]:
-        """Return a service after those that stop with it, or {} if it must keep running, for the reason in ``held``."""
+    def stop_order(name: str, entry: InterferingService, ancestors: tuple[str, ...]) -> dict[str, InterferingService]:
+        """Return a service after its dependents, or {} if it must keep running. Then ``unstoppable`` has the reason.
+
+        ``ancestors``: the services through which this one was reached, so that a circle of dependencies ends.
+        """
         stopping: dict[str, InterferingService] = {}
         try:
-            dependents = [names.get(told.casefold(), told) for told in session.dependent_services(name)]
+            dependents = [
+                names_by_casefold.get(dependent.casefold(), dependent) for dependent in session.dependent_services(name)
+            ]
         except CommandFailed as error:
-            held[name] = _why(error)
+            unstoppable[name] = _refusal_reason(error)
             return {}
         if needed_by is not None and dependents:
             needed_by[name] = dependents
-        for other in dependents:
-            if other not in services or services[other].state not in ACTIVE or other in (*above, *order, *stopping):
+        for dependent in dependents:
+            is_active = dependent in services and services[dependent].state in ACTIVE
+            if not is_active or dependent in (*ancestors, *order, *stopping):
                 continue
-            more = interfering.get(other) or _dependent(services[other], name)
-            below = {} if protected(other) or other in held else stop_order(other, more, (*above, other))
-            if not below:
-                held[name] = f"{other} depends on it"
+            dependent_entry = interfering.get(dependent) or _dependent_entry(services[dependent], name)
+            if is_protected(dependent) or dependent in unstoppable:
+                dependent_order = {}
+            else:
+                dependent_order = stop_order(dependent, dependent_entry, (*ancestors, dependent))
+            if not dependent_order:
+                unstoppable[name] = f"{dependent} depends on it"
                 return {}
-            stopping |= below
+            stopping |= dependent_order
         return {**stopping, name: entry}
 
     for name, entry in interfering.items():
-        if name not in order and name not in held:
+        if name not in order and name not in unstoppable:
             order |= stop_order(name, entry, (name,))
-    untold = [name for name, entry in order.items() if entry["start_type"] is None]
+    without_start_type = [name for name, entry in order.items() if entry["start_type"] is None]
     # Over RPC a list of all services has no start types, so the few missing ones are read individually.
-    for name, service in session.services(untold).items() if untold else ():
-        order[name]["start_type"] = service.start_type
-    return order, {name: why for name, why in held.items() if name in interfering}
+    if without_start_type:
+        for name, service in session.services(without_start_type).items():
+            order[name]["start_type"] = service.start_type
+    return order, {name: reason for name, reason in unstoppable.items() if name in interfering}
 
 
 def _launch_protected(session: Session, names: Sequence[str]) -> list[str]:
@@ -294,7 +318,7 @@ def _launch_protected(session: Session, names: Sequence[str]) -> list[str]:
     return [name for name, key in zip(names, keys, strict=True) if key.value("LaunchProtected", 0)]
 
 
-def _dependent(service: Service, needed: str) -> InterferingService:
+def _dependent_entry(service: Service, needed: str) -> InterferingService:
     return {
         "display_name": service.display_name or service.name,
         "start_type": service.start_type,
@@ -303,20 +327,22 @@ def _dependent(service: Service, needed: str) -> InterferingService:
 
 
 def _extend_saved(
-    state_file: SavedServices, running: Mapping[str, InterferingService], late: Collection[str]
+    state_file: SavedServices, to_stop: Mapping[str, InterferingService], delayed: Collection[str]
 ) -> SavedServices:
-    """Return the state file with the services that run now. Existing entries stay, because they say how it was
-    before."""
+    """Return the state file with the running services added. Existing entries stay: they have the original state."""
     saved = {name: entry.copy() for name, entry in state_file.items()}
     # New services come before those that an earlier run has stopped, so that they are started after them.
-    first = min((entry["order"] for entry in saved.values()), default=0) - len(running)
-    for number, (name, entry) in enumerate(running.items()):
+    first_order = min((entry["order"] for entry in saved.values()), default=0) - len(to_stop)
+    for number, (name, entry) in enumerate(to_stop.items()):
         if name not in saved:
             start_type = entry["start_type"] or "auto"
-            saved[name] = {**entry_to_save(start_type, "running", late=name in late), "order": first + number}
+            saved[name] = {
+                **entry_to_save(start_type, "running", delayed=name in delayed),
+                "order": first_order + number,
+            }
     return saved
 
 
-def _words(name: str, entry: InterferingService) -> str:
-    long = entry.get("display_name")
-    return f"{name} ({long})" if long and long != name else name
+def _service_label(name: str, entry: InterferingService) -> str:
+    display_name = entry.get("display_name")
+    return f"{name} ({display_name})" if display_name and display_name != name else name

@@ -22,7 +22,7 @@ from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, MAILBOX, REPLICATI
 from ..state_files.server_record import GROUP, MAINTENANCE, questions, read_entry
 from .components import Components
 from .dag_member import Membership
-from .dags import REQUESTER
+from .dags import MAINTENANCE_REQUESTER
 from .draining import SERVICE as TRANSPORT_SERVICE
 from .draining import Transport
 from .obsolete_state import REQUEST_KEYS
@@ -38,6 +38,7 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     The state file takes precedence, so that the server can leave maintenance mode even if it no longer reports these.
     A name there must be that of the inventory, or it could aim the cmdlets at another server. Edge Transport uses none.
     """
+    # A prefetched answer is used once, so a question is repeated as often as it will be asked.
     session.ask_ahead(
         questions(session, *[MAINTENANCE] * 5, GROUP, GROUP),
         values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 3, IN_PROGRESS_KEY],
@@ -46,12 +47,19 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     state_file: SavedMaintenance = {}
     with suppress(Unreadable):
         state_file = read_entry(session, MAINTENANCE) or {}
-    saved = str(state_file.get("name") or "")
-    believed = saved.upper() == session.host.partition(".")[0].upper() or state_file.get("role") == EDGE
-    called = name or (saved if believed else "") or computer_name(session)
+    saved_name = str(state_file.get("name") or "")
+    inventory_name = session.host.partition(".")[0]
+    may_use_saved_name = saved_name.upper() == inventory_name.upper() or state_file.get("role") == EDGE
+    if not name and may_use_saved_name:
+        name = saved_name
+    if not name:
+        name = computer_name(session)
+
     # Only the state file of an Edge Transport server has a role. All others have components, and count as MAILBOX.
-    role = state_file.get("role") or (MAILBOX if "components" in state_file else role_of(session))
-    return called.partition(".")[0].upper(), role
+    role = state_file.get("role")
+    if not role:
+        role = MAILBOX if "components" in state_file else role_of(session)
+    return name.partition(".")[0].upper(), role
 
 
 @dataclass
@@ -65,7 +73,7 @@ class MaintenanceBase:
     planned: bool = False
     """True for a step of a plan. Its preflight checks have read the whole DAG, and its databases have been moved."""
     standby_copies: bool = False
-    """See ``Dag.standby_copies``."""
+    """Whether the operator allows switchovers to standby copies. See ``Dag.standby_copies``."""
 
     @cached_property
     def components(self) -> Components:
@@ -89,17 +97,17 @@ class MaintenanceBase:
 
     @cached_property
     def member(self) -> Membership | None:
-        """The server as a member of its database availability group, or None for a single server."""
+        """The server as a member of its DAG, or None for a standalone server."""
         server = self.mailbox_server
-        group = server["DatabaseAvailabilityGroup"] if server else None
-        if server is None or not group:
+        dag_name = server["DatabaseAvailabilityGroup"] if server else None
+        if server is None or not dag_name:
             return None
         policy = server["DatabaseCopyAutoActivationPolicy"]
         return Membership(
-            self.session, self.shell, self.name, group, policy, self.timeout, standby_copies=self.standby_copies
+            self.session, self.shell, self.name, dag_name, policy, self.timeout, standby_copies=self.standby_copies
         )
 
     def commands_without_file(self, components: Iterable[str]) -> str:
         """Return the commands that end a maintenance of these components of which there is no state file."""
-        requests = [(component, REQUESTER) for component in components]
+        requests = [(component, MAINTENANCE_REQUESTER) for component in components]
         return "; ".join(end_maintenance_commands(self.name, requests=requests, member=self.member is not None))

@@ -14,6 +14,7 @@ from typing import NotRequired, TypedDict
 from ...cmdlets.shell import ExchangeShell
 from ...dag.manual_commands import end_maintenance_commands
 from ...formats.host import Exchange
+from ...formats.state_files import SavedMaintenance
 from ...hosts.errors import HostError
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import EDGE
@@ -22,7 +23,9 @@ from . import components, edge, obsolete_state
 from .maintenance_base import MaintenanceBase
 from .standalone_databases import mount_states
 
-IN, OUT, UNKNOWN = "in", "out", "unknown"
+IN_SERVICE = "in"
+OUT_OF_SERVICE = "out"
+UNKNOWN = "unknown"
 
 
 class ServiceStatus(TypedDict):
@@ -46,26 +49,53 @@ def read(session: Session, shell: ExchangeShell | None, name: str) -> ServiceSta
     """Return the status. ``shell``: None if the server has no cmdlets, as an Edge Transport server."""
     judged = obsolete_state.judge(session)
     state_file = judged.entries.get(MAINTENANCE)
-    if state_file["role"] == EDGE if state_file and "role" in state_file else edge.is_edge(session):
-        paused = edge.EdgeMaintenance(session, name, 0, 0).is_paused()
-        lines = [f"sc continue {edge.SERVICE}"] if paused else []
-        return {"service": OUT if paused else IN, "by_hand": lines, "databases": {}, "problem": ""}
-    stopped = {service: was or {} for service, was in judged.entries.get(OTHER_SERVICES, {}).items()}
-    lines = end_maintenance_commands(name, state_file, services=stopped) if state_file else []
-    service = IN if judged.ended else OUT if state_file is not None and not state_file.get("apart") else UNKNOWN
-    lines = lines if not judged.ended or stopped or (state_file or {}).get("member") else []
-    status: ServiceStatus = {"service": service, "by_hand": lines, "databases": {}, "problem": ""}
+    if _is_edge(session, state_file):
+        return _read_edge_status(session, name)
+
+    status = _status_from_state_file(judged, name)
     if shell is None:
         return status
     try:
-        asked = components.requests_against_service(shell, name)
-        if asked and not lines:
-            member = MaintenanceBase(session, shell, name, 0).member is not None
-            lines = end_maintenance_commands(name, requests=asked, member=member)
-        status |= {"service": OUT if asked else IN, "by_hand": lines, "databases": mount_states(shell, name)}
+        requests = components.requests_against_service(shell, name)
+        commands = status["by_hand"]
+        if requests and not commands:
+            is_member = MaintenanceBase(session, shell, name, timeout=0).member is not None
+            commands = end_maintenance_commands(name, requests=requests, member=is_member)
+        service = OUT_OF_SERVICE if requests else IN_SERVICE
+        status |= {"service": service, "by_hand": commands, "databases": mount_states(shell, name)}
     except HostError as error:
         status["problem"] = f"Exchange could not be queried: {error.message}"
     return status
+
+
+def _is_edge(session: Session, state_file: SavedMaintenance | None) -> bool:
+    if state_file and "role" in state_file:
+        return state_file["role"] == EDGE
+    return edge.is_edge(session)
+
+
+def _read_edge_status(session: Session, name: str) -> ServiceStatus:
+    if edge.EdgeMaintenance(session, name, timeout=0, queue_timeout=0).is_paused():
+        return {"service": OUT_OF_SERVICE, "by_hand": [f"sc continue {edge.SERVICE}"], "databases": {}, "problem": ""}
+    return {"service": IN_SERVICE, "by_hand": [], "databases": {}, "problem": ""}
+
+
+def _status_from_state_file(judged: obsolete_state.Judged, name: str) -> ServiceStatus:
+    """Return the status as far as it is known without any cmdlet."""
+    state_file = judged.entries.get(MAINTENANCE)
+    if judged.ended:
+        service = IN_SERVICE
+    elif state_file is None or state_file.get("apart"):
+        # ``apart``: a member is out of maintenance mode, but had not joined its cluster.
+        service = UNKNOWN
+    else:
+        service = OUT_OF_SERVICE
+
+    stopped_services = {stopped: saved or {} for stopped, saved in judged.entries.get(OTHER_SERVICES, {}).items()}
+    commands = []
+    if state_file and (not judged.ended or stopped_services or state_file.get("member")):
+        commands = end_maintenance_commands(name, state_file, services=stopped_services)
+    return {"service": service, "by_hand": commands, "databases": {}, "problem": ""}
 
 
 def how_to_end_maintenance(host: str, exchange: Exchange) -> str:

@@ -34,21 +34,31 @@ class ToolsMaintenance:
 
     def begin(self, *unused: Any, **unused_options: Any) -> MaintenanceResult:
         """Report that there is nothing to do."""
-        said = f"{self.name} has only the management tools, so it needs no maintenance mode"
-        self.session.progress(said)
-        return {"changed": False, "served": True, "messages_left": 0, "after": {"serving": True}, "msg": f"{said}."}
+        message = f"{self.name} has only the management tools, so it needs no maintenance mode"
+        self.session.progress(message)
+        return {"changed": False, "served": True, "messages_left": 0, "after": {"serving": True}, "msg": f"{message}."}
 
     def end(self, *, wait: bool = True, retry: bool = True, **unused: Any) -> MaintenanceResult:
         """Start the services that an installer has left stopped, as saved before.
 
         ``retry``: whether to wait again for services that did not start before.
         """
-        kept, wrong = ServiceSnapshot(self.session), DeferredErrors()
-        before = IncompleteRecovery.read(read_record(self.session).get(MISSING))
-        started = kept.start()
-        down = kept.wait(self.timeout if wait and (retry or not before.lacks) else 0)
-        wrong.add_services(self.name, down)
-        IncompleteRecovery(tuple(down), before=before.before).save(kept, wrong, down)
-        wrong.check(f"some services that were running on {self.name} are not running now")
-        said = f"{self.name} has only the management tools, and was not in maintenance mode."
-        return {"changed": started, "served": True, "lifted": [], "after": {"serving": True}, "msg": said}
+        snapshot = ServiceSnapshot(self.session)
+        deferred = DeferredErrors()
+        last_recovery = IncompleteRecovery.read(read_record(self.session).get(MISSING))
+        has_started_services = snapshot.start()
+        must_wait = wait and (retry or not last_recovery.has_unrecovered)
+        stopped_services = snapshot.wait(self.timeout if must_wait else 0)
+        deferred.add_services(self.name, stopped_services)
+        IncompleteRecovery(tuple(stopped_services), before=last_recovery.before).save(
+            snapshot, deferred, stopped_services
+        )
+        deferred.raise_if_any(f"some services that were running on {self.name} are not running now")
+        message = f"{self.name} has only the management tools, and was not in maintenance mode."
+        return {
+            "changed": has_started_services,
+            "served": True,
+            "lifted": [],
+            "after": {"serving": True},
+            "msg": message,
+        }

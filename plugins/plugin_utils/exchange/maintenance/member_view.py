@@ -8,7 +8,7 @@ Get-MailboxDatabaseCopyStatus]. So a member's own settings and components are on
 anything but a member in full service, or do not show these settings.
 
 A member that has only drained a component shows nothing there. The caller has to read the components of all members
-before anything is restarted or paused: see ``Membership.leaving``.
+before anything is restarted or paused: see ``Membership.members_in_maintenance``.
 """
 
 from __future__ import annotations
@@ -34,26 +34,33 @@ def read_for_member(shell: ExchangeShell, dag: str, member: str, dead: Sequence[
 
 def with_places(shell: ExchangeShell, members: Mapping[str, MemberFacts]) -> dict[str, MemberFacts]:
     """Return the members with their sites and full names, which are read if ``read_for_member`` has left them out."""
-    return {
-        name: each if "fqdn" in each else each | dags.place_of(shell.one("Get-ExchangeServer", Identity=name))
-        for name, each in members.items()
-    }
+    completed = {}
+    for name, facts in members.items():
+        if "fqdn" in facts:
+            completed[name] = facts
+        else:
+            completed[name] = facts | dags.place_of(shell.one("Get-ExchangeServer", Identity=name))
+    return completed
 
 
 def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str]) -> DagFacts:
     (group,) = dags.named_groups(shell, [dag]).values()
-    names = sorted(short(each) for each in group["Servers"])
+    names = sorted(short(server) for server in group["Servers"])
     databases, rows = dags.databases_on(shell, names, [member])
     unusual = _unusual_members(group, names, rows)
-    held = {name: dags.read_maintenance_components(shell, name) if name in unusual else {} for name in names}
-    asked = sorted(unusual | _takers(member, rows))
-    settings = {name: dags.settings_of(group, name, shell.read("Get-MailboxServer", Identity=name)) for name in asked}
-    for name, each in settings.items():
-        if each["max_active"] is not None or each["max_preferred"] is not None:
+    components_in_maintenance = {
+        name: dags.read_maintenance_components(shell, name) if name in unusual else {} for name in names
+    }
+    needing_settings = sorted(unusual | _switchover_candidates(member, rows))
+    settings = {
+        name: dags.settings_of(group, name, shell.read("Get-MailboxServer", Identity=name)) for name in needing_settings
+    }
+    for name, limits in settings.items():
+        if limits["max_active"] is not None or limits["max_preferred"] is not None:
             # A recovery database does not count towards that limit.
             databases += shell.read("Get-MailboxDatabase", Server=name)
-    facts = dags.group_facts(group, settings, held, dead)
-    if any(each["policy"] == "IntrasiteOnly" for each in settings.values()):
+    facts = dags.group_facts(group, settings, components_in_maintenance, dead)
+    if any(member_settings["policy"] == "IntrasiteOnly" for member_settings in settings.values()):
         facts["members"] = with_places(shell, facts["members"])
     dags.add_databases({dag: facts}, databases, rows)
     return facts
@@ -61,15 +68,22 @@ def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str])
 
 def _unusual_members(group: Answer, names: Sequence[str], rows: Sequence[Answer]) -> set[str]:
     """Return the members of which the DAG and their copies do not show that they activate databases as usual."""
-    usual = {short(row["MailboxServer"]) for row in rows} & {short(name) for name in group["OperationalServers"]}
-    usual -= {short(name) for name in group["ServersInMaintenance"] or []}
+    with_copies = {short(row["MailboxServer"]) for row in rows}
+    running = {short(name) for name in group["OperationalServers"]}
+    in_maintenance = {short(name) for name in group["ServersInMaintenance"] or []}
+    usual = (with_copies & running) - in_maintenance
     for row in rows:
-        if (row.value("AutoActivationPolicy"), row.value("ActivationDisabledAndMoveNow")) != (UNRESTRICTED, False):
+        is_unrestricted = row.value("AutoActivationPolicy") == UNRESTRICTED
+        # None means that the copy does not show the setting.
+        must_move_now = row.value("ActivationDisabledAndMoveNow")
+        if not is_unrestricted or must_move_now is None or must_move_now:
             usual.discard(short(row["MailboxServer"]))
     return set(names) - usual
 
 
-def _takers(member: str, rows: Sequence[Answer]) -> set[str]:
+def _switchover_candidates(member: str, rows: Sequence[Answer]) -> set[str]:
     """Return the members whose limits of active databases count: those with a copy of one that is still active here."""
-    active = {name for name, (where, _mounted) in dags.active_copies(rows).items() if where == member}
-    return {short(row["MailboxServer"]) for row in rows if row["DatabaseName"] in active} - {member}
+    active_here = {
+        name for name, (active_server, _mounted) in dags.active_copies(rows).items() if active_server == member
+    }
+    return {short(row["MailboxServer"]) for row in rows if row["DatabaseName"] in active_here} - {member}

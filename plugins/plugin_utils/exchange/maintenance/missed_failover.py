@@ -20,29 +20,31 @@ from ...cmdlets.shell import ExchangeShell
 from ...dag.names import quote, short
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
-from .database_moves import COMMENT, reason_of
+from .database_moves import MOVE_COMMENT, reason_of
 
-_WITHOUT_SOURCE = ("DisconnectedAndHealthy", "DisconnectedAndResynchronizing")
+_DISCONNECTED_STATES = ("DisconnectedAndHealthy", "DisconnectedAndResynchronizing")
 """States of a copy that has lost its active copy, and can be activated [V, Microsoft's "Active Manager"]."""
 
 
 def find_stranded(session: Session, copies: Sequence[Answer]) -> dict[str, str]:
     """Return database -> its member, for the ``copies`` whose active copy is on a member that is down."""
-    sources = {
-        str(row["DatabaseName"]): short(row["ActiveDatabaseCopy"]) for row in copies if row["Status"] in _WITHOUT_SOURCE
+    active_members = {
+        str(row["DatabaseName"]): short(row["ActiveDatabaseCopy"])
+        for row in copies
+        if row["Status"] in _DISCONNECTED_STATES
     }
-    down: set[str] = set()
-    if sources:
+    down_members: set[str] = set()
+    if active_members:
         with suppress(Unreadable):
-            down = {short(name) for name, state in FailoverCluster(session).nodes().items() if state == DOWN}
-    return {database: member for database, member in sources.items() if member in down}
+            down_members = {short(name) for name, state in FailoverCluster(session).nodes().items() if state == DOWN}
+    return {database: member for database, member in active_members.items() if member in down_members}
 
 
 def activate(session: Session, shell: ExchangeShell, database: str, down_member: str) -> dict[str, str]:
     """Let Exchange activate another copy. If it refuses, return problem -> remedy."""
     session.progress(f"activating {database}, because {down_member} is down")
     try:
-        shell.change("Move-ActiveMailboxDatabase", Identity=database, MoveComment=COMMENT)
+        shell.change("Move-ActiveMailboxDatabase", Identity=database, MoveComment=MOVE_COMMENT)
     except CmdletFailed as error:
         problem = f"NO MAIL: {database} is on {down_member}, which is down, and cannot be moved ({reason_of(error)})"
         remedy = (

@@ -35,23 +35,27 @@ from ..state_files.server_record import ROTATION, invalid_entry, read_entry, wri
 
 # NT 4.0 and 2000 have one key (V, KB 193601); since 2003 each adapter has its own, below Interface\{GUID} (V for 2008,
 # its event 74).
-PARAMETERS = r"HKLM\SYSTEM\CurrentControlSet\Services\WLBS\Parameters"
-MODE = "ClusterModeOnStart"
-ADDRESS = "ClusterIPAddress"
+PARAMETERS_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services\WLBS\Parameters"
+MODE_VALUE = "ClusterModeOnStart"
+ADDRESS_VALUE = "ClusterIPAddress"
 # wmic waits forever if its standard input is open, hence <nul.
-ASK_NUMBER = (
+_WMI_STATUS_QUERY = (
     r"wmic /namespace:\\root\MicrosoftNLB path MicrosoftNLB_Node get ComputerName,Name,StatusCode"
     " /value <nul"
 )
 # Every version has wlbs.exe, which Server 2003 also calls nlb.exe (V).
 PROGRAM = "wlbs"
-IN, OUT, DRAINING, UNKNOWN = "in", "out", "draining", "unknown"
-_ROTATION = {"converging": IN, "converged": IN, "stopped": OUT, "suspended": OUT, "draining": DRAINING}
-_ORDER = ("suspended", "stopped", "draining", "converging", "converged")
+# The places of a host in the rotation.
+IN = "in"
+OUT = "out"
+DRAINING = "draining"
+UNKNOWN = "unknown"
+_ROTATION_BY_STATE = {"converging": IN, "converged": IN, "stopped": OUT, "suspended": OUT, "draining": DRAINING}
+_STATES_BY_PRECEDENCE = ("suspended", "stopped", "draining", "converging", "converged")
 # Seconds until the effect of a command that works at once (stop, suspend, resume) must be visible.
-_AT_ONCE = 120.0
+_QUICK_COMMAND_SECONDS = 120.0
 
-_REMEDY = (
+_UNKNOWN_STATE_REMEDY = (
     "Run `wlbs query` on the server. If this collection cannot parse its output, switch the front-end server with "
     "custom tasks: mailops_exchange_rotation: hook."
 )
@@ -112,10 +116,10 @@ class Balancing:
     @property
     def rotation(self) -> str:
         """Place in the rotation: in, out, draining or unknown."""
-        return _ROTATION.get(self.state, UNKNOWN)
+        return _ROTATION_BY_STATE.get(self.state, UNKNOWN)
 
     def place(self, name: str) -> Rotation:
-        """Return the host's place in its load-balanced set, as the plan takes it."""
+        """Return the host's place in its load balancer pool, as the plan takes it."""
         return {"set": name, "method": "nlb", "state": self.rotation, "held": self.state_file is not None}
 
     def to_dict(self) -> BalancingFacts:
@@ -124,22 +128,25 @@ class Balancing:
             "present": self.present,
             "state": self.state,
             "source": self.source,
-            "clusters": [{"address": each.address, "starts_with_windows": bool(each.mode)} for each in self.interfaces],
+            "clusters": [
+                {"address": interface.address, "starts_with_windows": bool(interface.mode)}
+                for interface in self.interfaces
+            ],
             "held": self.state_file is not None,
         }
 
 
 def read(session: Session) -> Balancing:
     """Return whether Network Load Balancing is set up on a host, and its state."""
-    interfaces = _interfaces(session)
+    interfaces = _read_interfaces(session)
     if not interfaces:
         return Balancing((), UNKNOWN, "none", None)
-    state, source = _state(session, interfaces)
+    state, source = _read_state(session, interfaces)
     return Balancing(interfaces, state, source, _read_state_file(session))
 
 
 def check_present(session: Session, balancing: Balancing, name: str | None) -> None:
-    """Raise Refused if a member of a set is to be controlled by Network Load Balancing but does not have it."""
+    """Raise Refused if a member of a pool is to be controlled by Network Load Balancing but does not have it."""
     if not balancing.present:
         raise Refused(
             f"{session.host} is in the load balancer pool {name}, but Network Load Balancing is not set up on it",
@@ -157,41 +164,43 @@ def leave(session: Session, timeout: float) -> RotationResult:
     closed. Raises Refused without Network Load Balancing, Unreadable for an unknown state, and WaitTimeout.
     """
     before = _require_nlb(session)
-    started = session.clock.now()
+    started_at = session.clock.now()
     changed = False
     # A mode of 0 may come from an interrupted run, so the state file takes precedence. Any other value is the original
     # one.
-    saved = before.state_file or {}
-    modes = {each.key: saved.get(each.key, 0) if each.mode == 0 else each.mode for each in before.interfaces}
-    if before.state_file != modes:
-        write_entries(session, {ROTATION: {"interfaces": modes}})
+    saved_modes = before.state_file or {}
+    original_modes: dict[str, int | None] = {}
+    for interface in before.interfaces:
+        original_modes[interface.key] = saved_modes.get(interface.key, 0) if interface.mode == 0 else interface.mode
+    if before.state_file != original_modes:
+        write_entries(session, {ROTATION: {"interfaces": original_modes}})
         changed = True
-    for each in before.interfaces:
-        if each.mode != 0:
-            _set_mode(session, each.key, 0)
+    for interface in before.interfaces:
+        if interface.mode != 0:
+            _set_mode(session, interface.key, 0)
             changed = True
     forced = False
     if before.rotation != OUT:
         changed = True
         if before.rotation == IN:
-            _control(session, before, "drainstop")
+            _run_wlbs(session, before, "drainstop")
         try:
             _wait_for(session, before, OUT, "user connections to drain", timeout)
         except WaitTimeout:
             forced = True
             session.progress("the drain timed out; closing the remaining connections")
-            _control(session, before, "stop")
-            _wait_for(session, before, OUT, "Network Load Balancing to stop", _AT_ONCE)
+            _run_wlbs(session, before, "stop")
+            _wait_for(session, before, OUT, "Network Load Balancing to stop", _QUICK_COMMAND_SECONDS)
     if before.state != "suspended":
         changed = True
-        _control(session, before, "suspend")
-        _wait_for(session, before, OUT, "Network Load Balancing to be suspended", _AT_ONCE)
+        _run_wlbs(session, before, "suspend")
+        _wait_for(session, before, OUT, "Network Load Balancing to be suspended", _QUICK_COMMAND_SECONDS)
     return {
         "changed": changed,
         "before": {"rotation": before.rotation},
         "after": {"rotation": OUT},
         "forced": forced,
-        "seconds": round(session.clock.now() - started),
+        "seconds": round(session.clock.now() - started_at),
     }
 
 
@@ -203,19 +212,19 @@ def join(session: Session, timeout: float) -> RotationResult:
     A host that ``leave`` has taken out also joins if its state is unknown, because the words for it are not sure.
     """
     before = _require_nlb(session, returning=True)
-    started = session.clock.now()
+    started_at = session.clock.now()
     changed = False
-    modes = {each.key: each.mode for each in before.interfaces}
+    current_modes = {interface.key: interface.mode for interface in before.interfaces}
     for key, mode in (before.state_file or {}).items():
-        if key in modes and modes[key] != mode:
+        if key in current_modes and current_modes[key] != mode:
             _set_mode(session, key, mode)
             changed = True
     if before.rotation != IN:
         changed = True
         if before.rotation in (OUT, UNKNOWN):
             # If nothing is suspended, the command says so and does nothing.
-            _control(session, before, "resume")
-        _control(session, before, "start")
+            _run_wlbs(session, before, "resume")
+        _run_wlbs(session, before, "start")
     if before.state != "converged":
         try:
             _wait_for(session, before, "converged", "the cluster to converge", timeout)
@@ -232,7 +241,7 @@ def join(session: Session, timeout: float) -> RotationResult:
         "changed": changed,
         "before": {"rotation": before.rotation},
         "after": {"rotation": IN},
-        "seconds": round(session.clock.now() - started),
+        "seconds": round(session.clock.now() - started_at),
     }
 
 
@@ -240,31 +249,31 @@ def join(session: Session, timeout: float) -> RotationResult:
 
 
 @cache
-def _data() -> dict[str, Any]:
+def _state_tables() -> dict[str, Any]:
     table: dict[str, Any] = load_data("balancing.yml")
     return table
 
 
-def _interfaces(session: Session) -> tuple[Interface, ...]:
+def _read_interfaces(session: Session) -> tuple[Interface, ...]:
     """Return the keys with a cluster's address. Others prove nothing, because Windows itself installs the driver."""
-    tree = session.registry_read(trees=[PARAMETERS]).tree(PARAMETERS) or {}
+    tree = session.registry_read(trees=[PARAMETERS_KEY]).tree(PARAMETERS_KEY) or {}
     interfaces = []
-    for relative, values in sorted(tree.items()):
-        address = values.value(ADDRESS)
+    for subkey, values in sorted(tree.items()):
+        address = values.value(ADDRESS_VALUE)
         if address not in (None, "0.0.0.0"):
-            key = f"{PARAMETERS}\\{relative}" if relative else PARAMETERS
-            interfaces.append(Interface(key, address, values.value(MODE)))
+            key = f"{PARAMETERS_KEY}\\{subkey}" if subkey else PARAMETERS_KEY
+            interfaces.append(Interface(key, address, values.value(MODE_VALUE)))
     return tuple(interfaces)
 
 
-def _state(session: Session, interfaces: Sequence[Interface]) -> tuple[str, str]:
+def _read_state(session: Session, interfaces: Sequence[Interface]) -> tuple[str, str]:
     """Return the state of the host in all of its clusters together, and the source of that state."""
-    numbers, words = session.run_all([ASK_NUMBER, f"{PROGRAM} query"])
-    addresses = [each.address for each in interfaces]
-    by_number = states_by_number(numbers.stdout, computer_name(session), addresses)
+    wmi_output, query_output = session.run_all([_WMI_STATUS_QUERY, f"{PROGRAM} query"])
+    addresses = [interface.address for interface in interfaces]
+    by_number = states_by_number(wmi_output.stdout, computer_name(session), addresses)
     if by_number is not None:
         return combined_state(by_number), "number"
-    by_words = states_by_words(words.stdout, addresses)
+    by_words = states_by_words(query_output.stdout, addresses)
     state = combined_state(by_words)
     return state, "none" if state == UNKNOWN else "words"
 
@@ -279,33 +288,39 @@ def states_by_number(text: str, computer: str, addresses: Sequence[str]) -> list
         if name in records[-1]:
             records.append({})
         records[-1][name] = value.strip()
-    own: dict[str, str] = {}
+    state_by_address: dict[str, str] = {}
     for record in records:
         name = record.get("ComputerName", "").partition(".")[0]
         if name.casefold() == computer.casefold() and record.get("StatusCode", "").isdecimal():
             address = record.get("Name", "").rpartition(":")[0]
-            own[address] = _data()["status"].get(int(record["StatusCode"]), UNKNOWN)
-    return [own[address] for address in addresses] if set(addresses) <= set(own) else None
+            state_by_address[address] = _state_tables()["status"].get(int(record["StatusCode"]), UNKNOWN)
+    return [state_by_address[address] for address in addresses] if set(addresses) <= set(state_by_address) else None
 
 
 def states_by_words(text: str, addresses: Sequence[str]) -> list[str]:
     """Return the state in each cluster by the words of ``wlbs query``, ``unknown`` if none is recognised. Pure."""
-    parts: dict[str, list[str]] = {address: [] for address in addresses}
-    current = addresses[0] if len(addresses) == 1 else None
+    lines_by_address: dict[str, list[str]] = {address: [] for address in addresses}
+    current_address = addresses[0] if len(addresses) == 1 else None
     for line in text.splitlines():
-        current = next((a for a in addresses if re.search(rf"(?<![\d.]){re.escape(a)}(?![\d])", line)), current)
-        if current is not None:
-            parts[current].append(line)
-    return [_state_of_lines(parts[address]) for address in addresses]
+        current_address = next((address for address in addresses if _mentions_address(line, address)), current_address)
+        if current_address is not None:
+            lines_by_address[current_address].append(line)
+    return [_state_of_lines(lines_by_address[address]) for address in addresses]
+
+
+def _mentions_address(line: str, address: str) -> bool:
+    """Return whether a line has this IP address, and not only a longer one that contains it."""
+    return re.search(rf"(?<![\d.]){re.escape(address)}(?![\d])", line) is not None
 
 
 def _state_of_lines(lines: Sequence[str]) -> str:
+    """Return the state that the last telling line names, in any known language. Lines on past events do not count."""
     for line in reversed(lines):
         folded = line.casefold()
-        for words in _data()["words"].values():
+        for words in _state_tables()["words"].values():
             if any(word.casefold() in folded for word in words["history"]):
                 break
-            for state in _ORDER:
+            for state in _STATES_BY_PRECEDENCE:
                 if any(word.casefold() in folded for word in words[state]):
                     return state
     return UNKNOWN
@@ -320,6 +335,7 @@ def combined_state(states: Sequence[str]) -> str:
 
 
 def _require_nlb(session: Session, *, returning: bool = False) -> Balancing:
+    """Return the state. Raises Refused without NLB, and Unreadable if it is unknown, unless a run may undo its work."""
     balancing = read(session)
     if not balancing.present:
         raise Refused(
@@ -327,7 +343,9 @@ def _require_nlb(session: Session, *, returning: bool = False) -> Balancing:
             remedy="A pool behind another load balancer needs custom tasks: mailops_exchange_rotation: hook.",
         )
     if balancing.rotation == UNKNOWN and not (returning and balancing.state_file is not None):
-        raise Unreadable(f"the state of {session.host} in its load-balancing cluster cannot be read", remedy=_REMEDY)
+        raise Unreadable(
+            f"the state of {session.host} in its load-balancing cluster cannot be read", remedy=_UNKNOWN_STATE_REMEDY
+        )
     return balancing
 
 
@@ -337,28 +355,28 @@ def _wait_for(session: Session, balancing: Balancing, wanted: str, what: str, ti
 
     def is_reached() -> bool | None:
         nonlocal state
-        state, _unused = _state(session, balancing.interfaces)
-        return True if wanted in (state, _ROTATION.get(state)) else None
+        state, _unused = _read_state(session, balancing.interfaces)
+        return True if wanted in (state, _ROTATION_BY_STATE.get(state)) else None
 
     try:
         session.wait(is_reached, what=what, timeout=timeout)
     except WaitTimeout as error:
         if state == UNKNOWN:
-            error.remedy = _REMEDY
+            error.remedy = _UNKNOWN_STATE_REMEDY
         raise
 
 
 # -- changing
 
 
-def _control(session: Session, balancing: Balancing, verb: str) -> None:
+def _run_wlbs(session: Session, balancing: Balancing, verb: str) -> None:
     """Run a command. Its exit codes are undocumented (U), so the callers read the state afterwards."""
-    words = [verb] if len(balancing.interfaces) == 1 else [verb, "all", "local"]
-    session.run(command(PROGRAM, *words), changes=True)
+    arguments = [verb] if len(balancing.interfaces) == 1 else [verb, "all", "local"]
+    session.run(command(PROGRAM, *arguments), changes=True)
 
 
 def _set_mode(session: Session, key: str, mode: int | None) -> None:
-    session.registry_set(key, MODE, mode)
+    session.registry_set(key, MODE_VALUE, mode)
 
 
 def _read_state_file(session: Session) -> dict[str, int | None] | None:
@@ -370,6 +388,6 @@ def _read_state_file(session: Session) -> dict[str, int | None] | None:
         if not all(isinstance(key, str) and (mode is None or isinstance(mode, int)) for key, mode in modes.items()):
             raise ValueError("no numbers")
     except (ValueError, TypeError, KeyError, AttributeError) as error:
-        by_hand = f"set {MODE} in {PARAMETERS} (1: it joins when Windows starts) manually"
+        by_hand = f"set {MODE_VALUE} in {PARAMETERS_KEY} (1: it joins when Windows starts) manually"
         raise invalid_entry(session, ROTATION, by_hand) from error
     return dict(modes)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Restoring services at once if the next step cannot be done."""
+"""Restore services at once if the next step cannot be done."""
 
 from __future__ import annotations
 
@@ -13,19 +13,20 @@ from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Session
 
 NOT_DONE = (CommandFailed, WaitTimeout)
+"""The errors of a service that does not start or stop."""
 
 
 def put_back_each(
     session: Session,
     names: Iterable[str],
     put_back: Callable[[str], object],
-    place: str,
+    state_file_hint: str,
     state_file: Mapping[str, SavedService],
 ) -> None:
     """Restore each service, even if another one fails. Raises CommandFailed for all failed ones at the end.
 
-    ``place``: where their state is saved ("PATH says how it was"). The state file stays, and ``note`` is in the error's
-    details.
+    ``state_file_hint``: the end of the remedy, which says where the previous state is saved. The state file stays, and
+    its contents are in the error's details under ``note``.
     """
     problems: list[HostError] = []
     for name in names:
@@ -38,7 +39,7 @@ def put_back_each(
         raise CommandFailed(
             "; ".join(error.message for error in problems),
             exit_code=getattr(problems[0], "exit_code", None),
-            remedy=f"Check the server's event logs, and start the service. {place}",
+            remedy=f"Check the server's event logs, and start the service. {state_file_hint}",
             note=dict(state_file),
         )
 
@@ -48,15 +49,15 @@ def after_putting_back(
 ) -> CommandFailed:
     """Call ``put_back``, and return ``error`` extended by its result.
 
-    ``what``: "was stopped for the update", after "everything that". ``remedy``: what to do if ``error`` has no remedy.
+    ``what`` completes "everything that", as in "was stopped for the update". ``remedy``: for an error that has none.
     """
     try:
         put_back()
-        after = f"everything that {what} is running again"
-    except HostError as second:
-        after = f"not everything that {what} is running again: {second.message}"
+        outcome = f"everything that {what} is running again"
+    except HostError as restore_error:
+        outcome = f"not everything that {what} is running again: {restore_error.message}"
     return CommandFailed(
-        f"{error.message}; {after}",
+        f"{error.message}; {outcome}",
         exit_code=getattr(error, "exit_code", None),
         output=getattr(error, "output", ""),
         remedy=error.remedy or remedy,

@@ -26,7 +26,7 @@ IN_PROGRESS_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Installer\InP
 _MSIEXEC = "msiexec.exe"
 """Its service (``/V``) and programs that it has started for a package stay for minutes after an installation [R]."""
 _MSI_SERVICE = "msiserver"
-_INSTALLS = re.compile(r"\s[/-](?:[ipxfaj]|package|update|uninstall)", re.IGNORECASE)
+_INSTALL_ARGUMENTS = re.compile(r"\s[/-](?:[ipxfaj]|package|update|uninstall)", re.IGNORECASE)
 """Arguments with which msiexec installs, repairs or removes something [V, Microsoft's page on msiexec]."""
 
 
@@ -51,14 +51,14 @@ def wait_for_installers(
     installers = ", ".join(find(session))
     if not installers:
         return False
-    has_timed_out = f"an installer on {session.host} does not end"
-    if not session.read_only and not session.run_facts.knows(has_timed_out):
+    timeout_fact = f"an installer on {session.host} does not end"
+    if not session.read_only and not session.run_facts.knows(timeout_fact):
         session.progress(f"{installers} is running; waiting up to {duration(seconds)} for its end")
         session.ahead.clear()
         with suppress(WaitTimeout):
             what = f"{installers} to end"
             return session.wait(lambda: None if find(session) else True, what=what, timeout=seconds, tolerate=GONE)
-        session.run_facts.remember(has_timed_out)
+        session.run_facts.remember(timeout_fact)
     raise Refused(
         f"{installers} is running on {session.host}. Until it has ended, the server is not restarted, no service is "
         "started, and maintenance mode neither begins nor ends",
@@ -78,7 +78,7 @@ def _has_open_installation(session: Session) -> bool:
 def _find_msiexec_client(session: Session, processes: Sequence[tuple[str, int]]) -> list[str]:
     """Return msiexec if it was started for a package. The registry shows that only after its preparations."""
     if running((image for image, _process in processes), [_MSIEXEC]):
-        for process, line in session.command_lines(_MSIEXEC).items():
-            if _INSTALLS.search(line) and not session.is_users_process(process):
+        for process_id, command_line in session.command_lines(_MSIEXEC).items():
+            if _INSTALL_ARGUMENTS.search(command_line) and not session.is_users_process(process_id):
                 return [_MSIEXEC]
     return []

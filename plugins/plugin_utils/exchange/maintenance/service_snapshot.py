@@ -41,19 +41,19 @@ from .interfering_services import ACTIVE, START_TYPES
 from .running_installers import wait_for_installers
 from .start_types import delayed_services, entry_to_save, saved_start_type
 
-_NAMED = 5
+_MAX_NAMED_SERVICES = 5
 """Up to so many services are named in the message on their start. Of more, only the number is shown."""
 WMI = "Winmgmt"
 """WMI, which reports all other services. An installer may have stopped it, too."""
 TIMEOUT = 600.0
-_SETTLED = 180.0
+_START_SECONDS = 180.0
 """Seconds for which a service may be starting before the server returns to service without it."""
-_AGAIN = 60.0
+_RESTART_SECONDS = 60.0
 """Seconds after which a service that has stopped again is started once more."""
 SavedServices = dict[str, SavedService]
 GIVEN_BACK: Final = "given_back"
 """Mark on a service that did not start when its server returned to service, next to its original start type."""
-_OF_SETUP = (r"C:\ExchangeSetupLogs\ServiceState*.xml", r"C:\ExchangeSetupLogs\ServiceStartupMode*.xml")
+_SETUP_STATE_FILES = (r"C:\ExchangeSetupLogs\ServiceState*.xml", r"C:\ExchangeSetupLogs\ServiceStartupMode*.xml")
 """Setup's own state files on the services [V, its published logs]."""
 
 
@@ -65,17 +65,22 @@ def take_snapshot(session: Session) -> SavedServices:
     older = ServiceSnapshot(session)
     older.start()
     services = stopped_by_installers(session.all_services())
-    late = delayed_services(session, [name for name, each in services.items() if each.start_type == "auto"])
-    states = {name: each.state for name, each in services.items()} | dict.fromkeys(older.missing(services), "running")
-    return {name: entry_to_save(each.start_type, states[name], late=name in late) for name, each in services.items()}
+    automatic = [name for name, service in services.items() if service.start_type == "auto"]
+    delayed = delayed_services(session, automatic)
+    failed_to_start = older.no_longer_running(services)
+    snapshot: SavedServices = {}
+    for name, service in services.items():
+        state = "running" if name in failed_to_start else service.state
+        snapshot[name] = entry_to_save(service.start_type, state, delayed=name in delayed)
+    return snapshot
 
 
 def start_again(session: Session, names: Sequence[str]) -> list[str]:
     """Start and return those of these services that are stopped, as manual ones are after a restart."""
     services = session.all_services()
-    still = [name for name in names if name in services and services[name].state == "stopped"]
-    _start(session, still)
-    return still
+    stopped = [name for name in names if name in services and services[name].state == "stopped"]
+    _start(session, stopped)
+    return stopped
 
 
 def forget_setups(session: Session) -> None:
@@ -85,13 +90,14 @@ def forget_setups(session: Session) -> None:
     updates, which has the whole folder moved away].
     """
     # By patterns, because any user may create files there, under names that cannot be passed to cmd.exe.
-    deleted = [f"{command('del', '/f', '/q', quote(files))} >nul 2>nul" for files in _OF_SETUP]
-    left = [f"{command('dir', '/b', '/a-d', quote(files))} 2>nul" for files in _OF_SETUP]
-    line = " & ".join([*deleted, *left, "exit 0"])
+    delete_commands = [f"{command('del', '/f', '/q', quote(files))} >nul 2>nul" for files in _SETUP_STATE_FILES]
+    list_commands = [f"{command('dir', '/b', '/a-d', quote(files))} 2>nul" for files in _SETUP_STATE_FILES]
+    line = " & ".join([*delete_commands, *list_commands, "exit 0"])
     printed = session.surely(lambda: session.run(line, changes=True)).stdout.split("\n")
-    if stays := [name.strip() for name in printed if name.strip()]:
+    if undeleted := [name.strip() for name in printed if name.strip()]:
         session.progress(
-            f"continuing, although these state files from an earlier installation cannot be deleted: {', '.join(stays)}"
+            "continuing, although these state files from an earlier installation cannot be deleted: "
+            f"{', '.join(undeleted)}"
         )
 
 
@@ -103,24 +109,24 @@ class ServiceSnapshot:
 
     @cached_property
     def state_file(self) -> SavedServices | None:
-        """Service -> ``start_type``, ``state``, or None without a state file. Raises Unreadable if the state file is
-        not valid."""
-        return _read(self.session)
+        """Service -> ``start_type`` and ``state``, or None without a state file. Raises Unreadable."""
+        return _read_state_file(self.session)
 
     @property
     def is_over(self) -> bool:
         """True if the state file contains only services that did not start when the server returned to service."""
-        return all(GIVEN_BACK in was for was in (self.state_file or {}).values())
+        return all(GIVEN_BACK in entry for entry in (self.state_file or {}).values())
 
-    def only(self, names: Container[str]) -> SavedServices | None:
+    def entries_to_retry(self, names: Container[str]) -> SavedServices | None:
         """Return the state file with these services alone. They did not start, and a later run retries them.
 
         The server is back in service, so a service that is disabled from now on is disabled on purpose.
         """
-        kept = {name: was for name, was in (self.state_file or {}).items() if name in names}
-        services = self.session.services([*kept]) if kept else {}
-        off = _disabled_since(services, kept)
-        return {name: was if name in off else {**was, GIVEN_BACK: True} for name, was in kept.items()} or None
+        saved = {name: entry for name, entry in (self.state_file or {}).items() if name in names}
+        if not saved:
+            return None
+        still_disabled = _disabled_since(self.session.services(list(saved)), saved)
+        return {name: entry if name in still_disabled else {**entry, GIVEN_BACK: True} for name, entry in saved.items()}
 
     def enable(self) -> dict[str, Service]:
         """Restore the start types of services that were disabled since. Return all services in their current state."""
@@ -131,23 +137,26 @@ class ServiceSnapshot:
         if _disabled_since(services, self.state_file) and wait_for_installers(self.session):
             enable_wmi(self.session, self.state_file)
             services = self.session.all_services()
-        off = _disabled_since(services, self.state_file)
-        retired = [name for name in off if GIVEN_BACK in self.state_file[name]]
-        if retired and not _left_by_failed_installer(services):
-            self._leave(retired)
-            off = [name for name in off if name not in retired]
-        _each(self.session, (("config", quote(name), "start=", _word(self.state_file[name])) for name in off))
-        if off:
-            what = "service was" if len(off) == 1 else "services were"
-            back = "its start type" if len(off) == 1 else "their start types"
-            self.session.progress(f"{len(off)} {what} left disabled by an installer, and had {back} restored")
+        disabled = _disabled_since(services, self.state_file)
+        disabled_after_return = [name for name in disabled if GIVEN_BACK in self.state_file[name]]
+        if disabled_after_return and not _left_by_failed_installer(services):
+            self._forget_disabled(disabled_after_return)
+            disabled = [name for name in disabled if name not in disabled_after_return]
+        requests = [("config", quote(name), "start=", _sc_start_type(self.state_file[name])) for name in disabled]
+        _run_sc(self.session, requests)
+        if disabled:
+            subject = "service was" if len(disabled) == 1 else "services were"
+            start_types = "its start type" if len(disabled) == 1 else "their start types"
+            self.session.progress(
+                f"{len(disabled)} {subject} left disabled by an installer, and had {start_types} restored"
+            )
         return services
 
-    def _leave(self, names: Sequence[str]) -> None:
+    def _forget_disabled(self, names: Sequence[str]) -> None:
         """Forget services that an administrator has disabled since the server returned to service."""
-        were = "was" if len(names) == 1 else "were"
-        self.session.progress(f"{', '.join(names)} {were} disabled after the last update, and will not be started")
-        self.state_file = {name: was for name, was in (self.state_file or {}).items() if name not in names}
+        verb = "was" if len(names) == 1 else "were"
+        self.session.progress(f"{', '.join(names)} {verb} disabled after the last update, and will not be started")
+        self.state_file = {name: entry for name, entry in (self.state_file or {}).items() if name not in names}
         if not self.session.read_only:
             write_entries(self.session, {SERVICES: self.state_file})
 
@@ -156,22 +165,27 @@ class ServiceSnapshot:
 
         It returns when each of them runs or has stopped again, and does not wait for those that take longer to start.
         """
-        session, names = self.session, self.missing(self.enable())
+        session = self.session
+        names = self.no_longer_running(self.enable())
+        # Windows starts the services in ``BY_NEED`` itself when they are needed.
         if BY_NEED.issuperset(names):
             return False
-        session.progress(f"starting {', '.join(names) if len(names) <= _NAMED else f'{len(names)} services'}")
+        label = ", ".join(names) if len(names) <= _MAX_NAMED_SERVICES else f"{len(names)} services"
+        session.progress(f"starting {label}")
         _start(session, names)
-        asked = session.clock.now()
+        requested_at = session.clock.now()
 
         def have_settled() -> bool | None:
             services = session.all_services()
             states = {services[name].state for name in names if name in services}
+            just_requested = session.clock.now() - requested_at <= session.poll_interval
             # A service that fails to start is "stopped" again, as is one that has not begun to start.
-            fresh = session.clock.now() - asked <= session.poll_interval
-            return None if states & {"start_pending", "stop_pending"} or (fresh and "stopped" in states) else True
+            may_not_have_begun = just_requested and "stopped" in states
+            is_pending = "start_pending" in states or "stop_pending" in states
+            return None if is_pending or may_not_have_begun else True
 
         try:
-            session.wait(have_settled, what="the Exchange services to start", timeout=_SETTLED, soon=True)
+            session.wait(have_settled, what="the Exchange services to start", timeout=_START_SECONDS, soon=True)
         except WaitTimeout:
             session.progress("continuing, although not all of them are running yet")
         return True
@@ -181,67 +195,70 @@ class ServiceSnapshot:
 
         ``only``: the services that count.
         """
-        session, down = self.session, self.down(only)
-        asked = session.clock.now()
-        since: float | None = None
+        session = self.session
+        stopped = self.stopped_services(only)
+        requested_at = session.clock.now()
+        all_running_since: float | None = None
 
-        def running() -> bool | None:
-            nonlocal asked, since
-            down[:] = self.down(only)
+        def all_keep_running() -> bool | None:
+            nonlocal requested_at, all_running_since
+            stopped[:] = self.stopped_services(only)
             now = session.clock.now()
-            if down:
-                since = None
-                if now - asked >= _AGAIN:
-                    _start(session, down)
-                    asked = session.clock.now()
+            if stopped:
+                all_running_since = None
+                if now - requested_at >= _RESTART_SECONDS:
+                    _start(session, stopped)
+                    requested_at = session.clock.now()
                 return None
             # A service that crashes again and again also runs for moments.
-            since = now if since is None else since
-            return True if now - since >= session.poll_interval else None
+            if all_running_since is None:
+                all_running_since = now
+            return True if now - all_running_since >= session.poll_interval else None
 
-        if down:
+        if stopped:
             with suppress(WaitTimeout):
-                session.wait(running, what=f"{', '.join(down)} to start", timeout=timeout, soon=True)
-        return down
+                session.wait(all_keep_running, what=f"{', '.join(stopped)} to start", timeout=timeout, soon=True)
+        return stopped
 
-    def down(self, only: Container[str] | None = None) -> list[str]:
+    def stopped_services(self, only: Container[str] | None = None) -> list[str]:
         """Return the services for which ``wait`` would wait now."""
-        stopped = self.missing(self.session.all_services()) if self.state_file else []
-        return [name for name in stopped if name not in BESIDE | BY_NEED and (only is None or name in only)]
+        stopped = self.no_longer_running(self.session.all_services()) if self.state_file else []
+        # These run beside Exchange, or start on demand.
+        not_waited_for = BESIDE | BY_NEED
+        return [name for name in stopped if name not in not_waited_for and (only is None or name in only)]
 
-    def missing(self, services: Mapping[str, Service]) -> list[str]:
+    def no_longer_running(self, services: Mapping[str, Service]) -> list[str]:
         """Return the services that ran when the state file was written, and do not run now."""
-        return [
-            name
-            for name, was in (self.state_file or {}).items()
-            if was["state"] in ACTIVE and name in services and services[name].state not in ("running", "paused")
-        ]
+        ran_before = [name for name, saved in (self.state_file or {}).items() if saved["state"] in ACTIVE]
+        return [name for name in ran_before if name in services and services[name].state not in ("running", "paused")]
 
 
 def _start(session: Session, names: Sequence[str]) -> None:
     """Start all services at once. Windows starts each as soon as those on which it depends run."""
     if names:
         wait_for_installers(session)
-    _each(session, (("start", quote(name)) for name in names))
+    _run_sc(session, (("start", quote(name)) for name in names))
 
 
-def _each(session: Session, requests: Iterable[Sequence[str]]) -> None:
+def _run_sc(session: Session, requests: Iterable[Sequence[str]]) -> None:
     """Send several requests to sc.exe in few lines. Only the services show their result."""
-    batch: list[str] = []
-    for line in [*(command("sc", *request) for request in requests), ""]:
-        if batch and (not line or len(" & ".join([*batch, line])) > LINE_LIMIT):
-            joined = " & ".join(batch)
-            session.surely(partial(session.run, joined, changes=True))
-            batch = []
-        batch.append(line)
+    commands = [command("sc", *request) for request in requests]
+    batches: list[list[str]] = []
+    for sc_command in commands:
+        if batches and len(" & ".join([*batches[-1], sc_command])) <= LINE_LIMIT:
+            batches[-1].append(sc_command)
+        else:
+            batches.append([sc_command])
+    for batch in batches:
+        session.surely(partial(session.run, " & ".join(batch), changes=True))
 
 
-def _word(was: SavedService) -> str:
+def _sc_start_type(entry: SavedService) -> str:
     """Return a start type as sc.exe calls it [V]."""
-    return WORDS[saved_start_type(was)]
+    return WORDS[saved_start_type(entry)]
 
 
-def _read(session: Session) -> SavedServices | None:
+def _read_state_file(session: Session) -> SavedServices | None:
     if has_earlier(session, FIRST_FORMAT[SERVICES]) and not session.read_only:
         # Only WMI reports who wrote the state file, and WMI may be among the services to restore.
         enable_wmi(session, {})
@@ -251,25 +268,25 @@ def _read(session: Session) -> SavedServices | None:
         return None
     if not _is_complete(state_file):
         raise invalid_entry(session, SERVICES, "restore the services manually")
-    others = entries.get(OTHER_SERVICES, {})
+    stopped_by_run = entries.get(OTHER_SERVICES, {})
     # Services that the run itself has stopped for the installer stay stopped until that state file is processed.
-    return {name: was for name, was in state_file.items() if name not in others}
+    return {name: entry for name, entry in state_file.items() if name not in stopped_by_run}
 
 
 def _is_complete(entries: Mapping[str, ServiceEntry | None]) -> TypeGuard[SavedServices]:
-    return all(was and was.get("start_type") in START_TYPES and "state" in was for was in entries.values())
+    return all(entry and entry.get("start_type") in START_TYPES and "state" in entry for entry in entries.values())
 
 
 def _disabled_since(services: Mapping[str, Service], saved: SavedServices) -> list[str]:
     """Return the services that are disabled now, and were not when they were saved."""
-    enabled = [name for name, was in saved.items() if name in services and was["start_type"] != "disabled"]
-    return [name for name in enabled if services[name].start_type == "disabled"]
+    enabled_before = [name for name, entry in saved.items() if name in services and entry["start_type"] != "disabled"]
+    return [name for name in enabled_before if services[name].start_type == "disabled"]
 
 
 def _left_by_failed_installer(services: Mapping[str, Service]) -> bool:
     """Return whether services are disabled that a failed installer disables, but never an administrator."""
-    never = load_data("services_today.yml")["never_disabled"]
-    return any(services[name].start_type == "disabled" for name in never if name in services)
+    never_disabled = load_data("services_today.yml")["never_disabled"]
+    return any(services[name].start_type == "disabled" for name in never_disabled if name in services)
 
 
 def enable_wmi(session: Session, state_file: Mapping[str, SavedService]) -> None:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Databases without a copy on another server. After an update they are mounted again if they were mounted before.
 
-Databases with copies are moved by their availability group. Recovery databases serve no users, and a database that was
+Databases with copies are moved by their DAG. Recovery databases serve no users, and a database that was
 dismounted before stays dismounted.
 """
 
@@ -20,72 +20,73 @@ from ...hosts.errors import CommandFailed, ConnectionLost, WaitTimeout
 from ...hosts.session import Session
 from .database_moves import reason_of
 
-_BY_ITSELF = 120.0
+_AUTOMATIC_MOUNT_SECONDS = 120.0
 """Seconds in which the store mounts its databases by itself after its start. Then Exchange is told to do it."""
 
 
 def databases_before_maintenance(shell: ExchangeShell, server: str) -> tuple[list[str], list[str]]:
     """Return the mounted databases without copies, and those of which a backup is running, maybe from another copy."""
-    rows = _databases(shell, server)
-    return (
-        [each["Name"] for each in rows if _is_alone(each) and each.value("Mounted")],
-        [each["Name"] for each in rows if each.value("BackupInProgress")],
-    )
+    rows = _read_databases(shell, server)
+    mounted = [row["Name"] for row in rows if _has_single_copy(row) and row.value("Mounted")]
+    being_backed_up = [row["Name"] for row in rows if row.value("BackupInProgress")]
+    return mounted, being_backed_up
 
 
 def mount(session: Session, shell: ExchangeShell, server: str, names: Sequence[str], timeout: float) -> None:
     """Mount these databases again. Raises CommandFailed for those that are not mounted at the timeout."""
-    away = list(names)
+    dismounted = list(names)
 
-    def back() -> bool | None:
-        mounted = {each["Name"]: each.value("Mounted") for each in _databases_without_copies(shell, server)}
+    def all_are_mounted() -> bool | None:
+        mounted = {row["Name"]: row.value("Mounted") for row in _databases_without_copies(shell, server)}
         # A database that is missing from the list was deleted, or has a copy by now.
-        away[:] = [name for name in names if name in mounted and not mounted[name]]
-        return None if away else True
+        dismounted[:] = [name for name in names if name in mounted and not mounted[name]]
+        return None if dismounted else True
 
-    def all_back(seconds: float) -> bool:
-        what = f"{', '.join(away)} to be mounted on {server}"
+    def wait_until_mounted(seconds: float) -> bool:
+        what = f"{', '.join(dismounted)} to be mounted on {server}"
         try:
-            return session.wait(back, what=what, timeout=seconds, tolerate=(CmdletFailed,), soon=True)
+            return session.wait(all_are_mounted, what=what, timeout=seconds, tolerate=(CmdletFailed,), soon=True)
         except WaitTimeout:
             return False
 
-    if not names or all_back(min(_BY_ITSELF, timeout)):
+    if not names or wait_until_mounted(min(_AUTOMATIC_MOUNT_SECONDS, timeout)):
         return
-    reasons: dict[str, str] = {}
+    refusals: dict[str, str] = {}
     # A read-only session only reports what is missing.
-    for name in [] if session.read_only else away:
+    to_mount = [] if session.read_only else dismounted
+    for name in to_mount:
         session.progress(f"{name} did not mount automatically: mounting it")
         try:
             # Replaying the logs may take longer than the cmdlet waits. That is waited for below.
             with suppress(ConnectionLost):
                 shell.change("Mount-Database", Identity=name)
         except CmdletFailed as error:
-            reasons[name] = f" ({reason_of(error)})"
-    if not session.read_only and len(reasons) < len(away) and all_back(timeout):
+            refusals[name] = f" ({reason_of(error)})"
+    some_may_still_mount = not session.read_only and len(refusals) < len(dismounted)
+    if some_may_still_mount and wait_until_mounted(timeout):
         return
-    told = ", ".join(f"{name}{reasons.get(name, '')}" for name in away)
-    lines = "; ".join(f"Mount-Database {quote(name)}" for name in away)
+    databases = ", ".join(f"{name}{refusals.get(name, '')}" for name in dismounted)
+    commands = "; ".join(f"Mount-Database {quote(name)}" for name in dismounted)
     raise CommandFailed(
-        f"mounted before the update, but not now: {told}",
-        remedy=f"the Application log on {server} shows the cause (MSExchangeIS, ESE); then {lines}",
-        away=list(away),
+        f"mounted before the update, but not now: {databases}",
+        remedy=f"the Application log on {server} shows the cause (MSExchangeIS, ESE); then {commands}",
+        away=list(dismounted),
     )
 
 
 def mount_states(shell: ExchangeShell, server: str) -> dict[str, bool | None]:
     """Return database -> whether it is mounted, here or elsewhere, or None if unknown, for all copies on a server."""
-    return {each["Name"]: each.value("Mounted") for each in _databases(shell, server)}
+    return {row["Name"]: row.value("Mounted") for row in _read_databases(shell, server)}
 
 
 def _databases_without_copies(shell: ExchangeShell, server: str) -> list[Answer]:
-    return [each for each in _databases(shell, server) if _is_alone(each)]
+    return [row for row in _read_databases(shell, server) if _has_single_copy(row)]
 
 
-def _is_alone(row: Answer) -> bool:
+def _has_single_copy(row: Answer) -> bool:
     return bool(row.value("ReplicationType") == "None")
 
 
-def _databases(shell: ExchangeShell, server: str) -> list[Answer]:
+def _read_databases(shell: ExchangeShell, server: str) -> list[Answer]:
     rows = shell.read("Get-MailboxDatabase", Server=server, Status=True)
-    return [each for each in rows if not each.value("Recovery")]
+    return [row for row in rows if not row.value("Recovery")]

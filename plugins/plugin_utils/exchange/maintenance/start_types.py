@@ -22,14 +22,14 @@ def delayed_services(session: Session, names: Collection[str]) -> set[str]:
     return {name for name, key in zip(names, keys, strict=True) if key.value("DelayedAutostart", 0)}
 
 
-def entry_to_save(start_type: str | None, state: str, *, late: bool) -> SavedService:
+def entry_to_save(start_type: str | None, state: str, *, delayed: bool) -> SavedService:
     """Return the entry of a service for a state file."""
     entry: SavedService = {"start_type": start_type, "state": state}
-    if late:
+    if delayed:
         entry["delayed"] = True
     return entry
 
 
-def saved_start_type(was: SavedService) -> str:
+def saved_start_type(saved: SavedService) -> str:
     """Return the start type to restore, in the words of a session."""
-    return "delayed" if was["start_type"] == "auto" and was.get("delayed") else str(was["start_type"])
+    return "delayed" if saved["start_type"] == "auto" and saved.get("delayed") else str(saved["start_type"])

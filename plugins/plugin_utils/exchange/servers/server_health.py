@@ -109,7 +109,9 @@ class HealthCheck:
     def _components(self, shell: ExchangeShell) -> Aspect:
         """Return the components that are offline -> their requesters. Maintenance mode is checked elsewhere."""
         components = {
-            name: ", ".join(sorted(who for who, state in asked.items() if state != ACTIVE and who != dags.REQUESTER))
+            name: ", ".join(
+                sorted(who for who, state in asked.items() if state != ACTIVE and who != dags.MAINTENANCE_REQUESTER)
+            )
             for name, asked in Components(shell, self.name).read().items()
         }
         optional = {name: service for name, service in _OPTIONAL.items() if components.get(name)}
