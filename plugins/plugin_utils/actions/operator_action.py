@@ -56,7 +56,7 @@ class Terminal:
         if TERMINAL and not again:
             display.display("\a", screen_only=True, newline=False)
 
-    def word(self) -> str | None:
+    def read_failure_report(self) -> str | None:
         """Return what somebody has written into the failure file, or None if there is no such file.
 
         A link does not count. Its creator may have no right to read the target, which the record would show.

@@ -70,11 +70,11 @@ def test_somebody_answers_beside_the_change_record(monkeypatch: pytest.MonkeyPat
     desk = terminal(monkeypatch, folder, "n2/../x")
     [path] = [Path(part) for part in shlex.split(desk.place)]
     assert path.parent == folder
-    assert desk.word() is None
+    assert desk.read_failure_report() is None
     path.write_bytes(b"it says \xe4 no\n")
-    assert (desk.word() or "").startswith("it says")
+    assert (desk.read_failure_report() or "").startswith("it says")
     desk.clear()
-    assert desk.word() is None
+    assert desk.read_failure_report() is None
     desk.clear()
 
 
@@ -86,10 +86,10 @@ def test_a_link_is_no_answer(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) ->
     desk = terminal(monkeypatch, folder)
     [path] = [Path(part) for part in shlex.split(desk.place)]
     path.symlink_to(private)
-    assert desk.word() is None
+    assert desk.read_failure_report() is None
     desk.clear()
     os.mkfifo(path)
-    assert desk.word() is None
+    assert desk.read_failure_report() is None
 
 
 @pytest.mark.parametrize("under_awx", [True, False])
@@ -98,5 +98,5 @@ def test_nobody_can_answer_where_there_is_no_folder_to_write_to(
 ) -> None:
     monkeypatch.setattr(operator_action, "UNDER_AWX", under_awx)
     desk = terminal(monkeypatch, tmp_path if under_awx else tmp_path / "none")
-    assert (desk.place, desk.word()) == ("", None)
+    assert (desk.place, desk.read_failure_report()) == ("", None)
     desk.clear()

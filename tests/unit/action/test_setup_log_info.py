@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.action.setup_log_info import ActionModule
-from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import PATH
+from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.setup_log import LOG_PATH
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeConnection, make
 from ansible_collections.mailops.exchange.tests.unit.exchange.test_setup_log import DISABLED, HEAD, INSTALLING, log
 from ansible_collections.mailops.exchange.tests.unit.gates.on_the_lab import running, session_to, written
@@ -37,8 +37,8 @@ def ask(lab: Lab, name: str, **options: Any) -> dict[str, Any]:
 def test_the_cause_of_a_failed_setup_is_reported(lab: Lab, encoding: str) -> None:
     """If an administrator has saved the log with Notepad, it may be in UTF-16."""
     with lab.world.clock.lock:
-        lab.world.hosts["ex1"].files.make_dirs(PATH.rpartition("\\")[0])
-        lab.world.hosts["ex1"].files.write(PATH, "".join(log(HEAD, INSTALLING, DISABLED)).encode(encoding))
+        lab.world.hosts["ex1"].files.make_dirs(LOG_PATH.rpartition("\\")[0])
+        lab.world.hosts["ex1"].files.write(LOG_PATH, "".join(log(HEAD, INSTALLING, DISABLED)).encode(encoding))
     found = ask(lab, "ex1")
     assert (found["setup"]["result"], found["setup"]["version"]) == ("broken_off", "15.2.1748.10")
     assert [each["id"] for each in found["troubles"]] == ["services_disabled"]
@@ -57,4 +57,4 @@ def test_a_setup_that_has_warned_and_not_ended(lab: Lab) -> None:
 
 def test_a_server_without_such_a_log(lab: Lab) -> None:
     found = ask(lab, "ex2")
-    assert (found["setup"], found["troubles"], found["msg"]) == (None, [], f"{PATH} does not exist.")
+    assert (found["setup"], found["troubles"], found["msg"]) == (None, [], f"{LOG_PATH} does not exist.")

@@ -35,11 +35,11 @@ CALL = Call(
     about=("tea", "earl-grey"),
     computer="MBX1",
     task="make the tea",
-    away="There is no tea until this is done.",
+    user_impact="There is no tea until this is done.",
     steps=("Boil the water.", "Pour it."),
     given={"pot": r"C:\pot"},
     trouble=("Where it is cold, boil it again.",),
-    after="serves what there was before, and stops",
+    reaction_to_failure="serves what there was before, and stops",
     remedy="Make the tea by hand, then start again.",
 )
 
@@ -56,7 +56,7 @@ class Desk:
     def show(self, lines: Sequence[str], *, again: bool) -> None:
         self.shown.append((again, "\n".join(lines)))
 
-    def word(self) -> str | None:
+    def read_failure_report(self) -> str | None:
         return self.answer
 
     def clear(self) -> None:
@@ -87,10 +87,10 @@ def test_the_call_says_all_that_somebody_at_the_server_has_to_know(session: LabS
     for text in (desk.shown[0][1], notes[0]):
         wanted = [
             CALL.task,
-            CALL.away,
+            CALL.user_impact,
             *CALL.steps,
             *CALL.trouble,
-            CALL.after,
+            CALL.reaction_to_failure,
             FAILED_FILE,
             desk.place,
             "60 min from now",

@@ -18,7 +18,7 @@ def words(minutes: float, *, begun: bool) -> list[str]:
     """Return all messages in 20 minutes of a wait of at most 30, with a check every ten seconds."""
     said: list[str] = []
     session = Scripted(lambda line: Output(0), progress=said.append)
-    going = InstallerProgress(session, minutes, 1800, begun=begun)
+    going = InstallerProgress(session, minutes, 1800, starts_now=begun)
     while session.clock.now() <= 1200:
         going.tell()
         session.clock.sleep(10)

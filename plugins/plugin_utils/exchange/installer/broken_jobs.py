@@ -44,21 +44,26 @@ def has_failed(state: JobState) -> bool:
 
 def find_broken_updates(session: Session, jobs: Iterable[tuple[str, SetupJob, JobState]]) -> list[BrokenUpdate]:
     """Return the security updates that have broken off. ``jobs``: each with its key and its state."""
-    found = (read_broken_update(session, key, job, state) for key, job, state in jobs)
-    return [broken for broken in found if broken]
+    results = (read_broken_update(session, key, job, state) for key, job, state in jobs)
+    return [broken for broken in results if broken]
 
 
 def read_broken_update(session: Session, key: str, job: SetupJob, state: JobState) -> BrokenUpdate | None:
     """Return the security update of a job if it has broken off, or else None."""
-    if not has_failed(state) or not (names := _read_names(key, job)):
+    if not has_failed(state):
+        return None
+    build_and_kb = _read_build_and_kb(key, job)
+    if not build_and_kb:
         return None
     installed_build = _read_build(session)
-    new_build = parts(names[0])
+    new_build = parts(build_and_kb[0])
     if new_build and installed_build > new_build:
         return None
-    since = boot_epoch(state.started_boot) if state.started_boot else None
-    result = windows_installer.find_last_result(windows_installer.read_results(session, since), names)
-    if result and windows_installer.is_success(result):
+    started_boot_time = boot_epoch(state.started_boot) if state.started_boot else None
+    last_result = windows_installer.find_last_result(
+        windows_installer.read_results(session, started_boot_time), build_and_kb
+    )
+    if last_result and windows_installer.is_success(last_result):
         return None
     was_interrupted = state.phase == "interrupted"
     if not installed_build:
@@ -69,13 +74,13 @@ def read_broken_update(session: Session, key: str, job: SetupJob, state: JobStat
         half_installed = False
     else:
         # Without any of these, it was rolled back, and installed by other means before the event log begins.
-        half_installed = was_interrupted or result is not None or job.failure_report == HALF_INSTALLED
+        half_installed = was_interrupted or last_result is not None or job.failure_report == HALF_INSTALLED
     if not (half_installed or was_interrupted):
         return None
     return {"update": key, "folder": job.job.folder, "half_installed": half_installed}
 
 
-def _read_names(key: str, job: SetupJob) -> list[str]:
+def _read_build_and_kb(key: str, job: SetupJob) -> list[str]:
     """Return build and KB article of a job's security update, as far as known, or nothing for any other update."""
     (about,) = job.job.texts(ABOUT_FILE)
     if about:

@@ -16,37 +16,41 @@ from ...formats.update import Update
 from ...updates import levels
 from ...updates.security import parts
 from .outcome import Outcome, exit_code_text
-from .setup_log import PATH, SetupRun, read_setup_log
-from .setup_troubles import explain, other_way
+from .setup_log import LOG_PATH, SetupRun, read_setup_log
+from .setup_troubles import explain, manual_recovery_advice
 
-_AGAIN = "In the next run, Setup resumes where it failed."
-_WAY_ON = {
+_SETUP_RESUMES = "In the next run, Setup resumes where it failed."
+_NEXT_STEP_BY_RESULT = {
     "prerequisites": "Setup has changed nothing. Fix the cause.",
-    "broken_off": f"Exchange does not work until Setup has completed. {_AGAIN}",
+    "broken_off": f"Exchange does not work until Setup has completed. {_SETUP_RESUMES}",
 }
-_MENDED = "The next run restores the start types of the services, and starts one of them, before it starts Setup."
-_BY_THE_RUN = {"services_disabled", "service_notes"}
-"""Problems that the next run solves before it starts setup again (``service_snapshot``)."""
+_NEXT_RUN_REPAIRS = (
+    "The next run restores the start types of the services, and starts one of them, before it starts Setup."
+)
+_REPAIRED_BY_NEXT_RUN = {"services_disabled", "service_notes"}
+"""Known errors that the next run repairs itself, before it starts Setup again (see ``service_snapshot``)."""
 
 
 def judge_setup(
-    update: Update, exit_code: int | None, lines: Sequence[str], after: Exchange, *, cut: str = ""
+    update: Update, exit_code: int | None, lines: Sequence[str], after: Exchange, *, interruption: str = ""
 ) -> Outcome:
     """Return the outcome. ``lines``: what the log contains since the start.
 
-    ``cut``: how the job was interrupted, or "" if it was not. ``exit_code``: None if an operator has run the setup.
+    ``interruption``: how the job was interrupted, or "" if it was not. ``exit_code``: None if an operator has run the
+    setup.
     """
     run = read_setup_log(lines)
-    there = levels.has(update, levels.Level.of(after))
-    if cut:
-        return Outcome(False, False, [_problem(f"Setup was interrupted {cut}", _AGAIN)])
-    problems = _of_log(update, run, exit_code, serves=after["role"] != "tools")
+    has_update = levels.has(update, levels.Level.of(after))
+    if interruption:
+        problem = _problem(f"Setup was interrupted {interruption}", _SETUP_RESUMES)
+        return Outcome(success=False, restart_required=False, problems=[problem])
+    problems = _problems_in_log(update, run, exit_code, has_users=after["role"] != "tools")
     if not problems and exit_code:
         what = f"Setup ended with exit code {exit_code_text(exit_code)}, but its log shows no failure"
-        problems = [_problem(what, _AGAIN)]
-    if not problems and not there:
+        problems = [_problem(what, _SETUP_RESUMES)]
+    if not problems and not has_update:
         what = f"Setup reports success, but the server shows build {after['build']} instead of"
-        remedy = f"Read {PATH}, and check that package.path points to Setup.exe on the new installation media."
+        remedy = f"Read {LOG_PATH}, and check that package.path points to Setup.exe on the new installation media."
         problems = [_problem(f"{what} {update['result']['build']}", remedy)]
     return Outcome(success=not problems, restart_required=not problems, problems=problems)
 
@@ -57,11 +61,13 @@ def has_changed_nothing(lines: Sequence[str]) -> bool:
     return run is None or run.result == "prerequisites"
 
 
-def _of_log(update: Update, run: SetupRun | None, exit_code: int | None, *, serves: bool) -> list[dict[str, str]]:
-    """Return the problems in the log. ``serves``: whether it is a server, whose users wait for it."""
+def _problems_in_log(
+    update: Update, run: SetupRun | None, exit_code: int | None, *, has_users: bool
+) -> list[dict[str, str]]:
+    """Return the problems in the log. ``has_users``: False for a computer with only the management tools."""
     if run is None:
-        ended = f" and ended with exit code {exit_code_text(exit_code)}" if exit_code else ""
-        what = f"Setup wrote nothing to {PATH}{ended}"
+        exit_code_clause = f" and ended with exit code {exit_code_text(exit_code)}" if exit_code else ""
+        what = f"Setup wrote nothing to {LOG_PATH}{exit_code_clause}"
         remedy = "Check that the setup account can read the installation media (package.path)."
         return [_problem(what, remedy)]
     if run.version and parts(run.version)[:3] != parts(update["result"]["build"])[:3]:
@@ -69,16 +75,16 @@ def _of_log(update: Update, run: SetupRun | None, exit_code: int | None, *, serv
         return [_problem(what, "Set package.path to Setup.exe on the new installation media.")]
     if run.result == "succeeded":
         return []
-    told = [
-        _problem(
-            f"{each['explanation']} ({each['evidence']})", _MENDED if each["id"] in _BY_THE_RUN else each["remedy"]
-        )
-        for each in explain(run)
-    ]
-    if told and run.result in _WAY_ON:
-        way_on = _WAY_ON[run.result] if serves or run.result == "prerequisites" else _AGAIN
-        told[-1]["remedy"] = f"{told[-1]['remedy']} {other_way(run) or way_on}"
-    return told or [_problem("the Setup log does not show how Setup ended", _AGAIN)]
+    problems = []
+    for trouble in explain(run):
+        remedy = _NEXT_RUN_REPAIRS if trouble["id"] in _REPAIRED_BY_NEXT_RUN else trouble["remedy"]
+        problems.append(_problem(f"{trouble['explanation']} ({trouble['evidence']})", remedy))
+    if not problems:
+        return [_problem("the Setup log does not show how Setup ended", _SETUP_RESUMES)]
+    if run.result in _NEXT_STEP_BY_RESULT:
+        next_step = _NEXT_STEP_BY_RESULT[run.result] if has_users or run.result == "prerequisites" else _SETUP_RESUMES
+        problems[-1]["remedy"] += f" {manual_recovery_advice(run) or next_step}"
+    return problems
 
 
 def _problem(what: str, remedy: str) -> dict[str, str]:

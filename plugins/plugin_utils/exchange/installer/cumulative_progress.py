@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from ...hosts.errors import CommandFailed, Unreadable
 from ...hosts.session import Session
-from .setup_log import BEGINS, COMES_TO, PATH, read_setup_log
+from .setup_log import COMPONENT_PHRASE, FIRST_LINE_PHRASE, LOG_PATH, read_setup_log
 
-_PAUSE = 60.0
+_POLL_SECONDS = 60.0
 """Seconds between two checks, because the log of an hour's work is long."""
 
 
@@ -19,22 +19,24 @@ class SetupProgress:
 
     def __init__(self, session: Session) -> None:
         self._session = session
-        self._next = session.clock.now() + _PAUSE
-        self._told = ""
+        self._next_poll_at = session.clock.now() + _POLL_SECONDS
+        self._last_reported_step = ""
 
     def poll(self) -> None:
         """Report where setup is, if it has got further. If its log cannot be read just now, that is no error."""
         now = self._session.clock.now()
-        if now < self._next:
+        if now < self._next_poll_at:
             return
-        self._next = now + _PAUSE
+        self._next_poll_at = now + _POLL_SECONDS
         try:
-            lines = self._session.search_lines(PATH, [BEGINS, COMES_TO])[1]
+            _total, lines = self._session.search_lines(LOG_PATH, [FIRST_LINE_PHRASE, COMPONENT_PHRASE])
         except (CommandFailed, Unreadable) as error:
             self._session.trace(f"the Setup log could not be read: {error}")
             return
-        run = read_setup_log(text for unused, text in lines)
-        where = (run.role or run.at) if run and run.result == "unfinished" else ""
-        if where and where != self._told:
-            self._told = where
-            self._session.progress(f"current Setup step: {where}")
+        run = read_setup_log(text for _number, text in lines)
+        if run is None or run.result != "unfinished":
+            return
+        step = run.role or run.at
+        if step and step != self._last_reported_step:
+            self._last_reported_step = step
+            self._session.progress(f"current Setup step: {step}")

@@ -27,11 +27,11 @@ from . import medium
 from .cumulative_progress import SetupProgress
 from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
 from .setup_job import IDLE, Limit, SetupJob
-from .setup_log import PATH, read_setup_log
+from .setup_log import LOG_PATH, read_setup_log
 from .setup_troubles import explain, phrases, way_on
 
 FOLDER = "directory"
-_WHAT = "Active Directory preparation"
+_TITLE = "Active Directory preparation"
 
 ReadDirectory = Callable[[], Preparation]
 """Returns what the domain controllers show now: ``preparation`` of directory_info."""
@@ -42,8 +42,9 @@ class PreparationOutcome(TypedDict):
 
     changed: bool
     before: Mapping[str, int | None]
+    """The lowest version number of each part (schema, organisation, domains) before the preparation."""
     after: Mapping[str, int | None]
-    """With ``before``: the lowest number of each part."""
+    """The same numbers afterwards."""
     problems: list[dict[str, str]]
     """Why Setup has failed."""
 
@@ -59,171 +60,183 @@ def prepare(
     share_password: str | None = None,
     account: str | None = None,
     password: str | None = None,
-    hand: OperatorOptions | None = None,
+    operator_options: OperatorOptions | None = None,
     timeout: float = 7200,
     replication_timeout: float = 7200,
     files: Session | None = None,
 ) -> PreparationOutcome:
     """Prepare the directory, or continue an earlier preparation, and wait for replication.
 
-    ``method`` ``run``: a job runs setup from the medium (``source``: full path of its Setup.exe) as ``account``.
-    ``person``: an operator is called, as ``hand`` says. ``timeout``: seconds for either; ``replication_timeout``:
-    seconds until all domain controllers in use show the result. ``files``: see ``medium.stage``.
+    With the ``method`` ``run``, a job runs Setup as ``account``. ``source`` is the full path of Setup.exe on the
+    installation media. With the method ``person``, an operator is called, as ``operator_options`` says.
+
+    ``timeout``: seconds for either method. ``replication_timeout``: seconds until all domain controllers in use show
+    the result. ``files``: the session that copies files of the control node, see ``medium.stage``.
     """
-    once, limit = _once(session), Limit(session, timeout)
-    due = find_due(update, read_directory())
-    wanted = {part: int(numbers_needed(update)[part]) for part in PARTS}
-    before = dict(due.found) if due else wanted
-    state = once.job.observe()
+    setup = _setup_job(session)
+    limit = Limit(session, timeout)
+    pending = find_due(update, read_directory())
+    required_versions = {part: int(numbers_needed(update)[part]) for part in PARTS}
+    before = dict(pending.found) if pending else required_versions
+    state = setup.job.observe()
     if state.phase == "running":
         # A running setup may already have written everything that is needed.
-        stop_if_call_only(hand)
-        session.progress(f"continuing {_WHAT}, which was already started")
-        _wait_until_ended(once, state, limit)
-        due = find_due(update, read_directory())
-    if due is None:
-        stop_if_call_only(hand)
+        stop_if_call_only(operator_options)
+        session.progress(f"continuing {_TITLE}, which was already started")
+        _wait_until_ended(setup, state, limit)
+        pending = find_due(update, read_directory())
+    if pending is None:
+        stop_if_call_only(operator_options)
         clear(session)
-        return {"changed": before != wanted, "before": before, "after": wanted, "problems": []}
+        return {"changed": before != required_versions, "before": before, "after": required_versions, "problems": []}
     problems: list[dict[str, str]] = []
-    if due.parts and method == "person":
-        _by_person(session, due, read_directory, source, limit, hand)
-    elif due.parts:
-        problems = _by_job(once, due, source, (share_user, share_password), (account, password), limit, hand, files)
-    stop_if_call_only(hand)
+    if pending.parts and method == "person":
+        _prepare_by_operator(session, pending, read_directory, source, limit, operator_options)
+    elif pending.parts:
+        problems = _prepare_by_job(
+            setup, pending, source, (share_user, share_password), (account, password), limit, operator_options, files
+        )
+    stop_if_call_only(operator_options)
     if problems:
         return {"changed": False, "before": before, "after": before, "problems": problems}
-    _wait_for_all(session, update, read_directory, replication_timeout)
+    _wait_for_replication(session, update, read_directory, replication_timeout)
     clear(session)
-    return {"changed": True, "before": before, "after": wanted, "problems": []}
+    return {"changed": True, "before": before, "after": required_versions, "problems": []}
 
 
 def clear(session: Session) -> bool:
     """Forget the job, and return whether there was one. Its results stay."""
-    once = _once(session)
-    if once.job.observe().phase == "none":
+    setup = _setup_job(session)
+    if setup.job.observe().phase == "none":
         return False
-    once.forget()
+    setup.forget()
     return True
 
 
-def _once(session: Session) -> SetupJob:
-    return SetupJob(session, session.own(FOLDER), "mailops-directory", _WHAT)
+def _setup_job(session: Session) -> SetupJob:
+    return SetupJob(session, session.own(FOLDER), "mailops-directory", _TITLE)
 
 
-def _by_job(
-    once: SetupJob,
-    due: Due,
+def _prepare_by_job(
+    setup: SetupJob,
+    pending: Due,
     source: str | None,
-    share: tuple[str | None, str | None],
-    login: tuple[str | None, str | None],
+    share_account: tuple[str | None, str | None],
+    setup_account: tuple[str | None, str | None],
     limit: Limit,
-    hand: OperatorOptions | None,
+    operator_options: OperatorOptions | None,
     files: Session | None,
 ) -> list[dict[str, str]]:
     """Run setup by a job. Return the problems."""
-    session, update = once.session, due.update
-    state = once.resume()
+    session = setup.session
+    update = pending.update
+    account, password = setup_account
+    state = setup.resume()
     if state.phase == "interrupted":
-        once.forget()
-        state = once.job.observe()
+        setup.forget()
+        state = setup.job.observe()
     if state.phase in IDLE:
-        busy = running_on(session, set(update["processes"]))
-        if busy:
+        running_programs = running_on(session, set(update["processes"]))
+        if running_programs:
             raise Refused(
-                f"{_WHAT} was not started: {', '.join(busy)} is running on {session.host}",
+                f"{_TITLE} was not started: {', '.join(running_programs)} is running on {session.host}",
                 remedy="Wait until it finishes.",
             )
         # Only one copy is made, which the update's own setup uses, too.
         folder = session.own(str(update["id"]) if files else FOLDER)
-        path = medium.stage(session, update, source, folder, *share, files=files)["after"]["path"]
+        staging = medium.stage(session, update, source, folder, *share_account, files=files)
+        path = staging["after"]["path"]
         medium.prove_again(session, update, str(path), folder)
-        lines = [line.replace("%", "%%") for line in due.commands(str(path))]
-        session.progress(f"preparing Active Directory for {update['title']} as {login[0]}: {' '.join(due.switches)}")
-        state = once.start(lines, *login, rights=f"a member of {due.rights}", log=PATH)
-    stop_if_call_only(hand)
-    state = _wait_until_ended(once, state, limit)
-    run = read_setup_log(once.job.log_since(phrases())[1])
+        # In a command file, a literal percent sign is written twice.
+        lines = [line.replace("%", "%%") for line in pending.commands(str(path))]
+        session.progress(f"preparing Active Directory for {update['title']} as {account}: {' '.join(pending.switches)}")
+        state = setup.start(lines, account, password, rights=f"a member of {pending.rights}", log=LOG_PATH)
+    stop_if_call_only(operator_options)
+    state = _wait_until_ended(setup, state, limit)
+    _was_written, log_lines = setup.job.log_since(phrases())
+    run = read_setup_log(log_lines)
     if state.phase == "finished" and state.exit_code == 0 and run is not None and run.result == "succeeded":
         return []
-    once.report(f"exit code {state.exit_code}")
+    setup.report(f"exit code {state.exit_code}")
     if state.phase != "finished" or run is None:
-        return once.problems(state) or [
+        return setup.problems(state) or [
             {
-                "what": f"Setup wrote nothing to {PATH}",
+                "what": f"Setup wrote nothing to {LOG_PATH}",
                 "remedy": "Check that the setup account can read the installation media (package.path).",
             }
         ]
-    troubles = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": PATH}]
-    return [
-        {
-            "what": f"{each['explanation']} ({each['evidence']})",
-            "remedy": " ".join(filter(None, [each.get("remedy", "Read its log."), way_on(run)])),
-        }
-        for each in troubles
-    ]
+    troubles = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": LOG_PATH}]
+    problems = []
+    for trouble in troubles:
+        advice = [trouble.get("remedy", "Read its log."), way_on(run)]
+        problems.append(
+            {"what": f"{trouble['explanation']} ({trouble['evidence']})", "remedy": " ".join(filter(None, advice))}
+        )
+    return problems
 
 
-def _wait_until_ended(once: SetupJob, state: JobState, limit: Limit) -> JobState:
+def _wait_until_ended(setup: SetupJob, state: JobState, limit: Limit) -> JobState:
     try:
-        return once.wait(state, limit, SetupProgress(once.session).poll)
+        return setup.wait(state, limit, SetupProgress(setup.session).poll)
     except WaitTimeout as error:
-        error.remedy = f"Setup was not stopped. See {PATH} on the server. The next run keeps waiting."
+        error.remedy = f"Setup was not stopped. See {LOG_PATH} on the server. The next run keeps waiting."
         raise
 
 
-def _by_person(
+def _prepare_by_operator(
     session: Session,
-    due: Due,
+    pending: Due,
     read_directory: ReadDirectory,
     source: str | None,
     limit: Limit,
-    hand: OperatorOptions | None,
+    operator_options: OperatorOptions | None,
 ) -> None:
     """Call an operator, and wait until a domain controller shows the result."""
-    title = due.update["title"]
+    title = pending.update["title"]
     call = Call(
-        about=("directory", str(due.update["id"])),
+        about=("directory", str(pending.update["id"])),
         computer=session.host,
         task=f"prepare Active Directory for {title}",
-        away="This takes no server out of service. None is updated until this is done.",
+        user_impact="This takes no server out of service. None is updated until this is done.",
         steps=(
-            f"Log on to {due.place} as a member of {due.rights}.",
+            f"Log on to {pending.place} as a member of {pending.rights}.",
             "Open a command prompt with Run as administrator, and run:",
-            *(f"    {command}" for command in due.commands(source or "")),
+            *(f"    {command}" for command in pending.commands(source or "")),
         ),
-        trouble=(f"Setup logs its steps and errors to {PATH} on that computer.",),
-        given={"command": due.commands(source or "")[0]},
-        after="stops without changing any server",
+        trouble=(f"Setup logs its steps and errors to {LOG_PATH} on that computer.",),
+        given={"command": pending.commands(source or "")[0]},
+        reaction_to_failure="stops without changing any server",
         remedy="Have it prepared.",
     )
 
     def is_prepared() -> bool | None:
-        left = find_due(due.update, read_directory())
-        return True if left is None or not left.parts else None
+        remaining = find_due(pending.update, read_directory())
+        return True if remaining is None or not remaining.parts else None
 
-    wait_for_operator(session, call, session.own(FOLDER), is_prepared, limit, hand, tolerate=(DirectoryError,))
+    wait_for_operator(
+        session, call, session.own(FOLDER), is_prepared, limit, operator_options, tolerate=(DirectoryError,)
+    )
 
 
-def _wait_for_all(session: Session, update: Update, read_directory: ReadDirectory, timeout: float) -> None:
+def _wait_for_replication(session: Session, update: Update, read_directory: ReadDirectory, timeout: float) -> None:
     """Wait until all domain controllers in use show the result."""
-    behind: dict[str, str] = {}
+    lagging_before: dict[str, str] = {}
 
     def is_replicated() -> bool | None:
         lagging = late(update, read_directory())
-        if lagging and lagging != behind:
+        if lagging and lagging != lagging_before:
             session.progress(f"waiting for replication to {', '.join(lagging)}")
-        behind.clear()
-        behind.update(lagging)
+        lagging_before.clear()
+        lagging_before.update(lagging)
         return None if lagging else True
 
     what = f"every domain controller to show that Active Directory is prepared for {update['title']}"
     try:
         session.wait(is_replicated, what=what, timeout=timeout, tolerate=(DirectoryError, *GONE))
     except WaitTimeout as error:
-        if not behind:
+        if not lagging_before:
             raise
-        names = "; ".join(f"{name}: {why}" for name, why in behind.items())
+        names = "; ".join(f"{name}: {why}" for name, why in lagging_before.items())
         raise CommandFailed(
             f"Active Directory is prepared for {update['title']}, but this has not replicated to every domain "
             f"controller: {names}",

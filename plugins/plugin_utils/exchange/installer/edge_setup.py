@@ -14,22 +14,24 @@ from ...updates.kinds import Kind
 
 Account = tuple[str | None, str | None]
 """A name and its password."""
-_PROTECTION = "/DoNotEnableEP"
+_EXTENDED_PROTECTION_SWITCH = "/DoNotEnableEP"
 
 
-def account_for(kind: Kind, own: Account) -> Account:
-    """Return the account for the installer. ``own``: user and password for the setup of a cumulative update.
+def account_for(kind: Kind, setup_account: Account) -> Account:
+    """Return the account for the installer. ``setup_account``: user and password for a cumulative update.
 
     A security update is installed by the system, as by Windows Update [V]. The system always has full rights, unlike a
     local account that logs on from another computer. The setup of a cumulative update is meant for an administrator [V,
     Microsoft's document on unattended setup]. No source says whether the system can run it.
     """
-    return (SYSTEM, None) if kind.by_system else own
+    if kind.by_system:
+        return SYSTEM, None
+    return setup_account
 
 
 def adapt_update(update: Update) -> Update:
     """Return the update with the command line for such a server. Without a web server, there is nothing to protect."""
     if not update["command"]:
         return update.copy()
-    words = [word for word in str(update["command"]).split(" ") if not word.startswith(_PROTECTION)]
+    words = [word for word in str(update["command"]).split(" ") if not word.startswith(_EXTENDED_PROTECTION_SWITCH)]
     return {**update, "command": " ".join(words)}

@@ -25,7 +25,7 @@ from .broken_jobs import find_broken_updates
 from .installer import Installer
 from .setup_job import SetupJob
 
-_KEY = re.compile(r"[\w.-]+", re.ASCII)
+_UPDATE_KEY = re.compile(r"[\w.-]+", re.ASCII)
 
 
 @dataclass(frozen=True)
@@ -50,14 +50,15 @@ def read(session: Session) -> EndedJobs:
     if not isinstance(session, WindowsSession):
         return EndedJobs()
     observed = observe_jobs(session)
-    ended = {key: job for key, job, state in observed if state.phase != "running"}
+    ended = {key: setup for key, setup, state in observed if state.phase != "running"}
     broken = find_broken_updates(session, observed)
-    kept = {directory_preparation.FOLDER, *(each["update"] for each in broken)}
-    tasks = [WindowsTask(session, each.job.folder, each.job.task_name) for each in ended.values()]
+    must_stay = {directory_preparation.FOLDER, *(broken_update["update"] for broken_update in broken)}
+    job_tasks = [WindowsTask(session, setup.job.folder, setup.job.task_name) for setup in ended.values()]
+    all_tasks = [*job_tasks, *local_shell.dead_shells(session)]
     return EndedJobs(
-        tuple(key for key in ended if key not in kept),
-        tuple(task.name for task in (*tasks, *local_shell.dead_shells(session)) if not task.is_gone()),
-        tuple(broken),
+        updates=tuple(key for key in ended if key not in must_stay),
+        tasks=tuple(task.name for task in all_tasks if not task.is_gone()),
+        broken=tuple(broken),
     )
 
 
@@ -66,14 +67,14 @@ def clear(session: Session, updates: Iterable[str]) -> None:
     if not isinstance(session, WindowsSession):
         return
     local_shell.remove_dead_shells(session)
-    for key, each, state in observe_jobs(session):
+    for key, setup, state in observe_jobs(session):
         if state.phase == "running":
             continue
         if key in updates:
-            each.forget()
-            medium.forget(session, each.job.folder)
+            setup.forget()
+            medium.forget(session, setup.job.folder)
         else:
-            each.job.forget_account(state)
+            setup.job.forget_account(state)
 
 
 def listing(session: Session) -> str:
@@ -83,13 +84,14 @@ def listing(session: Session) -> str:
 
 def observe_jobs(session: Session) -> list[tuple[str, SetupJob, JobState]]:
     """Return each job with its key and its state."""
-    return [(key, each, each.job.observe()) for key, each in jobs(session)]
+    return [(key, setup, setup.job.observe()) for key, setup in jobs(session)]
 
 
 def jobs(session: Session) -> Iterator[tuple[str, SetupJob]]:
     """Yield the jobs by the names of their folders. Only administrators can create these."""
     for path in session.run(listing(session), changes=False).stdout.splitlines():
-        folder, _separator, key = path.strip().rpartition("\\")[0].rpartition("\\")
-        if folder.casefold() == session.place.casefold() and _KEY.fullmatch(key):
+        job_folder = path.strip().rpartition("\\")[0]
+        parent_folder, _separator, key = job_folder.rpartition("\\")
+        if parent_folder.casefold() == session.place.casefold() and _UPDATE_KEY.fullmatch(key):
             installer = Installer(unknown_update(key), session.place)
             yield key, SetupJob(session, installer.folder, installer.task, key)

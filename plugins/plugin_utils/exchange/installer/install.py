@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import NotRequired
 
 from ...cmdlets.local_shell import end_local_shells, listing
@@ -45,21 +46,29 @@ from . import (
 from .cumulative_progress import SetupProgress
 from .install_checks import SERVICES, check_applies, check_may_install
 from .installer import Installer
-from .installer_logs import in_use_path, names_in, read_files_in_use, save_files_in_use, with_its_log, without_log
+from .installer_logs import (
+    in_use_path,
+    missing_log_warning,
+    parse_files_in_use,
+    read_files_in_use,
+    save_files_in_use,
+    with_exchange_folder,
+)
 from .installer_progress import InstallerProgress
 from .installer_restart import finished_if_logged, wait_for_restart
 from .manual_install import install_manually
 from .operator_call import OperatorOptions, stop_if_call_only
 from .outcome import Outcome, restart_follows, superseded_by
 from .setup_job import ENDED, IDLE, Limit, SetupJob, check_account
-from .verdict import has_what_it_had, met_another, phrases, verdict
+from .verdict import can_run_old_version, phrases, verdict, was_blocked_by_other_installer
 
-_RETRY_TIMEOUT, _PAUSE = 1800.0, 60.0
-"""Seconds for which an installer is retried while another installation prevents its start, and seconds between two
-attempts. The server is out of service meanwhile."""
+_RETRY_TIMEOUT = 1800.0
+"""Seconds for which an installer is retried while another installation prevents its start. The server is out of service
+meanwhile."""
+_SECONDS_BETWEEN_ATTEMPTS = 60.0
 
-_EMPTIED = r'if exist "{folder}\files" rd /s /q "{folder}\files"'
-"""Folder into which each ``extract`` of the catalogue unpacks."""
+_DELETE_EXTRACTED_FILES = r'if exist "{folder}\files" rd /s /q "{folder}\files"'
+"""Command that deletes the folder into which each ``extract`` of the catalogue unpacks."""
 
 
 class InstallOutcome(SetupOutcome):
@@ -80,19 +89,19 @@ class InstallOutcome(SetupOutcome):
 
 def job_of(session: Session, update: Update) -> Job:
     """Return the update's job on the host."""
-    return _once(session, Installer(update, session.place)).job
+    return _setup_job(session, Installer(update, session.place)).job
 
 
-def _once(session: Session, installer: Installer) -> SetupJob:
+def _setup_job(session: Session, installer: Installer) -> SetupJob:
     what = f"the installation of {installer.title}"
     return SetupJob(session, installer.folder, installer.task, what, broken_jobs.describe_job(installer.update))
 
 
-def _keep_evidence(once: SetupJob, installer: Installer) -> None:
+def _refuse_to_remove_evidence(setup: SetupJob, installer: Installer) -> None:
     """Raise Refused if the job must not be removed, because it shows that a security update is half installed."""
     if not installer.kind.one_of_many:
         return
-    broken = broken_jobs.read_broken_update(once.session, installer.key, once, once.job.observe())
+    broken = broken_jobs.read_broken_update(setup.session, installer.key, setup, setup.job.observe())
     if broken and broken["half_installed"]:
         what, remedy = describe_broken_update(broken)
         raise Refused(what, remedy=remedy)
@@ -107,35 +116,40 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     if not kind_of(update).has_package:
         return update_progress.observe(session, update)
     installer = Installer(update, session.place)
-    once = _once(session, installer)
-    state = once.job.observe()
+    setup = _setup_job(session, installer)
+    state = setup.job.observe()
     if state.phase == "finished" and installer_processes.is_still_running(session, installer):
         # The package has returned, but programs that it has started are still running.
         state = JobState("running", None, state.started_boot, state.restart_since)
     if exchange is not None:
         state = finished_if_logged(session, installer, state, exchange)
-    shown = exchange is not None and installer.done_on(exchange)
-    held_text, boot = (
-        session.read_texts([in_use_path(installer), setup_session.path(installer)]) if shown else (None, None)
-    )
-    held = names_in(held_text)
-    reported = state.phase in ENDED and once.failure_report is not None
-    there = not held and (exchange is None or installer.seen_on(exchange))
+    is_installed = exchange is not None and installer.is_installed_on(exchange)
+    in_use_text = None
+    boot_time_at_call = None
+    if is_installed:
+        in_use_text, boot_time_at_call = session.read_texts([in_use_path(installer), setup_session.path(installer)])
+    files_in_use = parse_files_in_use(in_use_text)
+    reported = state.phase in ENDED and setup.failure_report is not None
+    is_on_host = not files_in_use and (exchange is None or installer.is_visible_on(exchange))
     installation: Installation = {
-        **_installation(installer, state, there=there),
-        "folder": once.job.folder,
-        "unproven": bool(held),
-        "in_use": held,
+        **_job_status(installer, state, is_on_host=is_on_host),
+        "folder": setup.job.folder,
+        "unproven": bool(files_in_use),
+        "in_use": files_in_use,
         "reported": reported,
     }
     if (
         exchange is not None
-        and not shown
+        and not is_installed
         and is_msu(update)
         and superseded.is_superseded(session, update["result"]["hotfix"])
     ):
         installation["superseded"] = True
-    if state.phase == "none" and exchange is not None and setup_session.restart_due(boot, installer, exchange):
+    if (
+        state.phase == "none"
+        and exchange is not None
+        and setup_session.restart_due(boot_time_at_call, installer, exchange)
+    ):
         # An operator has installed the update, and the run that was to restart the server was interrupted.
         installation |= {"phase": "finished", "restart_pending": True}
     return installation
@@ -150,8 +164,8 @@ def install(
     prove: Callable[[str], None] | None = None,
     account: str | None = None,
     password: str | None = None,
-    own: edge_setup.Account = (None, None),
-    hand: OperatorOptions | None = None,
+    connection_account: edge_setup.Account = (None, None),
+    operator_options: OperatorOptions | None = None,
     timeout: float = 7200,
     database_timeout: float = DATABASE_TIMEOUT,
     peers: Sequence[NodeReport] = (),
@@ -165,8 +179,8 @@ def install(
     * ``package``: path of the package on the host
     * ``prove``: called with that path right before each start; raises an error if the file has been replaced
     * ``account``, ``password``: for the job. With only the management tools, a security update needs none
-    * ``own``: user and password of the connection, for an Edge Transport server (``edge_setup``)
-    * ``hand``: how the operator is called
+    * ``connection_account``: user and password of the connection, for an Edge Transport server (``edge_setup``)
+    * ``operator_options``: how the operator is called
     * ``timeout``: seconds until ``WaitTimeout``, after which the installer continues
     * ``database_timeout``: seconds for services that are still starting when the installer has ended
     * ``peers``: current state of the other nodes of an Exchange 5.5 cluster (``cluster55.read_node``)
@@ -178,19 +192,22 @@ def install(
     service is stopped, and no other installer is running. If another installation prevents the start, it is retried for
     half an hour.
 
-    The job's files stay until the caller removes them (``clear``) at the end of the turn.
+    The job's files stay until the caller removes them (``clear``) at the end of the server's update.
     """
     if method not in ("command", "operator"):
         raise Refused(f"{method} is not an installation method", remedy="Use command or operator.")
-    limit, since = Limit(session, timeout), session.clock.now()
+    limit = Limit(session, timeout)
+    began_at = session.clock.now()
     before = read_exchange(session)
-    alone = before["role"] in (EDGE, TOOLS)
-    installer = Installer(with_its_log(session, edge_setup.adapt_update(update) if alone else update), session.place)
-    if alone:
+    is_edge_or_tools = before["role"] in (EDGE, TOOLS)
+    if is_edge_or_tools:
+        update = edge_setup.adapt_update(update)
+    installer = Installer(with_exchange_folder(session, update), session.place)
+    if is_edge_or_tools:
         # The setup of the tools reads Active Directory, which a local account of the computer cannot do.
-        who = own if before["role"] == EDGE else (account, password)
-        account, password = edge_setup.account_for(installer.kind, who)
-    once = _once(session, installer)
+        setup_account = connection_account if before["role"] == EDGE else (account, password)
+        account, password = edge_setup.account_for(installer.kind, setup_account)
+    setup = _setup_job(session, installer)
 
     def prove_package() -> str | None:
         path = stray_files.isolate_package(session, installer, package) if package else None
@@ -198,29 +215,33 @@ def install(
             prove(path)
         return path
 
-    word = InstallerProgress(session, installer.minutes, limit.rest, begun=False)
+    progress = InstallerProgress(session, installer.minutes, limit.remaining_seconds, starts_now=False)
 
     def start() -> JobState:
-        nonlocal word
+        nonlocal progress
         lines = _command_lines(installer, prove_package())
         # Proving a package can take minutes, during which no installer is running.
-        word = InstallerProgress(session, installer.minutes, limit.rest)
-        return _start(once, installer, lines, account, password)
+        progress = InstallerProgress(session, installer.minutes, limit.remaining_seconds)
+        return _start_job(setup, installer, lines, account, password)
 
-    if installer.kind.one_of_many and installer.done_on(before) and once.failure_report is not None:
-        _keep_evidence(once, installer)
-    state = once.job.observe() if installer_processes.is_still_running(session, installer) else once.resume()
-    if state.phase == "interrupted" and installer.begins_again_on(before):
-        once.forget()
+    if installer.kind.one_of_many and installer.is_installed_on(before) and setup.failure_report is not None:
+        _refuse_to_remove_evidence(setup, installer)
+    # ``resume`` may forget a job that has ended, which must not happen while its programs are running.
+    state = setup.job.observe() if installer_processes.is_still_running(session, installer) else setup.resume()
+    if state.phase == "interrupted" and installer.is_repeated_on(before):
+        setup.forget()
         state = JobState("none")
-    idle = state.phase in IDLE
-    if idle and installer.done_on(before) and not read_files_in_use(session, installer):
+    was_started_before = state.phase not in IDLE
+    if not was_started_before and installer.is_installed_on(before) and not read_files_in_use(session, installer):
         # The update is there, but this job has not installed it: an operator has, perhaps after an earlier call.
-        due = setup_session.restart_due(session.read_text(setup_session.path(installer)), installer, before)
-        return _result(installer, before, before, Outcome(True, due), state, [], changed=False)
-    if idle:
+        boot_time_at_call = session.read_text(setup_session.path(installer))
+        needs_restart = setup_session.restart_due(boot_time_at_call, installer, before)
+        outcome = Outcome(success=True, restart_required=needs_restart)
+        return _result(installer, before, before, outcome, state, [], changed=False)
+    if not was_started_before:
         check_applies(session, installer, before)
         if method == "command":
+            # This refuses a missing command line or package before anything is changed.
             _command_lines(installer, package)
             check_account(account, password, "to run the installer", installer.kind.rights)
         if check_outage and installer.kind.stops_services:
@@ -231,65 +252,73 @@ def install(
         installer_backup.back_up_configuration(session, installer, before)
         if method == "operator":
             # An operator who was called before may already be running it.
-            path = prove_package() if hand is None or hand.call else package
+            path = prove_package() if operator_options is None or operator_options.call else package
             incomplete_recovery.reset_health_baseline(session)
-            seen = install_manually(session, installer, before, path, limit, database_timeout, watch, hand)
-            save_files_in_use(session, installer, seen.lines, seen.outcome.success)
+            manual = install_manually(
+                session, installer, before, path, limit, database_timeout, watch, operator_options
+            )
+            save_files_in_use(session, installer, manual.lines, manual.outcome.success)
             return _result(
                 installer,
                 before,
-                seen.after,
-                seen.outcome,
+                manual.after,
+                manual.outcome,
                 JobState("none"),
-                seen.lines,
+                manual.lines,
                 changed=True,
-                written=seen.written,
+                log_was_written=manual.log_was_written,
             )
         installer_backup.save_services(session, installer)
         state = start()
     # Only after a successful start. A run that continues the installation does the same.
     incomplete_recovery.reset_health_baseline(session)
-    stop_if_call_only(hand)
+    stop_if_call_only(operator_options)
     if installer.kind.judged_by == "setup" and watch is None:
         watch = SetupProgress(session).poll
     try:
-        state = once.wait(state, limit, watch, word)
-        retries = Limit(session, min(_RETRY_TIMEOUT, limit.rest))
-        while retries.rest and met_another(installer, state, lambda: _read_setup_log(once, installer)):
+        state = setup.wait(state, limit, watch, progress)
+        retry_limit = Limit(session, min(_RETRY_TIMEOUT, limit.remaining_seconds))
+        while retry_limit.remaining_seconds and was_blocked_by_other_installer(
+            installer, state, lambda: _read_setup_log(setup, installer)
+        ):
             session.progress(f"another installation is running; {installer.title} will be retried in a minute")
-            session.clock.sleep(_PAUSE)
-            once.forget()
+            session.clock.sleep(_SECONDS_BETWEEN_ATTEMPTS)
+            setup.forget()
             installer_backup.save_services(session, installer)
             state = start()
-            state = once.wait(state, limit, watch, word)
+            state = setup.wait(state, limit, watch, progress)
     except WaitTimeout as error:
-        error.remedy = _still_running(session, installer)
+        error.remedy = _timeout_advice(session, installer)
         error.details["goes_on"] = True
         raise
-    if not idle:
-        since -= installer.minutes * 60
+    if was_started_before:
+        # An earlier run has started it, at an unknown time.
+        began_at -= installer.minutes * 60
     # Some installers restart the host when they end.
     return session.wait(
-        lambda: _conclude(once, installer, before, state, limit, database_timeout, since),
+        lambda: _evaluate_ended_job(setup, installer, before, state, limit, database_timeout, began_at),
         what=f"{session.host} to come back after the installation",
         timeout=BACK,
         tolerate=GONE,
     )
 
 
-def _read_setup_log(once: SetupJob, installer: Installer) -> list[str]:
+def _read_setup_log(setup: SetupJob, installer: Installer) -> list[str]:
     """Return what an ended setup has written. It may have left services disabled that are needed to read that."""
-    installer_backup.enable_services(once.session, installer)
-    return once.job.log_since(phrases(installer))[1]
+    installer_backup.enable_services(setup.session, installer)
+    _was_written, lines = setup.job.log_since(phrases(installer))
+    return lines
 
 
-def _start(
-    once: SetupJob, installer: Installer, lines: Sequence[str], account: str | None, password: str | None
+def _start_job(
+    setup: SetupJob, installer: Installer, lines: Sequence[str], account: str | None, password: str | None
 ) -> JobState:
-    end = run_clock.at(once.session.clock.now() + installer.minutes * 60)
-    if not once.session.read_only:
-        once.session.progress(f"starting {installer.title} as {account}; it should finish at about {end:%H:%M}")
-    return once.start(lines, account, password, rights=installer.kind.rights, log=installer.log)
+    expected_end = run_clock.at(setup.session.clock.now() + installer.minutes * 60)
+    if not setup.session.read_only:
+        setup.session.progress(
+            f"starting {installer.title} as {account}; it should finish at about {expected_end:%H:%M}"
+        )
+    return setup.start(lines, account, password, rights=installer.kind.rights, log=installer.log)
 
 
 def check_package(session: Session, update: Update, method: str, package: str | None) -> None:
@@ -299,14 +328,14 @@ def check_package(session: Session, update: Update, method: str, package: str | 
 
 
 def clear(session: Session, update: Update) -> None:
-    """Remove the job and its state files at the end of the turn."""
+    """Remove the job and its state files at the end of the server's update."""
     if not kind_of(update).has_package:
         update_progress.clear(session, update["id"])
         return
     installer = Installer(update, session.place)
-    once = _once(session, installer)
-    _keep_evidence(once, installer)
-    once.forget()
+    setup = _setup_job(session, installer)
+    _refuse_to_remove_evidence(setup, installer)
+    setup.forget()
     setup_session.forget(session, installer)
     installer_backup.forget(session, installer)
     if installer.kind.whole:
@@ -314,78 +343,85 @@ def clear(session: Session, update: Update) -> None:
     put_earlier_away(session)
 
 
-def _conclude(
-    once: SetupJob,
+def _evaluate_ended_job(
+    setup: SetupJob,
     installer: Installer,
     before: Exchange,
     state: JobState,
     limit: Limit,
     database_timeout: float,
-    since: float,
+    began_at: float,
 ) -> InstallOutcome:
-    """Judge a job that has ended. ``since``: when it began, at the latest."""
-    session = once.session
+    """Judge a job that has ended. ``began_at``: when it began, at the latest."""
+    session = setup.session
     state = wait_for_restart(session, installer, state)
-    logs = [read_line(once.job.path(name), session.token) for name in LOG_FILES]
-    installer_backup.prefetch(session, installer, lines=[*logs, read_line(in_use_path(installer), session.token)])
+    log_queries = [read_line(setup.job.path(name), session.token) for name in LOG_FILES]
+    installer_backup.prefetch(
+        session, installer, lines=[*log_queries, read_line(in_use_path(installer), session.token)]
+    )
     installer_backup.enable_services(session, installer)
     # Some hotfixes return long before they are done (documented for 5.5), so wait for their processes. The setup of a
     # cumulative update does not: another program of that name may be anybody's.
     try:
         if state.exit_code is None or not installer.kind.whole:
-            installer_processes.wait_for_processes(session, installer, limit.rest)
+            installer_processes.wait_for_processes(session, installer, limit.remaining_seconds)
     except WaitTimeout as error:
-        error.remedy = _still_running(session, installer)
+        error.remedy = _timeout_advice(session, installer)
         if installer.returns_early:
             # Its job has ended, so the next run starts over once the program has ended.
-            once.report("not ended in time")
+            setup.report("not ended in time")
         raise
-    written, lines = once.job.log_since(phrases(installer))
-    may_have_state_file = session.is_legacy or bool(read_files_in_use(session, installer))
+    log_was_written, lines = setup.job.log_since(phrases(installer))
+    may_have_in_use_file = session.is_legacy or bool(read_files_in_use(session, installer))
     # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
     after = read_started(session, database_timeout)
-    if (proved := finished_if_logged(session, installer, state, after)) != state:
-        return _conclude(once, installer, before, proved, limit, database_timeout, since)
+    proved_state = finished_if_logged(session, installer, state, after)
+    if proved_state != state:
+        return _evaluate_ended_job(setup, installer, before, proved_state, limit, database_timeout, began_at)
     outcome = verdict(installer, state, lines, before, after)
     if is_msu(installer.update):
-        later = superseded_by(installer.update, state.exit_code, after)
-        superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later))
-        outcome = Outcome(True, False) if later else outcome
-    if of_store := installer_processes.store_problems(installer.update, after):
-        outcome = Outcome(False, outcome.restart_required, [*outcome.problems, *of_store])
-    save_files_in_use(session, installer, lines, outcome.success, may_exist=may_have_state_file)
+        later_updates = superseded_by(installer.update, state.exit_code, after)
+        superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later_updates))
+        if later_updates:
+            outcome = Outcome(success=True, restart_required=False)
+    if store_problems := installer_processes.store_problems(installer.update, after):
+        outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
+    save_files_in_use(session, installer, lines, outcome.success, may_exist=may_have_in_use_file)
     if not outcome.success and state.exit_code and installer.kind.one_of_many:
-        causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, since)
-        outcome = Outcome(False, outcome.restart_required, causes)
-    half_installed = installer.kind.one_of_many and broken_jobs.has_failed(state) and installer.done_on(after)
-    if not outcome.success and not half_installed and has_what_it_had(installer, state, lines):
-        outcome = _serving_again(session, installer, outcome)
+        causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, began_at)
+        outcome = replace(outcome, problems=causes)
+    half_installed = installer.kind.one_of_many and broken_jobs.has_failed(state) and installer.is_installed_on(after)
+    if not outcome.success and not half_installed and can_run_old_version(installer, state, lines):
+        outcome = _start_services_after_failure(session, installer, outcome)
     if not outcome.success:
-        once.report(broken_jobs.HALF_INSTALLED if half_installed else f"exit code {state.exit_code}")
+        setup.report(broken_jobs.HALF_INSTALLED if half_installed else f"exit code {state.exit_code}")
     if state.restart_since and outcome.restart_required:
-        outcome = Outcome(outcome.success, False, outcome.problems)
-    return _result(installer, before, after, outcome, state, lines, changed=True, written=written)
+        outcome = replace(outcome, restart_required=False)
+    return _result(installer, before, after, outcome, state, lines, changed=True, log_was_written=log_was_written)
 
 
-def _serving_again(session: Session, installer: Installer, outcome: Outcome) -> Outcome:
+def _start_services_after_failure(session: Session, installer: Installer, outcome: Outcome) -> Outcome:
     """Start the services with the old version. If that fails, add it to the problems."""
     try:
         installer_backup.start_services(session, installer)
     except HostError as error:
-        failed = {"what": f"its services did not restart: {error.message}", "remedy": error.remedy}
-        return Outcome(outcome.success, outcome.restart_required, [*outcome.problems, failed])
+        problem = {"what": f"its services did not restart: {error.message}", "remedy": error.remedy}
+        return replace(outcome, problems=[*outcome.problems, problem])
     return outcome
 
 
 def _command_lines(installer: Installer, package: str | None) -> list[str]:
+    """Return the lines of the job's command file. Raises Refused without a command line, or without its package."""
     update = installer.update
     if not update["command"]:
         raise Refused(
             f"no command line is known for an unattended installation of {update['id']}",
             remedy="Use the method operator, or set command in a catalogue file.",
         )
-    # An earlier attempt may have unpacked its files there. Setup would load anything that was put next to them since.
-    lines = [line for line in (update["extract"] and _EMPTIED, update["extract"], update["command"]) if line]
+    lines = [update["command"]]
+    if update["extract"]:
+        # An earlier attempt may have unpacked its files there. Setup would load anything put next to them since.
+        lines = [_DELETE_EXTRACTED_FILES, update["extract"], update["command"]]
     if package is None and any("{package}" in line for line in lines):
         raise Refused(
             f"the package for {update['id']} is not on the host",
@@ -395,38 +431,44 @@ def _command_lines(installer: Installer, package: str | None) -> list[str]:
     return [fill(line, update, package or "", installer.folder).replace("%", "%%") for line in lines]
 
 
-def _still_running(session: Session, installer: Installer) -> str:
+def _timeout_advice(session: Session, installer: Installer) -> str:
+    """Return what to do about an installer that has not ended in time."""
     try:
-        alive = installer_processes.running_programs(session, installer)
-        seen = f"{', '.join(alive)} is still running" if alive else "none of its processes is visible"
+        programs = installer_processes.running_programs(session, installer)
+        status = f"{', '.join(programs)} is still running" if programs else "none of its processes is visible"
     except GONE as error:
-        return (
+        advice = (
             f"It is unknown whether the installer is still running: {error.message.rstrip('.')}. Bring "
             f"{session.host} back online."
-            + (f" The installer log is {installer.log_to_read}." if installer.log_to_read else "")
         )
+        if installer.log_to_read:
+            advice += f" The installer log is {installer.log_to_read}."
+        return advice
     except HostError:
         # The installer itself stops WMI, which lists the processes.
-        seen = "its job is still running, so do not restart the server"
+        status = "its job is still running, so do not restart the server"
     return (
-        f"The installer was not stopped ({seen}). It may be waiting at a hidden dialog box. Check its log "
+        f"The installer was not stopped ({status}). It may be waiting at a hidden dialog box. Check its log "
         f"({installer.log_to_read or 'unknown'}) and the server. The next run keeps waiting."
     )
 
 
-def _installation(installer: Installer, state: JobState, *, there: bool) -> Installation:
-    """Return the state of the job, see ``observe``. ``there``: whether the update is on the host.
+def _job_status(installer: Installer, state: JobState, *, is_on_host: bool) -> Installation:
+    """Return the state of the job, see ``observe``. ``is_on_host``: whether the update is on the host.
 
     If it is not, no restart is due for it, whatever the exit code says, because the next attempt starts over.
     """
-    # A job that has finished without an exit code has succeeded (``finished_if_logged``).
-    lost = {"success": True, "restart": True}
-    code = lost if state.exit_code is None else installer.update["exit_codes"].get(state.exit_code)
-    asked = bool(code and code["success"] and restart_follows(installer.update, code["restart"])) and there
+    if state.exit_code is None:
+        # A job that has finished without an exit code has succeeded (``finished_if_logged``).
+        needs_restart = restart_follows(installer.update, installer_asks=True)
+    elif (meaning := installer.update["exit_codes"].get(state.exit_code)) and meaning["success"]:
+        needs_restart = restart_follows(installer.update, installer_asks=bool(meaning["restart"]))
+    else:
+        needs_restart = False
     return {
         "phase": state.phase,
         "exit_code": state.exit_code,
-        "restart_pending": state.phase == "finished" and asked and not state.restart_since,
+        "restart_pending": state.phase == "finished" and needs_restart and is_on_host and not state.restart_since,
     }
 
 
@@ -439,11 +481,11 @@ def _result(
     lines: list[str],
     *,
     changed: bool,
-    written: bool = True,
+    log_was_written: bool = True,
 ) -> InstallOutcome:
     return {
         "changed": changed,
-        "without_log": without_log(installer, written=written) if outcome.success else "",
+        "without_log": missing_log_warning(installer, log_was_written=log_was_written) if outcome.success else "",
         "success": outcome.success,
         "restart_required": outcome.restart_required,
         "problems": outcome.problems,
@@ -452,5 +494,5 @@ def _result(
         "log_lines": lines[-50:],
         "before": before,
         "after": after,
-        "installation": _installation(installer, state, there=outcome.success or outcome.restart_required),
+        "installation": _job_status(installer, state, is_on_host=outcome.success or outcome.restart_required),
     }

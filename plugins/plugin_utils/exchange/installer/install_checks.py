@@ -12,8 +12,7 @@ from ...formats.cluster_node import NodeReport
 from ...formats.host import Exchange
 from ...formats.update import Update
 from ...hosts.caller import Expected
-from ...hosts.computer import CLUSTER_SERVICE as SERVICE
-from ...hosts.computer import computer_name
+from ...hosts.computer import CLUSTER_SERVICE, computer_name
 from ...hosts.errors import HostError, Refused
 from ...hosts.process_names import MODERN_INSTALLERS, running_on
 from ...hosts.session import Session
@@ -27,20 +26,22 @@ from .installer import Installer
 
 CONFLICTING = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that prevent the installation of a service pack while they run (KB 328839)."""
-SERVICES = (SERVICE, REPLICATION)
+SERVICES = (CLUSTER_SERVICE, REPLICATION)
 """Services that ``check_may_install`` reads outside legacy clusters, for callers that prefetch them with others."""
 
 
 def check_applies(session: Session, installer: Installer, exchange: Exchange) -> None:
     """Raise Refused if an update is not for the host. ``exchange``: as ``read_exchange``."""
     update = installer.update
-    if wrong := levels.not_applicable_reason(update, exchange, session.host):
+    if not_applicable := levels.not_applicable_reason(update, exchange, session.host):
+        reason, remedy = not_applicable
         earlier = earlier_update(session, update, str(exchange["product"]), exchange["build"])
-        session.caller.refuse(Refused(wrong[0], remedy=wrong[1]), earlier)
-        if choices := cumulative.missing_choices(update):
-            raise Refused(choices[0], remedy=choices[1])
+        session.caller.refuse(Refused(reason, remedy=remedy), earlier)
+        if missing_choices := cumulative.missing_choices(update):
+            reason, remedy = missing_choices
+            raise Refused(reason, remedy=remedy)
     if session.caller.may_assume and installer.kind.whole:
-        session.run_facts.remember(_would_have(session, update))
+        session.run_facts.remember(_upgrade_fact(session, update))
 
 
 def earlier_update(session: Session, update: Update, product: str, build: object) -> Expected | None:
@@ -49,16 +50,17 @@ def earlier_update(session: Session, update: Update, product: str, build: object
     A security update of another product fits only if an earlier task in check mode would have upgraded the server.
     """
     kind = kind_of(update)
-    if kind.whole and (lowest := update["upgrades"].get(product)) and product != str(update["product"]):
-        is_behind = parts(build) < parts(lowest)
-        return Expected(f"{session.host} has build {lowest} or later", "update_install") if is_behind else None
-    is_own = product == str(update["product"]) or session.run_facts.knows(_would_have(session, update))
-    if kind.one_of_many and is_own and parts(build)[:3] < parts(update["result"]["build"])[:3]:
+    if kind.whole and (lowest_build := update["upgrades"].get(product)) and product != str(update["product"]):
+        is_behind = parts(build) < parts(lowest_build)
+        return Expected(f"{session.host} has build {lowest_build} or later", "update_install") if is_behind else None
+    is_same_product = product == str(update["product"]) or session.run_facts.knows(_upgrade_fact(session, update))
+    if kind.one_of_many and is_same_product and parts(build)[:3] < parts(update["result"]["build"])[:3]:
         return Expected(f"{session.host} has {update['cumulative_update']}", "update_install")
     return None
 
 
-def _would_have(session: Session, update: Update) -> str:
+def _upgrade_fact(session: Session, update: Update) -> str:
+    """Return the fact by which later tasks in check mode know that the server would have been upgraded."""
     return f"{session.host} would have Exchange {update['product']}"
 
 
@@ -73,11 +75,11 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
         require_legacy([installer.update]).check_may_install(session, installer.update, peers)
     else:
         services = session.services(SERVICES)
-        service = services.get(SERVICE)
-        # A member of an availability group is drained instead, and its installer stops the service itself. With only
+        service = services.get(CLUSTER_SERVICE)
+        # A member of a DAG is drained instead, and its installer stops the service itself. With only
         # the management tools, a cluster contains nothing of Exchange.
-        held = service is not None and service.state != "stopped" and REPLICATION not in services
-        if service is not None and held and not has_tools_alone(session):
+        is_dag_member = REPLICATION in services
+        if service is not None and service.state != "stopped" and not is_dag_member and not has_tools_alone(session):
             error = Refused(
                 f"{installer.key} was not installed: the Cluster service of this node is "
                 f"{service.state}{_owned_groups_message(session)}",
@@ -86,24 +88,25 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
             session.caller.refuse(
                 error, Expected(f"the Cluster service of {session.host} is stopped", "cluster_service")
             )
-    modern = installer.kind.by_build or is_msu(installer.update)
-    busy = running_on(session, {*(MODERN_INSTALLERS if modern else CONFLICTING), *installer.programs})
-    if busy:
+    is_modern = installer.kind.by_build or is_msu(installer.update)
+    other_installers = MODERN_INSTALLERS if is_modern else CONFLICTING
+    running_programs = running_on(session, {*other_installers, *installer.programs})
+    if running_programs:
         raise Refused(
-            f"{installer.key} was not installed: {', '.join(busy)} is running on this host",
+            f"{installer.key} was not installed: {', '.join(running_programs)} is running on this host",
             remedy="Wait until it finishes.",
         )
 
 
 def _owned_groups_message(session: Session) -> str:
     """Return the groups that this node owns, for the message."""
-    older = legacy_for_host(session)
-    if older is None:
+    legacy = legacy_for_host(session)
+    if legacy is None:
         return ""
     try:
-        state = older.read_cluster(session)
-        own = state.find_node(computer_name(session))
-        groups = [name for name, group in state.groups.items() if group.owner == own]
+        cluster = legacy.read_cluster(session)
+        this_node = cluster.find_node(computer_name(session))
+        groups = [name for name, group in cluster.groups.items() if group.owner == this_node]
     except HostError:
         return ""
     return f", and the node owns {', '.join(groups)}" if groups else ""

@@ -19,7 +19,7 @@ from .outcome import has_update, shows_installation
 
 @dataclass(frozen=True)
 class Installer:
-    """The installer of an update. ``update``: its complete entry in the catalogue; ``place``: that of the session."""
+    """The installer of an update. ``update``: its catalogue entry; ``place``: the folder of all runs on the host."""
 
     update: Update
     place: str
@@ -46,7 +46,7 @@ class Installer:
 
     @cached_property
     def procedure(self) -> Procedure:
-        """Properties of the product for which it is."""
+        """Properties of the product that it updates."""
         return procedure_for(self.update)
 
     @cached_property
@@ -82,19 +82,21 @@ class Installer:
         """True if the package returns before the programs that it has started have ended."""
         return bool(self.update["returns_early"])
 
-    def met_another(self, exit_code: int | None) -> bool:
+    def was_blocked_by_other_installer(self, exit_code: int | None) -> bool:
         """Return whether, by its exit code, another installation prevented this one before it changed anything."""
-        code = None if exit_code is None else self.update["exit_codes"].get(exit_code)
-        return bool(code and code.get("again"))
+        meaning = None if exit_code is None else self.update["exit_codes"].get(exit_code)
+        return bool(meaning and meaning.get("again"))
 
-    def done_on(self, exchange: Exchange) -> bool:
+    def is_installed_on(self, exchange: Exchange) -> bool:
         """Return whether a host (as ``read_exchange``) shows everything that the update brings, or a later level."""
         return has_update(self.update, exchange)
 
-    def begins_again_on(self, exchange: Exchange) -> bool:
+    def is_repeated_on(self, exchange: Exchange) -> bool:
         """Return whether an interrupted installer is started again, on a host that shows this."""
-        return self.kind.resumes or (self.kind.repeats and not self.seen_on(exchange))
+        if self.kind.resumes:
+            return True
+        return self.kind.repeats and not self.is_visible_on(exchange)
 
-    def seen_on(self, exchange: Exchange) -> bool:
+    def is_visible_on(self, exchange: Exchange) -> bool:
         """Return whether a host shows everything of the update that can be visible before a restart."""
         return shows_installation(self.update, exchange)

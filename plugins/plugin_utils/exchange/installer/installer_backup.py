@@ -23,7 +23,7 @@ from ..state_files.server_record import MISSING, SERVICES, questions, read_entry
 from . import directory_preparation
 from .installer import Installer
 
-_FIRST_SERVICE = "MSExchangeDiagnostics"
+_SERVICE_FOR_SETUP_TO_STOP = "MSExchangeDiagnostics"
 """A service that setup stops on servers of every role [V, diecknet.de, 2022-06-23], and that serves no users."""
 
 
@@ -40,11 +40,11 @@ def save_services(session: Session, installer: Installer) -> None:
     """Save a snapshot of the services. After a failed setup, enable them instead, because the next one needs that."""
     if not installer.kind.stops_services:
         return
-    kept = service_snapshot.ServiceSnapshot(session)
-    if kept.is_over:
+    snapshot = service_snapshot.ServiceSnapshot(session)
+    if snapshot.is_over:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
     else:
-        services = kept.enable()
+        services = snapshot.enable()
         if installer.kind.judged_by == "setup":
             _start_one_service(session, services)
     if installer.kind.judged_by == "setup":
@@ -56,9 +56,9 @@ def _start_one_service(session: Session, services: Mapping[str, Service]) -> Non
 
     That cannot succeed if the failed setup has removed its program, which is no reason not to run setup again.
     """
-    if _FIRST_SERVICE in services and services[_FIRST_SERVICE].state == "stopped":
+    if _SERVICE_FOR_SETUP_TO_STOP in services and services[_SERVICE_FOR_SETUP_TO_STOP].state == "stopped":
         with suppress(CommandFailed, Refused, WaitTimeout):
-            session.start_service(_FIRST_SERVICE, service_snapshot.TIMEOUT)
+            session.start_service(_SERVICE_FOR_SETUP_TO_STOP, service_snapshot.TIMEOUT)
 
 
 def prefetch(
@@ -85,7 +85,7 @@ def start_services(session: Session, installer: Installer) -> None:
 
 
 def forget(session: Session, installer: Installer) -> None:
-    """Restore the services from their snapshot a last time, and delete the state files, at the end of the turn.
+    """Restore the services from their snapshot a last time, and delete the state files, after the server's update.
 
     The snapshot stays while a service has not recovered, because the next run starts it from there.
     """

@@ -24,19 +24,18 @@ missing."""
 
 def read_files_in_use(session: Session, installer: Installer) -> list[str]:
     """Return the files that were in use when the update was installed, as an earlier run has saved, or []."""
-    return names_in(session.read_text(in_use_path(installer)))
+    return parse_files_in_use(session.read_text(in_use_path(installer)))
 
 
-def names_in(text: str | None) -> list[str]:
-    """Return the names in that state file."""
+def parse_files_in_use(text: str | None) -> list[str]:
+    """Return the file names in the text of ``IN_USE_FILE``."""
     return [line.strip() for line in (text or "").split("\n") if line.strip()]
 
 
 def save_files_in_use(
     session: Session, installer: Installer, lines: Sequence[str], success: bool, *, may_exist: bool = True
 ) -> None:
-    """Save the files that were in use according to the log, or delete an earlier state file after a successful
-    installation.
+    """Save the files that were in use according to the log. After a success without any, delete the state file.
 
     The registry can show an update that is incomplete because of a file in use, so the state file has to outlive the
     run. ``may_exist``: False if the caller has just found no such state file.
@@ -49,7 +48,7 @@ def save_files_in_use(
         session.delete(in_use_path(installer))
 
 
-def with_its_log(session: Session, update: Update) -> Update:
+def with_exchange_folder(session: Session, update: Update) -> Update:
     """Return the update, with the folder of Exchange on this host if the path of its log depends on it."""
     path = str(update["log"]["path"] or "")
     if "{drive}" not in path and "{exchange}" not in path:
@@ -57,9 +56,9 @@ def with_its_log(session: Session, update: Update) -> Update:
     return {**update, "exchange": exchange_root(session)}
 
 
-def without_log(installer: Installer, *, written: bool) -> str:
+def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
     """Return a warning if the setup of a service pack has left no log, or "" if it has or no log is known."""
-    if written or installer.log is None or not installer.kind.as_product:
+    if log_was_written or installer.log is None or not installer.kind.as_product:
         return ""
     return (
         f"Setup for {installer.title} left no log ({installer.log}), so only the version shows that it succeeded. "
@@ -67,7 +66,7 @@ def without_log(installer: Installer, *, written: bool) -> str:
     )
 
 
-class HandLog:
+class ManualInstallLogs:
     """Logs of an installer that an operator starts, from now on.
 
     They are the catalogue's log, and for a hotfix ``%windir%\\KBn.log``: bulletins give the name [V], but not the
@@ -76,23 +75,29 @@ class HandLog:
 
     def __init__(self, session: Session, installer: Installer) -> None:
         """Count the existing lines."""
-        self._session, self._update = session, installer.update
+        self._session = session
+        self._update = installer.update
         self._paths = [installer.log] if installer.log else []
         if installer.kind.own_log:
-            root = session.registry_key(WINDOWS_KEY).value("SystemRoot")
-            if root:
-                self._paths.append(f"{root}\\{hotfix_of(installer.update)}.log")
-        self._before = logs.line_counts(session, self._paths)
+            windows_folder = session.registry_key(WINDOWS_KEY).value("SystemRoot")
+            if windows_folder:
+                self._paths.append(f"{windows_folder}\\{hotfix_of(installer.update)}.log")
+        self._line_counts_at_start = logs.line_counts(session, self._paths)
 
-    def grown(self) -> bool:
+    def has_changed(self) -> bool:
         """Return whether one of the logs has changed."""
-        return logs.line_counts(self._session, self._paths) != self._before
+        return logs.line_counts(self._session, self._paths) != self._line_counts_at_start
 
-    def since(self) -> tuple[bool, list[str]]:
+    def read_new_lines(self) -> tuple[bool, list[str]]:
         """Return whether one of the logs was written since the start, and its lines that show the result."""
-        phrases, counted = relevant_phrases(self._update), zip(self._paths, self._before, strict=True)
-        parts = [logs.since(self._session, path, before, phrases) for path, before in counted]
-        return any(written for written, unused in parts), [line for unused, lines in parts for line in lines]
+        phrases = relevant_phrases(self._update)
+        was_written = False
+        lines: list[str] = []
+        for path, line_count in zip(self._paths, self._line_counts_at_start, strict=True):
+            has_changed, new_lines = logs.since(self._session, path, line_count, phrases)
+            was_written = was_written or has_changed
+            lines += new_lines
+        return was_written, lines
 
 
 def in_use_path(installer: Installer) -> str:

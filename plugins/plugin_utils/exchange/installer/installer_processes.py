@@ -18,7 +18,7 @@ from ...hosts.session import Session
 from ..catalogue.builds import store_difference
 from .installer import Installer
 
-_QUIET = 3
+_CHECKS_WITHOUT_PROGRAM = 3
 """Checks in a row without its program after which a package that returns early counts as ended, because the program may
 start a moment after the return [U]."""
 
@@ -35,12 +35,16 @@ def is_still_running(session: Session, installer: Installer) -> bool:
 
 def wait_for_processes(session: Session, installer: Installer, timeout: float) -> None:
     """Wait until none of the installer's programs runs. Raises WaitTimeout, but ends no program."""
-    quiet = 0
+    checks_needed = _CHECKS_WITHOUT_PROGRAM if installer.returns_early else 1
+    checks_without_program = 0
 
     def have_ended() -> bool | None:
-        nonlocal quiet
-        quiet = 0 if running_programs(session, installer) else quiet + 1
-        return True if quiet >= (_QUIET if installer.returns_early else 1) else None
+        nonlocal checks_without_program
+        if running_programs(session, installer):
+            checks_without_program = 0
+        else:
+            checks_without_program += 1
+        return True if checks_without_program >= checks_needed else None
 
     session.wait(
         have_ended,
@@ -55,7 +59,8 @@ def store_problems(update: Update, after: Exchange) -> list[dict[str, str]]:
 
     ``after``: as ``read_exchange``. An unknown version contradicts nothing.
     """
-    hotfix, version = update["result"].get("hotfix"), after["store_version"]
+    hotfix = update["result"].get("hotfix")
+    version = after["store_version"]
     if not update["returns_early"] or not version or hotfix not in after["hotfixes"]:
         return []
     difference = store_difference(str(after["product"]), after["service_pack"] or 0, [hotfix], version)

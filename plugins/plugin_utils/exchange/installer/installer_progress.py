@@ -10,37 +10,37 @@ from ...formats import run_clock
 from ...hosts.session import Session
 from ...hosts.wait import ProgressReporter, duration
 
-_APART = 300.0
+_SECONDS_BETWEEN_MESSAGES = 300.0
 """Seconds between two messages: enough to see that nothing hangs, and few lines in a long night."""
 
 
 class InstallerProgress(ProgressReporter):
     """Reports how long an installer has been running, and when it should end, or has to."""
 
-    def __init__(self, session: Session, minutes: float, limit: float, *, begun: bool = True) -> None:
+    def __init__(self, session: Session, minutes: float, limit: float, *, starts_now: bool = True) -> None:
         """Start the wait, which takes at most ``limit`` seconds. ``minutes``: usual duration of the installer.
 
-        ``begun``: it is starting now, and was not started by an earlier run.
+        ``starts_now``: it is starting now, and was not started by an earlier run.
         """
         super().__init__("the installer", limit, session.clock, session.progress)
-        self._usual = minutes * 60 if begun else 0.0
-        self._next = _APART
+        self._usual_seconds = minutes * 60 if starts_now else 0.0
+        self._next = _SECONDS_BETWEEN_MESSAGES
 
     def tell(self, *, seen: bool = True) -> None:
         """Report the progress if a message is due, and if the host has responded."""
         elapsed = self._clock.now() - self.start
         if self._progress is None or elapsed < self._next or not seen:
             return
-        self._next = (elapsed // _APART + 1) * _APART
-        for_so_long = duration(elapsed // 60 * 60)
-        until = f"the run waits until {self._at(self._timeout)} at the latest"
-        if elapsed < self._usual:
-            until = f"it should finish at about {self._at(self._usual)}"
-        elif self._usual:
-            for_so_long += f" (usually {duration(self._usual)})"
+        self._next = (elapsed // _SECONDS_BETWEEN_MESSAGES + 1) * _SECONDS_BETWEEN_MESSAGES
+        running_time = duration(elapsed // 60 * 60)
+        expected_end = f"the run waits until {self._clock_time(self._timeout)} at the latest"
+        if elapsed < self._usual_seconds:
+            expected_end = f"it should finish at about {self._clock_time(self._usual_seconds)}"
+        elif self._usual_seconds:
+            running_time += f" (usually {duration(self._usual_seconds)})"
         else:
-            for_so_long += " since this run started waiting"
-        self._progress(f"{self._what} has been running for {for_so_long}; {until}")
+            running_time += " since this run started waiting"
+        self._progress(f"{self._what} has been running for {running_time}; {expected_end}")
 
-    def _at(self, seconds: float) -> str:
+    def _clock_time(self, seconds: float) -> str:
         return f"{run_clock.at(self.start + seconds):%H:%M}"

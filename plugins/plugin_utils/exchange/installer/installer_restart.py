@@ -33,17 +33,17 @@ def finished_if_logged(session: Session, installer: Installer, state: JobState, 
     ``exchange``: as ``read_exchange``. The build alone is no proof, because files are replaced before the installation
     is complete. Windows Installer must also have logged the success.
     """
-    interrupted = state.phase == "interrupted" and installer.kind.one_of_many
-    if not (interrupted and state.started_boot and installer.done_on(exchange)):
+    is_interrupted_security_update = state.phase == "interrupted" and installer.kind.one_of_many
+    if not (is_interrupted_security_update and state.started_boot and installer.is_installed_on(exchange)):
         return state
     # A job only starts where the update is missing, so an earlier success would be followed by its removal.
-    logged = windows_installer.installed_at(session, installer.update, boot_epoch(state.started_boot))
-    if logged is None:
+    success_time = windows_installer.installed_at(session, installer.update, boot_epoch(state.started_boot))
+    if success_time is None:
         return state
-    boot = str(exchange["boot_time"])
-    if logged < boot_epoch(boot):
-        return JobState("finished", None, state.started_boot, restart_since=True)
-    return JobState("finished", None, boot, restart_since=False)
+    boot_time = str(exchange["boot_time"])
+    if success_time < boot_epoch(boot_time):
+        return JobState("finished", exit_code=None, started_boot=state.started_boot, restart_since=True)
+    return JobState("finished", exit_code=None, started_boot=boot_time, restart_since=False)
 
 
 def wait_for_restart(session: Session, installer: Installer, state: JobState) -> JobState:
@@ -51,12 +51,13 @@ def wait_for_restart(session: Session, installer: Installer, state: JobState) ->
 
     A job that has just lost its exit code may have been ended by such a restart, too.
     """
-    boot, begun = state.started_boot, state.phase == "finished" and state.exit_code in (None, _RESTART_STARTED)
-    if not (boot and begun and installer.kind.one_of_many) or state.restart_since:
+    boot_time = state.started_boot
+    may_be_restarting = state.phase == "finished" and state.exit_code in (None, _RESTART_STARTED)
+    if not (boot_time and may_be_restarting and installer.kind.one_of_many) or state.restart_since:
         return state
     with suppress(WaitTimeout):
         session.wait(
-            lambda: has_boot_time_changed(boot, session.boot_time()) or None,
+            lambda: has_boot_time_changed(boot_time, session.boot_time()) or None,
             what=f"{session.host} to be restarted by its installer",
             timeout=_RESTART_TIMEOUT,
             tolerate=GONE,

@@ -16,25 +16,27 @@ from ..servers.exchange_info import all_that_wait, read_marks
 from ..servers.service_startup import read_started
 from . import installer_processes, setup_session
 from .installer import Installer
-from .installer_logs import HandLog
+from .installer_logs import ManualInstallLogs
 from .operator_call import Call, OperatorOptions, wait_for_operator
 from .outcome import Outcome, judge
 from .setup_job import Limit
 
 # V: Microsoft's support page owa-stops-working-after-update
-_ELEVATED = (
+_ELEVATION_STEP = (
     "Open a command prompt with Run as administrator, and start the package from there. If you double-click it, it "
     "appears to succeed but breaks Outlook on the web."
 )
 
 
 class ManualResult(NamedTuple):
-    """Result: the host afterwards (as ``read_exchange``), the outcome, and the log, if one was written."""
+    """The result of an installation by an operator."""
 
     after: Exchange
+    """The host afterwards."""
     outcome: Outcome
     lines: list[str]
-    written: bool
+    """The lines of the installer's log that show its result."""
+    log_was_written: bool
 
 
 def install_manually(
@@ -45,78 +47,85 @@ def install_manually(
     limit: Limit,
     database_timeout: float,
     watch: Callable[[], None] | None,
-    hand: OperatorOptions | None,
+    operator_options: OperatorOptions | None,
 ) -> ManualResult:
     """Call an operator, wait until the update is there, and judge the result.
 
     ``package``: path on the host, if it was copied there. Other arguments are as in ``install.install``.
     """
-    log = HandLog(session, installer)
-    again = installer.seen_on(before)
-    waited = all_that_wait(session)
-    place = setup_session.SetupSession(session, installer, before)
-    place.save()
+    log = ManualInstallLogs(session, installer)
+    is_reinstallation = installer.is_visible_on(before)
+    pending_files_before = all_that_wait(session)
+    logon_session = setup_session.SetupSession(session, installer, before)
+    logon_session.save()
 
     def is_installed() -> bool | None:
         if watch is not None:
             watch()
-        place.poll()
-        if again and not log.grown():
+        logon_session.poll()
+        # The host showed the update before, so only the log shows that it has been installed again.
+        if is_reinstallation and not log.has_changed():
             return None
-        return True if installer.seen_on(read_marks(session)) else None
+        return True if installer.is_visible_on(read_marks(session)) else None
 
-    failed: list[dict[str, str]] = []
+    operator_problems: list[dict[str, str]] = []
     try:
         wait_for_operator(
             session,
-            _call(session, installer, before, package, place.advice),
+            _describe_call(session, installer, before, package, logon_session.advice),
             installer.folder,
             is_installed,
             limit,
-            hand,
+            operator_options,
             # An installer of a modern Exchange stops WMI while it runs.
             tolerate=(Unreadable,),
         )
     except CommandFailed as error:
-        failed = [{"what": error.message, "remedy": error.remedy}]
-    installer_processes.wait_for_processes(session, installer, limit.rest)
-    written, lines = log.since()
+        operator_problems = [{"what": error.message, "remedy": error.remedy}]
+    installer_processes.wait_for_processes(session, installer, limit.remaining_seconds)
+    log_was_written, lines = log.read_new_lines()
     after = read_started(session, database_timeout)
     # An installer moves old files to any folder, to be deleted later. So every new entry may be its own.
-    files_wait = bool(all_that_wait(session) - waited)
-    outcome = judge(installer.update, None, lines, before, after, installer.log, files_wait)
-    if failed:
-        outcome = Outcome(False, False, [*failed, *outcome.problems])
-    if outcome.success and place.asks_for_restart:
-        outcome = Outcome(True, True)
-        session.progress(f"the server needs a restart after {installer.title}: {place.why}")
+    has_new_pending_files = bool(all_that_wait(session) - pending_files_before)
+    outcome = judge(
+        installer.update, None, lines, before, after, installer.log, has_new_pending_files=has_new_pending_files
+    )
+    if operator_problems:
+        outcome = Outcome(success=False, restart_required=False, problems=[*operator_problems, *outcome.problems])
+    if outcome.success and logon_session.asks_for_restart:
+        outcome = Outcome(success=True, restart_required=True)
+        session.progress(f"the server needs a restart after {installer.title}: {logon_session.restart_reason}")
     elif not outcome.restart_required:
-        place.forget()
-    return ManualResult(after, outcome, lines, written)
+        logon_session.forget()
+    return ManualResult(after, outcome, lines, log_was_written)
 
 
-def _call(session: Session, installer: Installer, before: Exchange, package: str | None, advice: str) -> Call:
+def _describe_call(session: Session, installer: Installer, before: Exchange, package: str | None, advice: str) -> Call:
+    """Return what the operator is asked to do. ``advice``: on the session in which to log on, or ""."""
     computer = before["computer_name"] or session.host
-    place = package or installer.update["package"]["path"] or installer.update["package"]["file"]
+    location = package or installer.update["package"]["path"] or installer.update["package"]["file"]
     store = before["services"].get("MSExchangeIS") or {}
-    stands = not before["clustered"] and store.get("state") == "stopped"
-    restart = "The run restarts the server if needed."
+    store_is_stopped = not before["clustered"] and store.get("state") == "stopped"
+    user_impact = ""
+    if store_is_stopped:
+        user_impact = f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
+    who_restarts = "The run restarts the server if needed."
     if session.caller.is_custom:
-        restart = "That is left to a later task (mailops.exchange.host_restart)."
+        who_restarts = "That is left to a later task (mailops.exchange.host_restart)."
+
+    steps = [f"Log on to {computer} as {installer.kind.rights}. {advice}".strip()]
+    if installer.kind.elevated:
+        steps.append(_ELEVATION_STEP)
+    from_location = f", from {location}" if location else ""
+    steps.append(f"Run Setup for {installer.title}{from_location}.")
+    steps.append(f"Answer No if it asks for a restart. {who_restarts}")
     return Call(
         about=("setup", installer.key),
         computer=computer,
         task=f"run Setup for {installer.title}",
-        away=f"The Exchange services are stopped: mail is unavailable on {computer} until this is done."
-        if stands
-        else "",
-        steps=(
-            f"Log on to {computer} as {installer.kind.rights}. {advice}".strip(),
-            *([_ELEVATED] if installer.kind.elevated else []),
-            f"Run Setup for {installer.title}{f', from {place}' if place else ''}.",
-            f"Answer No if it asks for a restart. {restart}",
-        ),
-        given={"package": str(place)} if place else {},
-        after="restarts the services that it stopped for Setup, and stops",
+        user_impact=user_impact,
+        steps=tuple(steps),
+        given={"package": str(location)} if location else {},
+        reaction_to_failure="restarts the services that it stopped for Setup, and stops",
         remedy=f"Run Setup for {installer.title} manually on the server.",
     )

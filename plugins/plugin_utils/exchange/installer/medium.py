@@ -17,8 +17,7 @@ From the control node, where the medium may also be the image from Microsoft, a 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TypedDict
+from typing import NamedTuple, TypedDict
 
 from ...files.package_inspection import SETUP
 from ...files.paths import normalise_path
@@ -33,9 +32,29 @@ from . import medium_hashes
 from .shares import SHARE, OpenedShare
 
 STATE_FILE = "medium.txt"
-_COPY, _COPIED, _BEGUN = "medium", "copied", "copying"
-"""Folder of a copy, and the line of the state file for a complete or incomplete copy."""
-_PROOF = r"Setup\ServerRoles\Common\ExSetup.exe"
+_COPY_FOLDER = "medium"
+_COPY_COMPLETE = "copied"
+_COPY_INCOMPLETE = "copying"
+_VERSION_FILE = r"Setup\ServerRoles\Common\ExSetup.exe"
+
+
+class _SavedMedium(NamedTuple):
+    """The lines of the state file, in their order. Each is None if the file ends before it."""
+
+    source: str | None = None
+    """The path of the medium that was proved."""
+    copy_state: str | None = None
+    """``_COPY_COMPLETE`` or ``_COPY_INCOMPLETE``, if the server has a copy."""
+    programs_hash: str | None = None
+    """One hash for all programs of the copy. Earlier releases did not write it."""
+    files_hash: str | None = None
+    """One hash for all files of a medium on the control node."""
+
+    def is_about(self, path: str | None) -> bool:
+        """Return whether this is the state file of the medium with this path."""
+        if not path or self.source is None:
+            return False
+        return self.source.strip().casefold() == path.casefold()
 
 
 class Staging(TypedDict):
@@ -52,23 +71,26 @@ def observe(session: Session, update: Update, source: str | None, folder: str) -
     ``staged``: it was proved from this host. ``path``: current path of its Setup.exe. ``copied``: whether the server
     gets a copy. ``sha256``: of all files from which a copy was made, if they are on the control node.
     """
-    path = _origin(update, source)
-    saved = ((session.read_text(f"{folder}\\{STATE_FILE}") if path else None) or "").splitlines()
-    staged = _is_about(saved, path) and saved[1:2] != [_BEGUN]
-    copied = _is_copied(session, update, path)
-    own = _setup_of_copy(str(path), folder) if staged and len(saved) > 1 else None
-    if own:
+    path = _source_path(update, source)
+    saved = _read_state_file(session, folder) if path else _SavedMedium()
+    is_staged = saved.is_about(path) and saved.copy_state != _COPY_INCOMPLETE
+    gets_copy = _gets_copy(session, update, path)
+    setup_path = path
+    if is_staged and saved.copy_state is not None:
+        setup_of_copy = _setup_of_copy(str(path), folder)
         # The copy may have been deleted to free disk space.
-        staged = session.file_size(own) is not None
-    elif update["package"].get("copy") and copied:
-        staged = False
+        is_staged = session.file_size(setup_of_copy) is not None
+        if is_staged:
+            setup_path = setup_of_copy
+    elif update["package"].get("copy") and gets_copy:
+        is_staged = False
     return {
         "needed": path is not None,
-        "copied": copied,
-        "staged": staged,
-        "path": own if staged and own else path,
+        "copied": gets_copy,
+        "staged": is_staged,
+        "path": setup_path,
         "size": None,
-        "sha256": saved[3].strip() if staged and len(saved) > 3 else None,
+        "sha256": saved.files_hash.strip() if is_staged and saved.files_hash is not None else None,
         "problem": None,
     }
 
@@ -90,9 +112,9 @@ def stage(
     Raises ``Refused`` if no medium is named, and ``CommandFailed`` if it is missing or wrong.
     """
     before = observe(session, update, source, folder)
-    path = _origin(update, source)
-    planned = planned_hash(update, path or "")
-    if planned and before["sha256"] not in (None, planned):
+    path = _source_path(update, source)
+    planned_digest = planned_hash(update, path or "")
+    if planned_digest and before["sha256"] not in (None, planned_digest):
         # An earlier run has copied other files.
         before["staged"] = False
     if before["staged"]:
@@ -103,14 +125,15 @@ def stage(
             remedy="Set package.path in a catalogue file to the full path of its Setup.exe.",
         )
     session.make_dir(folder)
+    # Such a path is on the control node.
     if path.startswith("/"):
         with session.unseen():
-            hashes = _send(session, files or session, path, folder, planned)
+            hashes = _copy_from_control_node(session, files or session, path, folder, planned_digest)
         _check_hash(session, update, _setup_of_copy(path, folder))
-        _check_version(session, update, f"{folder}\\{_COPY}\\{_PROOF}", path)
-        session.write_text(f"{folder}\\{STATE_FILE}", [path, _COPIED, *hashes])
+        _check_version(session, update, f"{folder}\\{_COPY_FOLDER}\\{_VERSION_FILE}", path)
+        session.write_text(f"{folder}\\{STATE_FILE}", [path, _COPY_COMPLETE, *hashes])
         return {"changed": True, "before": before, "after": observe(session, update, source, folder)}
-    copied = f"{folder}\\ExSetup.exe"
+    copied_version_file = f"{folder}\\ExSetup.exe"
     with OpenedShare(session, path, share_user, share_password) as share:
         if share.read(lambda: session.file_size(path)) is None:
             raise CommandFailed(
@@ -118,15 +141,16 @@ def stage(
                 remedy="Check the path and the share account.",
             )
         share.read(lambda: _check_hash(session, update, path))
-        origin = f"{path.rpartition(chr(92))[0]}\\{_PROOF}"
-        line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(copied))
+        root = path.rpartition("\\")[0]
+        origin = f"{root}\\{_VERSION_FILE}"
+        line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(copied_version_file))
         share.read(lambda: session.change(line, f"copying {origin} to read the version of the installation media"))
-    _check_version(session, update, copied, path)
-    saved = [path]
+    _check_version(session, update, copied_version_file, path)
+    state_file_lines = [path]
     if before["copied"]:
         with OpenedShare(session, path, share_user, share_password) as share, session.unseen():
-            saved += [_COPIED, _copy(session, share, path, folder, timeout)]
-    session.write_text(f"{folder}\\{STATE_FILE}", saved)
+            state_file_lines += [_COPY_COMPLETE, _copy_from_share(session, share, path, folder, timeout)]
+    session.write_text(f"{folder}\\{STATE_FILE}", state_file_lines)
     return {"changed": True, "before": before, "after": observe(session, update, source, folder)}
 
 
@@ -136,12 +160,13 @@ def prove_again(session: Session, update: Update, path: str, folder: str) -> Non
     ``path``: the Setup.exe to run; ``folder``: the update's own. A medium on a share, or in a folder that the operator
     has unpacked, is the operator's responsibility.
     """
-    copy = f"{folder}\\{_COPY}"
+    copy = f"{folder}\\{_COPY_FOLDER}"
     if not path.casefold().startswith(f"{copy}\\".casefold()):
         return
-    saved = (session.read_text(f"{folder}\\{STATE_FILE}") or "").splitlines()
-    # A state file without a third line is from an earlier release.
-    if len(saved) > 2 and medium_hashes.digest(medium_hashes.hash_folder(session, copy)) != saved[2].strip():
+    saved_hash = _read_state_file(session, folder).programs_hash
+    if saved_hash is None:
+        return
+    if medium_hashes.digest(medium_hashes.hash_folder(session, copy)) != saved_hash.strip():
         session.delete(f"{folder}\\{STATE_FILE}")
         raise CommandFailed(
             f"programs in {copy} on {session.host} have changed since the installation media for {update['title']} "
@@ -150,12 +175,12 @@ def prove_again(session: Session, update: Update, path: str, folder: str) -> Non
         )
 
 
-def _is_about(saved: Sequence[str], path: str | None) -> bool:
-    """Return whether a state file is about the medium with this path."""
-    return bool(path and saved) and saved[0].strip().casefold() == str(path).casefold()
+def _read_state_file(session: Session, folder: str) -> _SavedMedium:
+    lines = (session.read_text(f"{folder}\\{STATE_FILE}") or "").splitlines()
+    return _SavedMedium(*lines[: len(_SavedMedium._fields)])
 
 
-def _origin(update: Update, source: str | None) -> str | None:
+def _source_path(update: Update, source: str | None) -> str | None:
     return normalise_path(source, "source") if source else update["package"]["path"]
 
 
@@ -174,18 +199,20 @@ def _setup_of_copy(path: str, folder: str) -> str:
     # On the control node, the path may also be that of an image or folder. The program has the same name on every
     # medium.
     name = "Setup.exe" if path.startswith("/") else path.rpartition("\\")[2]
-    return f"{folder}\\{_COPY}\\{name}"
+    return f"{folder}\\{_COPY_FOLDER}\\{name}"
 
 
-def _send(session: Session, files: Session, path: str, folder: str, planned: str) -> tuple[str, str]:
+def _copy_from_control_node(
+    session: Session, files: Session, path: str, folder: str, planned_digest: str
+) -> tuple[str, str]:
     """Copy a medium of the control node, except for programs that were copied before.
 
-    Return one hash for all programs, and one for all files. ``planned``: what the second has to be.
+    Return one hash for all programs, and one for all files. ``planned_digest``: what the second has to be.
     """
     # Imported here, because only media on the control node need it.
     from ...files import media
 
-    copy, state_file = f"{folder}\\{_COPY}", f"{folder}\\{STATE_FILE}"
+    copy = f"{folder}\\{_COPY_FOLDER}"
     files.progress(f"copying the installation media {path}, which takes a while")
     try:
         with media.open_medium(path) as medium_files:
@@ -195,30 +222,31 @@ def _send(session: Session, files: Session, path: str, folder: str, planned: str
                 )
             media.check_names(medium_files.values())
             hashes = medium_hashes.hash_medium(medium_files.values())
-            if planned and medium_hashes.digest(hashes) != planned:
+            if planned_digest and medium_hashes.digest(hashes) != planned_digest:
                 raise changed_since_plan(f"the installation media {path}")
-            wanted = medium_hashes.programs(hashes)
-            saved = (session.read_text(state_file) or "").splitlines()
-            there: medium_hashes.Hashes = {}
-            if _is_about(saved, path) and saved[1:2] == [_BEGUN]:
-                there = medium_hashes.hash_folder(session, copy)
+            program_hashes = medium_hashes.programs(hashes)
+            saved = _read_state_file(session, folder)
+            already_copied: medium_hashes.Hashes = {}
+            if saved.is_about(path) and saved.copy_state == _COPY_INCOMPLETE:
+                already_copied = medium_hashes.hash_folder(session, copy)
             else:
-                _remove(session, copy)
-                session.write_text(state_file, [path, _BEGUN])
-            places = {each.path.replace("/", "\\"): each for each in medium_files.values()}
-            # The server computes the hashes of the programs. Any other file is checked when it is sent.
-            missing = {
-                name: each if name.lower() in wanted else each.with_hash(hashes[name.lower()])
-                for name, each in places.items()
-                if there.get(name.lower(), "") != wanted.get(name.lower())
-            }
-            files.put_files({f"{copy}\\{name}": each for name, each in missing.items()})
+                _remove_copy(session, copy)
+                session.write_text(f"{folder}\\{STATE_FILE}", [path, _COPY_INCOMPLETE])
+            files_by_name = {file.path.replace("/", "\\"): file for file in medium_files.values()}
+            to_send = {}
+            for name, file in files_by_name.items():
+                # The server computes the hashes of the programs. Any other file is checked when it is sent.
+                if name.lower() not in program_hashes:
+                    to_send[f"{copy}\\{name}"] = file.with_hash(hashes[name.lower()])
+                elif already_copied.get(name.lower(), "") != program_hashes[name.lower()]:
+                    to_send[f"{copy}\\{name}"] = file
+            files.put_files(to_send)
     except (ValueError, OSError) as error:
         raise CommandFailed(
             f"{path} cannot be copied: {error}", remedy="Download the installation media again."
         ) from None
-    medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), wanted, path)
-    return medium_hashes.digest(wanted), medium_hashes.digest(hashes)
+    medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), program_hashes, path)
+    return medium_hashes.digest(program_hashes), medium_hashes.digest(hashes)
 
 
 def planned_hash(update: Update, origin: str) -> str:
@@ -234,7 +262,7 @@ def changed_since_plan(what: str) -> Refused:
     )
 
 
-def _remove(session: Session, copy: str) -> None:
+def _remove_copy(session: Session, copy: str) -> None:
     """Remove a copy, whoever made it, because existing files would seem to belong to the medium."""
     name = quote(copy)
     line = f"(if exist {name} rd /s /q {name}) & (if exist {name} (exit 1) else (exit 0))"
@@ -243,39 +271,42 @@ def _remove(session: Session, copy: str) -> None:
 
 def forget(session: Session, folder: str) -> None:
     """Remove the copy of a medium, if there is one."""
-    saved = (session.read_text(f"{folder}\\{STATE_FILE}") or "").splitlines()
-    if len(saved) > 1:
-        _remove(session, f"{folder}\\{_COPY}")
+    if _read_state_file(session, folder).copy_state is not None:
+        _remove_copy(session, f"{folder}\\{_COPY_FOLDER}")
         session.delete(f"{folder}\\{STATE_FILE}")
 
 
-def _is_copied(session: Session, update: Update, path: str | None) -> bool:
+def _gets_copy(session: Session, update: Update, path: str | None) -> bool:
     """Return whether the server gets a copy. It never does of a medium on its own disk."""
-    if path is None or not SHARE.match(path):
-        return (path or "").startswith("/")
+    if path is None:
+        return False
+    if not SHARE.match(path):
+        is_on_control_node = path.startswith("/")
+        return is_on_control_node
     return bool(update["package"].get("copy")) or is_edge(session)
 
 
-def _copy(session: Session, share: OpenedShare, path: str, folder: str, timeout: float) -> str:
+def _copy_from_share(session: Session, share: OpenedShare, path: str, folder: str, timeout: float) -> str:
     """Copy the whole medium, and return one hash for all its programs.
 
     The copy always starts over: an interrupted file has a later date than the original, so xcopy would skip it.
     """
-    origin, copy = path.rpartition("\\")[0], f"{folder}\\{_COPY}"
+    origin = path.rpartition("\\")[0]
+    copy = f"{folder}\\{_COPY_FOLDER}"
     session.progress(f"copying the installation media from {origin}, which takes a while")
-    _remove(session, copy)
-    session.write_text(f"{folder}\\{STATE_FILE}", [path, _BEGUN])
+    _remove_copy(session, copy)
+    session.write_text(f"{folder}\\{STATE_FILE}", [path, _COPY_INCOMPLETE])
     line = command("xcopy", quote(origin), quote(copy), *map(Raw, ("/e", "/i", "/h", "/y", "/q")))
     share.read(lambda: session.change(line, f"copying {origin} to {copy}", timeout=timeout))
-    wanted = share.read(lambda: medium_hashes.hash_folder(session, origin))
-    medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), wanted, origin)
-    return medium_hashes.digest(wanted)
+    program_hashes = share.read(lambda: medium_hashes.hash_folder(session, origin))
+    medium_hashes.check(session, copy, medium_hashes.hash_folder(session, copy), program_hashes, origin)
+    return medium_hashes.digest(program_hashes)
 
 
 def _check_hash(session: Session, update: Update, path: str) -> None:
-    wanted = update["package"]["sha256"]
-    if wanted and (digest := session.file_hash(path, "sha256")) != wanted.lower():
+    expected = update["package"]["sha256"]
+    if expected and (digest := session.file_hash(path, "sha256")) != expected.lower():
         raise CommandFailed(
-            f"{path} has the SHA-256 {digest}, but the catalogue says {wanted.lower()}",
+            f"{path} has the SHA-256 {digest}, but the catalogue says {expected.lower()}",
             remedy="Do not use this media. Download it again, or correct package.sha256.",
         )

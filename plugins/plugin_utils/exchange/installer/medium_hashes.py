@@ -24,13 +24,13 @@ from ...hosts.session import Session
 if TYPE_CHECKING:
     from ...files.media import File
 
-_KINDS = (
+_PROGRAM_EXTENSIONS = (
     *("exe", "com", "dll", "ocx", "sys", "msi", "msp", "mst", "cab"),
     *("cmd", "bat", "ps1", "psm1", "psd1", "ps1xml", "vbs", "js", "config", "manifest"),
 )
 """Types of files that Windows runs, loads or installs, or that determine which libraries a program loads."""
-_TIMEOUT = 3600.0
-_SHOWN = 3
+_HASH_TIMEOUT = 3600.0
+_MAX_NAMED_FILES = 3
 
 Hashes = Mapping[str, str]
 """Path below the medium's root, in lower case and with backslashes -> SHA-256."""
@@ -38,18 +38,18 @@ Hashes = Mapping[str, str]
 
 def hash_medium(files: Iterable[File]) -> dict[str, str]:
     """Return the hashes of all files of a medium on the control node."""
-    return {_name(each.path): each.sha256() for each in files}
+    return {_normalise_path(file.path): file.sha256() for file in files}
 
 
 def programs(hashes: Hashes) -> dict[str, str]:
-    """Return those hashes that ``hash_folder`` computes, too."""
-    return {name: each for name, each in hashes.items() if name.rpartition(".")[2] in _KINDS}
+    """Return the hashes of the programs alone, which are those that ``hash_folder`` computes."""
+    return {name: sha256_hash for name, sha256_hash in hashes.items() if name.rpartition(".")[2] in _PROGRAM_EXTENSIONS}
 
 
-def digest_of_medium(path: str, memory: str) -> str:
+def digest_of_medium(path: str, cache_folder: str) -> str:
     """Return one hash for a medium on the control node. Raises OSError and ValueError.
 
-    That reads it once, which each copy to a server does, too. ``memory``: folder of the cache, or empty for none.
+    That reads it once, which each copy to a server does, too. ``cache_folder``: folder of the cache, or empty for none.
     """
 
     def compute() -> str:
@@ -60,12 +60,12 @@ def digest_of_medium(path: str, memory: str) -> str:
             media.check_names(files.values())
             return digest(hash_medium(files.values()))
 
-    return cached_hash(Path(path), memory, compute)
+    return cached_hash(Path(path), cache_folder, compute)
 
 
 def hash_folder(session: Session, folder: str) -> dict[str, str]:
     """Return the hashes of the programs in a folder, as the host sees it, or {} if it does not exist."""
-    patterns = " ".join(quote(rf"{folder}\*.{kind}") for kind in _KINDS)
+    patterns = " ".join(quote(rf"{folder}\*.{extension}") for extension in _PROGRAM_EXTENSIONS)
     token = f"{session.token}="
     # Only here, a redirection needs its ^, because two cmd.exe parse the line.
     line = (
@@ -73,28 +73,31 @@ def hash_folder(session: Session, folder: str) -> dict[str, str]:
         f' @(echo {token}%i& certutil -hashfile "%i" SHA256)'
     )
     hashes = {}
-    for part in session.run(line, changes=False, timeout=_TIMEOUT).stdout.split(token)[1:]:
-        path, _separator, said = part.partition("\n")
+    for part in session.run(line, changes=False, timeout=_HASH_TIMEOUT).stdout.split(token)[1:]:
+        path, _separator, certutil_output = part.partition("\n")
         # A file without a readable hash exists all the same.
-        hashes[_name(path.strip()[len(folder) + 1 :])] = console.file_hash(said, "sha256") or ""
+        relative_path = path.strip()[len(folder) + 1 :]
+        hashes[_normalise_path(relative_path)] = console.file_hash(certutil_output, "sha256") or ""
     return hashes
 
 
-def check(session: Session, folder: str, there: Hashes, wanted: Hashes, origin: str) -> None:
+def check(session: Session, folder: str, in_copy: Hashes, on_medium: Hashes, origin: str) -> None:
     """Remove files from a copy that the medium does not have. Raises CommandFailed if a file differs from the medium.
 
-    ``there``: files in ``folder``; ``wanted``: files of the medium ``origin``.
+    ``in_copy``: files in ``folder``; ``on_medium``: files of the medium ``origin``.
     """
-    for name in sorted(there.keys() - wanted.keys()):
+    for name in sorted(in_copy.keys() - on_medium.keys()):
         session.delete(f"{folder}\\{name}")
         session.progress(f"{folder}\\{name} was removed: it is not on the installation media {origin}")
-    if not wanted:
+    if not on_medium:
         raise CommandFailed(
             f"no program on the installation media {origin} can be read", remedy="Check that the media is complete."
         )
-    wrong = [name for name in sorted(wanted) if not wanted[name] or there.get(name) != wanted[name]]
-    if wrong:
-        names = ", ".join(wrong[:_SHOWN]) + (f" and {len(wrong) - _SHOWN} more" if len(wrong) > _SHOWN else "")
+    differing = [name for name in sorted(on_medium) if not on_medium[name] or in_copy.get(name) != on_medium[name]]
+    if differing:
+        names = ", ".join(differing[:_MAX_NAMED_FILES])
+        if len(differing) > _MAX_NAMED_FILES:
+            names += f" and {len(differing) - _MAX_NAMED_FILES} more"
         raise CommandFailed(
             f"the copy of the installation media {origin} on {session.host} differs from the original: {names}",
             remedy="If the next copy differs, too, check whether the server's disk is full or damaged, "
@@ -107,5 +110,5 @@ def digest(hashes: Hashes) -> str:
     return sha256("\n".join(f"{name}={hashes[name]}" for name in sorted(hashes)).encode()).hexdigest()
 
 
-def _name(path: str) -> str:
+def _normalise_path(path: str) -> str:
     return path.replace("/", "\\").lower()

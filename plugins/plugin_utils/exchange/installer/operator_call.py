@@ -30,7 +30,7 @@ FAILED_FILE = "FAILED.txt"
 """File in which an operator at the server reports a failure. It is the same for all calls."""
 _FAILED_FILES = (FAILED_FILE, f"{FAILED_FILE}.txt", FAILED_FILE.removesuffix(".txt"))
 """Explorer hides the extension of a file, and Notepad appends its own."""
-REMIND = 900.0
+REMINDER_SECONDS = 900.0
 """Seconds after which the call is repeated, for operators who come to the terminal later."""
 
 
@@ -48,9 +48,9 @@ class Call:
     """How to do it."""
     remedy: str
     """Advice if no operator came."""
-    after: str
+    reaction_to_failure: str
     """Reaction of the collection's playbooks to a failure, as the end of a sentence: "the run ..."."""
-    away: str = ""
+    user_impact: str = ""
     """Outage for users until then, as a sentence."""
     given: Mapping[str, str] = field(default_factory=dict)
     """Paths and similar values by name."""
@@ -84,7 +84,7 @@ class OperatorTerminal(Protocol):
     def show(self, lines: Sequence[str], *, again: bool) -> None:
         """Show a call prominently. ``again``: it is a reminder of the same call."""
 
-    def word(self) -> str | None:
+    def read_failure_report(self) -> str | None:
         """Return the text that an operator has written into that file, or None if there is none."""
 
     def clear(self) -> None:
@@ -110,10 +110,13 @@ class ProgressTerminal:
 
     def show(self, lines: Sequence[str], *, again: bool) -> None:
         """Show the call once, without reminders."""
-        for line in filter(None, lines if not again else ()):
-            self._session.progress(line.strip())
+        if again:
+            return
+        for line in lines:
+            if line:
+                self._session.progress(line.strip())
 
-    def word(self) -> None:
+    def read_failure_report(self) -> None:
         """Return None, because no failure can be reported."""
 
     def clear(self) -> None:
@@ -124,14 +127,14 @@ class ProgressTerminal:
 class OperatorOptions:
     """Options for a call. ``wait``: whether to wait for the result. ``call``: whether to call at all."""
 
-    desk: OperatorTerminal | None = None
+    terminal: OperatorTerminal | None = None
     call: bool = True
     wait: bool = True
 
 
-def stop_if_call_only(hand: OperatorOptions | None) -> None:
+def stop_if_call_only(operator_options: OperatorOptions | None) -> None:
     """Raise OperatorCalled if only a call is wanted, because a job is running that needs no operator."""
-    if hand is not None and not hand.wait:
+    if operator_options is not None and not operator_options.wait:
         raise OperatorCalled(None)
 
 
@@ -139,72 +142,75 @@ def wait_for_operator(
     session: Session,
     call: Call,
     folder: str,
-    seen: Callable[[], T | None],
+    find_proof: Callable[[], T | None],
     limit: Limit,
-    hand: OperatorOptions | None = None,
+    operator_options: OperatorOptions | None = None,
     *,
     programs: Sequence[str] = (),
     tolerate: tuple[type[Exception], ...] = (),
     absence: float | None = None,
 ) -> T:
-    """Call an operator, wait until ``seen`` returns the proof of the work, and return that.
+    """Call an operator, wait until ``find_proof`` returns the proof of the work, and return that.
 
-    ``folder``: on the host, for the file with the call. ``programs``: programs that must have ended then. ``tolerate``:
-    transient errors of ``seen``. ``absence``: seconds after which the run gives up an unreachable host, if the work
-    does not restart it. Raises WaitTimeout if no operator came in time, CommandFailed if one reports a failure, and
-    OperatorCalled if ``hand`` says not to wait.
+    ``folder``: on the host, for the file with the call. ``programs``: programs that must have ended then.
+    ``tolerate``: transient errors of ``find_proof``. ``absence``: seconds after which the run gives up an unreachable
+    host, if the work does not restart it.
+
+    Raises WaitTimeout if no operator came in time, CommandFailed if one reports a failure, and OperatorCalled if
+    ``operator_options`` says not to wait.
     """
-    hand = hand or OperatorOptions()
+    operator_options = operator_options or OperatorOptions()
     if session.caller.is_custom:
-        call = replace(call, after="fails at this task, which undoes nothing")
-    desk = hand.desk or ProgressTerminal(session)
-    state_file = f"{folder}\\{WAITING_FILE}"
-    failed = [session.own(name) for name in _FAILED_FILES]
+        call = replace(call, reaction_to_failure="fails at this task, which undoes nothing")
+    terminal = operator_options.terminal or ProgressTerminal(session)
+    waiting_file = f"{folder}\\{WAITING_FILE}"
+    failure_files = [session.own(name) for name in _FAILED_FILES]
     if session.earlier is not None:
         # The operator may have been called by an earlier release, which uses that path.
-        failed += [rf"{ROOT}\{name}" for name in _FAILED_FILES]
-    places = (failed[0], desk.place)
-    lines = words(call, format_deadline(limit, session.clock.now()), places)
-    if hand.call:
+        failure_files += [rf"{ROOT}\{name}" for name in _FAILED_FILES]
+    report_files = (failure_files[0], terminal.place)
+    lines = call_lines(call, format_deadline(limit, session.clock.now()), report_files)
+    if operator_options.call:
         # Reports on an earlier call say nothing about this one.
-        desk.clear()
-        _forget(session, failed)
+        terminal.clear()
+        _delete_files(session, failure_files)
         session.make_dir(folder)
-        session.write_text(state_file, [*_head(call), "", *lines])
-        desk.show(lines, again=False)
-    if not hand.wait:
-        raise OperatorCalled(_call_data(call, format_deadline(limit, session.clock.now()), lines, state_file))
-    shown = answered = session.clock.now()
+        session.write_text(waiting_file, [*_header_lines(call), "", *lines])
+        terminal.show(lines, again=False)
+    if not operator_options.wait:
+        raise OperatorCalled(_call_data(call, format_deadline(limit, session.clock.now()), lines, waiting_file))
+    shown_at = session.clock.now()
+    answered_at = shown_at
 
     def read_status() -> T | None:
-        nonlocal shown, answered
+        nonlocal shown_at, answered_at
         try:
-            proof = seen()
+            proof = find_proof()
             if proof is None:
-                _raise_if_reported_failed(session, desk, call, failed)
-            answered = session.clock.now()
+                _raise_if_reported_failed(session, terminal, call, failure_files)
+            answered_at = session.clock.now()
         except GONE as error:
-            away = session.clock.now() - answered
-            if absence is not None and away > absence:
+            silent_seconds = session.clock.now() - answered_at
+            if absence is not None and silent_seconds > absence:
                 raise CommandFailed(
-                    f"{call.computer} has not responded for {duration(away)} while waiting for an operator to "
-                    f"{call.task}",
+                    f"{call.computer} has not responded for {duration(silent_seconds)} while waiting for an operator "
+                    f"to {call.task}",
                     remedy="Check its console and bring it back online.",
                 ) from error
             raise
         except tolerate:
-            _raise_if_reported_failed(session, desk, call, failed)
+            _raise_if_reported_failed(session, terminal, call, failure_files)
             raise
-        if proof is None and session.clock.now() - shown >= REMIND and limit.rest > 60:
-            shown = session.clock.now()
-            desk.show(words(call, format_deadline(limit, shown), places), again=True)
+        if proof is None and session.clock.now() - shown_at >= REMINDER_SECONDS and limit.remaining_seconds > 60:
+            shown_at = session.clock.now()
+            terminal.show(call_lines(call, format_deadline(limit, shown_at), report_files), again=True)
         return proof
 
     try:
         proof = session.wait(
             read_status,
             what=f"an operator to {call.task}",
-            timeout=limit.rest,
+            timeout=limit.remaining_seconds,
             tolerate=(*GONE, *tolerate),
         )
         if programs:
@@ -214,45 +220,49 @@ def wait_for_operator(
         error.remedy = call.remedy
         raise
     finally:
-        desk.clear()
-        _forget(session, [state_file, *failed])
+        terminal.clear()
+        _delete_files(session, [waiting_file, *failure_files])
 
 
 def format_deadline(limit: Limit, now: float) -> str:
     """Return the time when the limit ends, with its time zone, and the remaining duration."""
-    moment, left = run_clock.at(limit.at), round(max(limit.at - now, 0.0) / 60) * 60
-    return f"{moment:%H:%M} ({run_clock.zone_name(moment)}), {duration(left)} from now"
+    moment = run_clock.at(limit.at)
+    remaining_minutes = round(max(limit.at - now, 0.0) / 60)
+    return f"{moment:%H:%M} ({run_clock.zone_name(moment)}), {duration(remaining_minutes * 60)} from now"
 
 
-def words(call: Call, end: str, places: tuple[str, str]) -> list[str]:
+def call_lines(call: Call, deadline: str, report_files: tuple[str, str]) -> list[str]:
     """Return the call as lines, for the terminal and for the file on the server.
 
-    ``places``: files in which an operator can report a failure: on the server, and at the terminal ("" if there is
-    none).
+    ``report_files``: where an operator can report a failure: on the server, and on the control node ("" for none).
     """
-    there, here = places
-    lines = [f"An operator is needed at {call.computer}: {call.task}.", *([call.away] if call.away else []), ""]
+    on_server, on_control_node = report_files
+    lines = [f"An operator is needed at {call.computer}: {call.task}."]
+    if call.user_impact:
+        lines.append(call.user_impact)
+    lines.append("")
     lines += [f"{number}. {step}" for number, step in enumerate(call.steps, 1)]
     if call.trouble:
         lines += ["", *call.trouble]
-    lines += ["", f"If it fails, report the failure. The run then {call.after}."]
-    lines += [f"At a command prompt on {call.computer}:", f"    echo what it said > {there}"]
-    if here:
-        lines += ["or on the computer where the playbook runs:", f"    echo what it said > {here}"]
-    return [*lines, "", f"The run detects when you are done. It waits until {end}."]
+    lines += ["", f"If it fails, report the failure. The run then {call.reaction_to_failure}."]
+    lines += [f"At a command prompt on {call.computer}:", f"    echo what it said > {on_server}"]
+    if on_control_node:
+        lines += ["or on the computer where the playbook runs:", f"    echo what it said > {on_control_node}"]
+    return [*lines, "", f"The run detects when you are done. It waits until {deadline}."]
 
 
-def _head(call: Call) -> list[str]:
+def _header_lines(call: Call) -> list[str]:
     """Return the lines of the file that programs may read."""
-    about, key = call.about
-    return [f"{about}: {key}", f"host: {call.computer}", *(f"{name}: {value}" for name, value in call.given.items())]
+    kind, subject = call.about
+    values = [f"{name}: {value}" for name, value in call.given.items()]
+    return [f"{kind}: {subject}", f"host: {call.computer}", *values]
 
 
 def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
     return {
         "computer": call.computer,
         "task": call.task,
-        "away": call.away,
+        "away": call.user_impact,
         "steps": list(call.steps),
         "trouble": list(call.trouble),
         "given": dict(call.given),
@@ -262,28 +272,29 @@ def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
     }
 
 
-def _raise_if_reported_failed(session: Session, desk: OperatorTerminal, call: Call, files: Sequence[str]) -> None:
+def _raise_if_reported_failed(session: Session, terminal: OperatorTerminal, call: Call, files: Sequence[str]) -> None:
     """Raise CommandFailed if an operator has reported a failure, in one of the files or at the terminal."""
-    report = desk.word()
+    report = terminal.read_failure_report()
     if report is None:
-        report = next(iter(_read(session, files).values()), None)
+        report = next(iter(_read_trusted_files(session, files).values()), None)
     if report is None:
         return
     text = " ".join(report.split())[:300]
+    reason = f": {text}" if text else ", and gave no reason"
     raise CommandFailed(
-        f"the operator at {call.computer} could not {call.task}{f': {text}' if text else ', and gave no reason'}",
+        f"the operator at {call.computer} could not {call.task}{reason}",
         output=text,
         remedy="Fix the cause.",
     )
 
 
-def _read(session: Session, paths: Sequence[str]) -> dict[str, str]:
+def _read_trusted_files(session: Session, paths: Sequence[str]) -> dict[str, str]:
     """Return the texts of the files that exist, except for untrusted ones in the folder of an earlier release."""
     texts = zip(paths, session.read_texts(paths), strict=True)
-    return {path: text for path, text in texts if text is not None and _counts(session, path)}
+    return {path: text for path, text in texts if text is not None and _is_trusted(session, path)}
 
 
-def _counts(session: Session, path: str) -> bool:
+def _is_trusted(session: Session, path: str) -> bool:
     if session.earlier is None or not path.startswith(ROOT):
         return True
     try:
@@ -300,13 +311,13 @@ def _wait_for_programs(session: Session, programs: Sequence[str], limit: Limit) 
         return None if running_on(session, programs) else True
 
     what = f"{', '.join(programs)} to end"
-    session.wait(have_ended, what=what, timeout=max(limit.rest, 60.0), tolerate=GONE)
+    session.wait(have_ended, what=what, timeout=max(limit.remaining_seconds, 60.0), tolerate=GONE)
 
 
-def _forget(session: Session, paths: Sequence[str]) -> None:
+def _delete_files(session: Session, paths: Sequence[str]) -> None:
     """Delete the files that exist."""
     try:
-        for path in _read(session, paths):
+        for path in _read_trusted_files(session, paths):
             session.delete(path)
     except HostError as error:
         session.progress(f"{' or '.join(paths)} may be left behind: {error.message}")

@@ -34,24 +34,25 @@ def has_update(update: Update, exchange: Exchange) -> bool:
 
     The service pack of a suite has several parts.
     """
-    return _shows(update, exchange, suite=levels.is_suite(update))
+    return _shows_update(update, exchange, suite=levels.is_suite(update))
 
 
 def shown_at_once(update: Update, exchange: Exchange) -> bool:
     """Return whether a host shows the update of Exchange itself, which is visible before the restart."""
-    return _shows(update, exchange, suite=False)
+    return _shows_update(update, exchange, suite=False)
 
 
-def _shows(update: Update, exchange: Exchange, *, suite: bool) -> bool:
+def _shows_update(update: Update, exchange: Exchange, *, suite: bool) -> bool:
+    """Return whether a host shows the update. ``suite``: the other parts of Small Business Server count, too."""
     level = levels.Level.of(exchange, suite=suite)
-    there = levels.has(update, level)
-    if not there or kind_of(update).told_by != "service_pack":
-        return there
+    has_level = levels.has(update, level)
+    if not has_level or kind_of(update).told_by != "service_pack":
+        return has_level
     # The number alone does not prove an installation, so the build has to match. That of a later service pack does not
     # matter.
-    later = level.service_pack > update["result"]["service_pack"]
-    built = later or level.build is None or int(level.build) >= int(update["result"]["build"])
-    return bool(built and exchange["product"] == update["product"])
+    has_later_service_pack = level.service_pack > update["result"]["service_pack"]
+    build_matches = has_later_service_pack or level.build is None or int(level.build) >= int(update["result"]["build"])
+    return bool(build_matches and exchange["product"] == update["product"])
 
 
 def shows_installation(update: Update, exchange: Exchange) -> bool:
@@ -62,7 +63,9 @@ def shows_installation(update: Update, exchange: Exchange) -> bool:
     """
     if exchange.get("pending_restart") and is_msu(update):
         return True
-    return (shown_at_once if update["restart"] == "always" else has_update)(update, exchange)
+    if update["restart"] == "always":
+        return shown_at_once(update, exchange)
+    return has_update(update, exchange)
 
 
 def relevant_phrases(update: Update) -> list[str]:
@@ -77,47 +80,33 @@ def judge(
     log_lines: Sequence[str],
     before: Exchange,
     after: Exchange,
-    path: str | None = None,
-    files_wait: bool = False,
+    log_path: str | None = None,
+    has_new_pending_files: bool = False,
 ) -> Outcome:
     """Return the outcome, from the exit code, the log since the start, and the host before and after.
 
-    ``exit_code``: None if it is unknown. ``path``: path of the log. ``files_wait``: whether more files wait for a
-    restart than before.
+    ``exit_code``: None if it is unknown. ``log_path``: for messages. ``has_new_pending_files``: whether more files wait
+    for a restart than before.
 
     Success requires an exit code that means success, a log without a failure that was not revoked, no file in use, and
     the version or hotfix that the update brings. Every contradiction is a problem with a remedy.
     """
     problems: list[dict[str, str]] = []
-    restart = False
     meaning: ExitCode | None = None
-    if exit_code is not None:
-        code = exit_code & 0xFFFFFFFF
-        meaning = update["exit_codes"].get(code) or update["exit_codes"].get(exit_code)
-        if meaning is None:
-            problems.append(
-                _problem(
-                    f"the installer ended with exit code {exit_code_text(exit_code)}, whose meaning is unknown",
-                    "Look up the code and add it to exit_codes in a catalogue file, or read the log.",
-                )
-            )
-        elif not meaning["success"]:
-            problems.append(
-                _problem(
-                    f"the installer ended with exit code {exit_code_text(exit_code)}: {meaning['meaning']}",
-                    meaning.get("remedy", "Fix the cause.") + f" The installer log is {path or 'unknown'}.",
-                )
-            )
-        elif meaning["restart"]:
-            restart = True
-    elif files_wait or (after.get("pending_restart") and not before.get("pending_restart")):
+    if exit_code is None:
         # After a manual installation, files that wait for a restart show whether the installer has asked for one.
-        restart = True
-    restart = restart_follows(update, restart)
+        has_new_pending_restart = bool(after.get("pending_restart")) and not before.get("pending_restart")
+        installer_asks = has_new_pending_files or has_new_pending_restart
+    else:
+        unsigned_code = exit_code & 0xFFFFFFFF
+        meaning = update["exit_codes"].get(unsigned_code) or update["exit_codes"].get(exit_code)
+        problems += _exit_code_problems(exit_code, meaning, log_path)
+        installer_asks = bool(meaning and meaning["success"] and meaning["restart"])
+    needs_restart = restart_follows(update, installer_asks)
     problems += log_problems(update, log_lines)
-    reached = shows_installation(update, after)
-    # That wusa.exe has failed says it all.
-    if not reached and not (problems and is_msu(update)):
+    shows_update = shows_installation(update, after)
+    # If wusa.exe has failed, the missing update is no second problem.
+    if not shows_update and not (problems and is_msu(update)):
         problems.append(
             _problem(
                 f"the host does not show {_expected_level(update)}: it shows {_actual_level(update, after)}",
@@ -132,7 +121,19 @@ def judge(
                 "Read the installer log. The update has to be installed again, without errors.",
             )
         )
-    return Outcome(success=not problems, restart_required=restart and reached, problems=problems)
+    return Outcome(success=not problems, restart_required=needs_restart and shows_update, problems=problems)
+
+
+def _exit_code_problems(exit_code: int, meaning: ExitCode | None, log_path: str | None) -> list[dict[str, str]]:
+    """Return the problem of an exit code that is unknown or means a failure. ``meaning``: from the catalogue."""
+    what = f"the installer ended with exit code {exit_code_text(exit_code)}"
+    if meaning is None:
+        remedy = "Look up the code and add it to exit_codes in a catalogue file, or read the log."
+        return [_problem(f"{what}, whose meaning is unknown", remedy)]
+    if meaning["success"]:
+        return []
+    remedy = meaning.get("remedy", "Fix the cause.") + f" The installer log is {log_path or 'unknown'}."
+    return [_problem(f"{what}: {meaning['meaning']}", remedy)]
 
 
 def superseded_by(update: Update, exit_code: int | None, exchange: Exchange) -> list[str]:
@@ -143,18 +144,24 @@ def superseded_by(update: Update, exit_code: int | None, exchange: Exchange) -> 
 
 def exit_code_text(code: int | None) -> str:
     """Return an exit code as Microsoft's pages write it: an HRESULT in hexadecimal, any other in decimal."""
-    return str(code) if code is None or abs(code) <= 0xFFFF else f"0x{code & 0xFFFFFFFF:08X}"
+    if code is None or abs(code) <= 0xFFFF:
+        return str(code)
+    return f"0x{code & 0xFFFFFFFF:08X}"
 
 
-def restart_follows(update: Update, asked: bool) -> bool:
-    """Return whether a restart follows the installation. ``asked``: whether the installer has asked for one."""
-    return {"always": True, "never": False}.get(update["restart"], asked)
+def restart_follows(update: Update, installer_asks: bool) -> bool:
+    """Return whether a restart follows the installation: by the update's own rule, or else if the installer asks."""
+    if update["restart"] == "always":
+        return True
+    if update["restart"] == "never":
+        return False
+    return installer_asks
 
 
 def files_in_use(update: Update, lines: Iterable[str]) -> list[str]:
     """Return the files that were in use according to the installer's log, each once."""
     phrase = update["log"]["in_use"]
-    names = [_file_of(line.strip(), phrase) for line in lines if phrase and _has(line, [phrase])]
+    names = [_file_name_in_line(line.strip(), phrase) for line in lines if phrase and _contains_any(line, [phrase])]
     return list(dict.fromkeys(names))
 
 
@@ -168,28 +175,29 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
     lines = list(lines)
     log = update["log"]
     open_errors: list[str] = []
-    finals: list[str] = []
+    final_errors: list[str] = []
     for line in lines:
         text = line.strip()
-        if log["ignore"] and _has(text, [log["ignore"]]):
+        if log["ignore"] and _contains_any(text, [log["ignore"]]):
             open_errors = []
-        elif log["in_use"] and _has(text, [log["in_use"]]):
+        elif log["in_use"] and _contains_any(text, [log["in_use"]]):
             continue
-        elif _has(text, log["final"]):
-            finals.append(text)
-        elif _has(text, log["failure"]):
+        elif _contains_any(text, log["final"]):
+            final_errors.append(text)
+        elif _contains_any(text, log["failure"]):
             open_errors.append(text)
     problems = [
-        _problem(f"a file was in use during the installation: {name}", _remedy_of(name, update["product"]))
+        _problem(f"a file was in use during the installation: {name}", _file_in_use_remedy(name, update["product"]))
         for name in files_in_use(update, lines)
     ]
     problems += [
-        _problem(f"the installer log says: {text}", "Fix the cause.") for text in dict.fromkeys([*open_errors, *finals])
+        _problem(f"the installer log says: {text}", "Fix the cause.")
+        for text in dict.fromkeys([*open_errors, *final_errors])
     ]
     return problems
 
 
-def _remedy_of(name: str, product: str) -> str:
+def _file_in_use_remedy(name: str, product: str) -> str:
     """Return what to do about a file in use, from its name if that is known."""
     trouble = virtual_server_troubles.of_file(name, product)
     if trouble is not None:
@@ -200,12 +208,12 @@ def _remedy_of(name: str, product: str) -> str:
     )
 
 
-def _has(text: str, phrases: Iterable[str]) -> bool:
+def _contains_any(text: str, phrases: Iterable[str]) -> bool:
     folded = text.casefold()
     return any(phrase.casefold() in folded for phrase in phrases)
 
 
-def _file_of(text: str, phrase: str) -> str:
+def _file_name_in_line(text: str, phrase: str) -> str:
     """Return the name of a file in use: ``FileInUse:: Added to FileList: store.exe`` -> ``store.exe``."""
     rest = text[text.casefold().index(phrase.casefold()) + len(phrase) :].strip()
     introduction = "added to filelist"

@@ -37,7 +37,7 @@ class PackageProof(TypedDict):
     path: str | None
     sha256: str | None
     stamp: str | None
-    """See ``Session.file_stamp``."""
+    """Changes whenever the file is written. See ``Session.file_stamp``."""
 
 
 def observe(
@@ -47,21 +47,24 @@ def observe(
     folder: str,
     *,
     for_facts: bool = False,
-    sized: bool = False,
+    size_only: bool = False,
 ) -> StagedPackage:
     r"""Return the state of the package on the host.
 
     ``source``: local path of the host or UNC path. If it ends in a backslash, it is the folder of the catalogue's file.
     None means ``package.path`` of the catalogue. ``for_facts``: nothing is run afterwards, so a hash that was saved
-    when the package was proved is enough. ``sized``: check only the size, because ``prove_again`` follows before the
+    when the package was proved is enough. ``size_only``: compute no hash, because ``prove_again`` follows before the
     start.
+
+    In the result, ``needed`` says that the package has to be copied to the host, and ``staged`` that it is there and
+    matches the catalogue.
     """
     if kind_of(update).whole:
         return medium.observe(session, update, source, folder)
     origin = source_path(update, source)
-    path = _target(update, origin, folder)
-    staged: StagedPackage = {
-        "needed": bool(origin and (SHARE.match(origin) or _is_here(origin))),
+    path = _path_on_host(update, origin, folder)
+    status: StagedPackage = {
+        "needed": bool(origin and (SHARE.match(origin) or _is_on_control_node(origin))),
         "staged": False,
         "path": path,
         "size": None,
@@ -69,40 +72,41 @@ def observe(
         "problem": None,
     }
     if path is None:
-        return staged
-    if staged["needed"] and (problem := name_problem(_file_name(str(origin)))):
+        return status
+    if status["needed"] and (problem := name_problem(_file_name(str(origin)))):
         what = f"the package {printable.line(str(origin))} {problem}"
-        return {**staged, "path": origin, "problem": {"what": what, "remedy": "Rename the file."}}
+        return {**status, "path": origin, "problem": {"what": what, "remedy": "Rename the file."}}
     package = update["package"]
+    # A file in the package folder of which only the name says that it is this update.
     unproved = package.get("unproved")
     # The size is enough for an unsigned package of Exchange 2003 and earlier, if the operator says so.
     if unproved and unproved["path"] == origin and (package["verify"] == "sha256" or not procedure_for(update).legacy):
-        return {**staged, "problem": {"what": unproved["what"], "remedy": unproved["remedy"]}}
+        return {**status, "problem": {"what": unproved["what"], "remedy": unproved["remedy"]}}
     if package["verify"] == "sha256" and not package["sha256"]:
-        staged["problem"] = {
+        status["problem"] = {
             "what": f"the SHA-256 of the package for {update['id']} is unknown",
             "remedy": "Set package.sha256 in a catalogue file, or set package.verify to size.",
         }
     size = session.file_size(path)
-    staged["size"] = size
+    status["size"] = size
     if size is None:
-        if not staged["needed"]:
-            staged["problem"] = {
+        if not status["needed"]:
+            status["problem"] = {
                 "what": f"the package {path} is not on {session.host}",
                 "remedy": "Put it there, or specify a share that has it.",
             }
-        return staged
-    if staged["problem"] or package["size"] not in (None, size):
-        return staged
-    if package["verify"] == "sha256" and not sized:
-        staged["sha256"] = session.known_hash(path) if for_facts else session.file_hash(path, "sha256")
-        if staged["sha256"] is None:
-            staged["problem"] = no_hash(session)
-            return staged
-        if staged["sha256"] != str(package["sha256"]).lower():
-            return staged
-    staged["staged"] = True
-    return staged
+        return status
+    if status["problem"] or package["size"] not in (None, size):
+        return status
+    if package["verify"] == "sha256" and not size_only:
+        status["sha256"] = session.known_hash(path) if for_facts else session.file_hash(path, "sha256")
+        if status["sha256"] is None:
+            status["problem"] = no_hash_problem(session)
+            return status
+        if status["sha256"] != str(package["sha256"]).lower():
+            return status
+    status["staged"] = True
+    return status
 
 
 def prove(
@@ -114,10 +118,10 @@ def prove(
     mail is interrupted. The proof is None if there is nothing to keep, or if the host can quickly compute the hash
     itself at the start.
     """
-    staged = observe(session, update, source, folder)
-    stamp = session.file_stamp(str(staged["path"])) if staged["staged"] and staged["sha256"] else None
-    proof: PackageProof = {"path": staged["path"], "sha256": staged["sha256"], "stamp": stamp}
-    return staged, proof if stamp else None
+    status = observe(session, update, source, folder)
+    stamp = session.file_stamp(str(status["path"])) if status["staged"] and status["sha256"] else None
+    proof: PackageProof = {"path": status["path"], "sha256": status["sha256"], "stamp": stamp}
+    return status, proof if stamp else None
 
 
 def prove_again(session: Session, update: Update, folder: str, proof: PackageProof | None, path: str) -> None:
@@ -159,7 +163,7 @@ def stage(
     if kind_of(update).whole:
         return medium.stage(session, update, source, folder, share_user, share_password, timeout, files)
     # A session that can copy a file can also read it back, so the host's own programs do not matter.
-    reader = files if files is not None and origin is not None and _is_here(origin) else session
+    reader = files if files is not None and origin is not None and _is_on_control_node(origin) else session
     before = observe(reader, update, source, folder, for_facts=True)
     if before["staged"]:
         return {"changed": False, "before": before, "after": before}
@@ -170,36 +174,44 @@ def stage(
         )
     if before["problem"]:
         raise Refused(before["problem"]["what"], remedy=before["problem"]["remedy"])
-    share, path = SHARE.match(origin), str(before["path"])
-    shared = session.open_share_on_control_node(origin, share_user, share_password) if share else None
-    if shared:
-        _pass_on(session, shared, update, origin, path, folder)
-    elif _is_here(origin):
-        _send(session, files or session, update, origin, path, folder)
-    if shared or _is_here(origin):
+    path = str(before["path"])
+    is_on_share = SHARE.match(origin) is not None
+    control_node_share = None
+    if is_on_share:
+        control_node_share = session.open_share_on_control_node(origin, share_user, share_password)
+    if control_node_share:
+        _copy_through_control_node(session, control_node_share, update, origin, path, folder)
+    elif _is_on_control_node(origin):
+        _copy_from_control_node(session, files or session, update, origin, path, folder)
+    if control_node_share or _is_on_control_node(origin):
         after = observe(reader, update, source, folder, for_facts=True)
         if not after["staged"]:
             raise CommandFailed(f"the package {after['path']} does not match the catalogue after it was copied")
         return {"changed": True, "before": before, "after": after}
-    if share is None:
+    if not is_on_share:
+        # The package is on the host's own disk.
         _verify(session, update, path, None)
         return {"changed": False, "before": before, "after": observe(session, update, source, folder, for_facts=True)}
-    part = path + ".part"
+    partial_path = path + ".part"
     session.make_dir(folder)
-    with OpenedShare(session, origin, share_user, share_password) as opened:
-        expected = opened.read(lambda: session.file_size(origin))
-        if expected is None:
-            raise _not_there(origin)
-        _check_size(update, origin, expected)
+    with OpenedShare(session, origin, share_user, share_password) as share:
+        source_size = share.read(lambda: session.file_size(origin))
+        if source_size is None:
+            raise _not_found_error(origin)
+        _check_size(update, origin, source_size)
         with session.unseen():
-            opened.read(lambda: _copy(session, origin, part, timeout))
-    digest = _verify(session, update, part, expected)
+            share.read(lambda: _copy_from_share(session, origin, partial_path, timeout))
+    digest = _verify(session, update, partial_path, source_size)
     # A move within one folder is a rename, and replaces a wrong file of that name.
-    session.change(command("move", Raw("/y"), quote(part), quote(path)), f"renaming {part} to {path}")
+    session.change(command("move", Raw("/y"), quote(partial_path), quote(path)), f"renaming {partial_path} to {path}")
     if digest:
         session.save_hash(path, digest)
     # It was proved a moment ago, under its other name.
-    return {"changed": True, "before": before, "after": {**before, "staged": True, "size": expected, "sha256": digest}}
+    return {
+        "changed": True,
+        "before": before,
+        "after": {**before, "staged": True, "size": source_size, "sha256": digest},
+    }
 
 
 def source_path(update: Update, source: str | None) -> str | None:
@@ -220,38 +232,40 @@ def source_path(update: Update, source: str | None) -> str | None:
 def missing_here(update: Update) -> str:
     """Return what is wrong with a package that is to come from the control node but is missing there, or ""."""
     path = str(update["package"]["path"] or "")
-    if not _is_here(path) or Path(path).exists():
+    if not _is_on_control_node(path) or Path(path).exists():
         return ""
     return f"the package for {update['id']} was not found: {path} is a path on the control node"
 
 
-def _target(update: Update, origin: str | None, folder: str) -> str | None:
+def _path_on_host(update: Update, origin: str | None, folder: str) -> str | None:
     """Return the path that the package has, or will have, on the host."""
     if origin is None:
         return None
-    return f"{folder}\\{_file_name(origin)}" if _is_here(origin) or SHARE.match(origin) else origin
+    return f"{folder}\\{_file_name(origin)}" if _is_on_control_node(origin) or SHARE.match(origin) else origin
 
 
 def _file_name(origin: str) -> str:
-    return origin.rpartition("/" if _is_here(origin) else "\\")[2]
+    return origin.rpartition("/" if _is_on_control_node(origin) else "\\")[2]
 
 
-def _is_here(origin: str) -> bool:
+def _is_on_control_node(origin: str) -> bool:
     """Return whether a path is one of the control node."""
     return origin.startswith("/")
 
 
-def _send(session: Session, files: Session, update: Update, origin: str, path: str, folder: str) -> None:
+def _copy_from_control_node(
+    session: Session, files: Session, update: Update, origin: str, path: str, folder: str
+) -> None:
     """Copy a file of the control node to the host."""
     if not files.copies_files:
         raise Refused(
             f"the package {origin} is on the control node, and this connection cannot copy it to {session.host}",
             remedy="Set via to smb, use the connection mailops.exchange.rpc, or specify a file on a share.",
         )
-    planned = medium.planned_hash(update, origin)
+    planned_digest = medium.planned_hash(update, origin)
     try:
         with limits.open_file(origin, limits.PACKAGE) as file:
-            if planned and hashlib.file_digest(file, "sha256").hexdigest() != planned:
+            if planned_digest and hashlib.file_digest(file, "sha256").hexdigest() != planned_digest:
                 raise medium.changed_since_plan(f"the package {origin}")
             size = file.seek(0, os.SEEK_END)
     except OSError as error:
@@ -260,27 +274,31 @@ def _send(session: Session, files: Session, update: Update, origin: str, path: s
             remedy="Check the path on the machine that runs ansible-playbook.",
         ) from None
     _check_size(update, origin, size)
-    if planned:
+    if planned_digest:
         # The file is opened again for the copy. This session can read it back, even if the host computes no hashes.
-        update = {**update, "package": {**update["package"], "verify": "sha256", "sha256": planned}}
+        update = {**update, "package": {**update["package"], "verify": "sha256", "sha256": planned_digest}}
     session.make_dir(folder)
     with session.unseen():
-        _bring(files, update, path, size, lambda part: files.put_file(origin, part))
+        _copy_verify_and_rename(files, update, path, size, lambda partial_path: files.put_file(origin, partial_path))
 
 
-def _pass_on(session: Session, shared: ControlNodeShare, update: Update, origin: str, path: str, folder: str) -> None:
-    """Copy a file from a share that the control node reads. Otherwise this is like ``_send``."""
-    with shared:
-        file = shared.file(origin)
+def _copy_through_control_node(
+    session: Session, share: ControlNodeShare, update: Update, origin: str, path: str, folder: str
+) -> None:
+    """Copy a file from a share that the control node reads."""
+    with share:
+        file = share.file(origin)
         if file is None:
-            raise _not_there(origin)
+            raise _not_found_error(origin)
         _check_size(update, origin, file.size)
         session.make_dir(folder)
         with session.unseen():
-            _bring(session, update, path, file.size, lambda part: session.put_files({part: file}))
+            _copy_verify_and_rename(
+                session, update, path, file.size, lambda partial_path: session.put_files({partial_path: file})
+            )
 
 
-def _not_there(origin: str) -> CommandFailed:
+def _not_found_error(origin: str) -> CommandFailed:
     return CommandFailed(
         f"the package {origin} does not exist, or the account cannot read it",
         remedy="Check the path and the share account.",
@@ -296,29 +314,29 @@ def _check_size(update: Update, origin: str, size: int) -> None:
         )
 
 
-def _bring(files: Session, update: Update, path: str, size: int, copy: Callable[[str], None]) -> None:
+def _copy_verify_and_rename(files: Session, update: Update, path: str, size: int, copy: Callable[[str], None]) -> None:
     """Copy a package under another name, prove it by reading it back, and rename it."""
-    part = f"{path}.part"
-    copy(part)
+    partial_path = f"{path}.part"
+    copy(partial_path)
     try:
-        digest = _verify(files, update, part, size)
+        digest = _verify(files, update, partial_path, size)
     except CommandFailed:
         # A copy that began with another file's content must not be continued again and again.
-        files.delete(part)
+        files.delete(partial_path)
         raise
-    files.move_file(part, path)
+    files.move_file(partial_path, path)
     if digest:
         files.save_hash(path, digest)
 
 
-def _verify(session: Session, update: Update, path: str, expected: int | None) -> str | None:
+def _verify(session: Session, update: Update, path: str, source_size: int | None) -> str | None:
     """Check the file's size, and its hash if the catalogue requires that. Return the hash."""
     package = update["package"]
     size = session.file_size(path)
-    for wanted in (expected, package["size"]):
-        if wanted is not None and size != wanted:
+    for expected_size in (source_size, package["size"]):
+        if expected_size is not None and size != expected_size:
             raise CommandFailed(
-                f"{path} has {size} bytes instead of {wanted}",
+                f"{path} has {size} bytes instead of {expected_size}",
                 remedy="If the next copy fails, too, check whether the server's disk is full, or correct package.size.",
             )
     return _check_hash(session, update, path) if package["verify"] == "sha256" else None
@@ -328,7 +346,7 @@ def _check_hash(session: Session, update: Update, path: str) -> str:
     package = update["package"]
     digest = session.file_hash(path, "sha256")
     if digest is None:
-        problem = no_hash(session)
+        problem = no_hash_problem(session)
         raise Refused(problem["what"], remedy=problem["remedy"])
     if digest != str(package["sha256"]).lower():
         raise CommandFailed(
@@ -338,26 +356,25 @@ def _check_hash(session: Session, update: Update, path: str) -> str:
     return digest
 
 
-def no_hash(session: Session) -> dict[str, str]:
+def no_hash_problem(session: Session) -> dict[str, str]:
     """Return the problem of a host that cannot prove a package."""
     # certutil of Server 2003 has no documented -hashfile, and fciv (KB 841290) does not support SHA-256. Neither does
     # Server 2003 itself before KB 938397 [V, Microsoft's PKI team: SHA2 and Windows].
     return {
         "what": f"{session.host} cannot compute the SHA-256 of a file",
-        "remedy": "Install hotfix KB 938397, which adds SHA-256 to Windows Server 2003, and a "
-        "certutil.exe that supports "
-        "-hashfile. Or set package.verify to size in a catalogue file.",
+        "remedy": "Install hotfix KB 938397, which adds SHA-256 to Windows Server 2003, and a certutil.exe that "
+        "supports -hashfile. Or set package.verify to size in a catalogue file.",
     }
 
 
-def _copy(session: Session, origin: str, part: str, timeout: float) -> None:
+def _copy_from_share(session: Session, origin: str, partial_path: str, timeout: float) -> None:
     """Copy the package under a temporary name.
 
     Copying twice does no harm, because the file is not used before it is complete and proved. A copy whose response was
     lost is not handled here: the action stages the package again.
     """
     # /z continues after a short interruption of the network (help of copy), /y suppresses questions, /b copies bytes.
-    line = command("copy", Raw("/z"), Raw("/y"), Raw("/b"), quote(origin), quote(part))
+    line = command("copy", Raw("/z"), Raw("/y"), Raw("/b"), quote(origin), quote(partial_path))
     output = session.run(line, changes=True, timeout=timeout)
     if output.exit_code != 0:
         raise CommandFailed(

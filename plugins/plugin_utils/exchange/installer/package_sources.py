@@ -40,21 +40,26 @@ def shared_here(
 
     ``hashes``: whether to compute them. For that, a channel that copies files reads the whole file.
     """
-    names = {_short(session.host), registry.key(NAME_KEY).value("ComputerName", "").casefold()}
+    own_names = {_short_name(session.host), registry.key(NAME_KEY).value("ComputerName", "").casefold()}
     shares = {name.casefold(): lines for name, lines in registry.key(SHARES_KEY).known_fields().items()}
     files: Files = {}
     for update in updates:
         origin = source_path(update, None) or ""
         parts = origin[2:].split("\\") if origin.startswith("\\\\") else []
-        if len(parts) < 3 or _short(parts[0]) not in names:
+        if len(parts) < 3:
             continue
-        folder = _folder(shares.get(parts[1].casefold(), []))
+        server, share, *path_below_share = parts
+        if _short_name(server) not in own_names:
+            continue
+        folder = _folder_of_share(shares.get(share.casefold(), []))
         if folder is None:
             continue
-        path = "\\".join([folder.rstrip("\\"), *parts[2:]])
-        size, wanted = session.file_size(path), update["package"]
-        whole = hashes and size is not None and wanted["size"] in (None, size) and wanted["verify"] == "sha256"
-        files[origin.casefold()] = {"size": size, "sha256": session.file_hash(path, "sha256") if whole else None}
+        path = "\\".join([folder.rstrip("\\"), *path_below_share])
+        size = session.file_size(path)
+        package = update["package"]
+        has_right_size = size is not None and package["size"] in (None, size)
+        needs_hash = hashes and has_right_size and package["verify"] == "sha256"
+        files[origin.casefold()] = {"size": size, "sha256": session.file_hash(path, "sha256") if needs_hash else None}
     return files
 
 
@@ -70,8 +75,8 @@ def of_control_node(updates: Iterable[Update]) -> Files:
             # Its version is proved after it was copied. A given size is that of its Setup.exe.
             if Path(origin).exists():
                 files[origin.casefold()]["size"] = update["package"]["size"] or Path(origin).stat().st_size
-                if is_open := open_to_all(Path(origin)):
-                    files[origin.casefold()]["open"] = str(is_open)
+                if writable_file := open_to_all(Path(origin)):
+                    files[origin.casefold()]["open"] = str(writable_file)
             continue
         try:
             with limits.open_file(origin, limits.PACKAGE) as file:
@@ -84,11 +89,15 @@ def of_control_node(updates: Iterable[Update]) -> Files:
     return files
 
 
-def _short(name: str) -> str:
+def _short_name(name: str) -> str:
     """Return the computer's own name. An address stays as it is."""
-    return name if name.replace(".", "").isdigit() else name.partition(".")[0].casefold()
+    is_address = name.replace(".", "").isdigit()
+    return name if is_address else name.partition(".")[0].casefold()
 
 
-def _folder(parameters: Sequence[str]) -> str | None:
+def _folder_of_share(parameters: Sequence[str]) -> str | None:
     """Return the folder of a share, from the lines of its value."""
-    return next((line.partition("=")[2] for line in parameters if line.casefold().startswith("path=")), None) or None
+    for line in parameters:
+        if line.casefold().startswith("path="):
+            return line.partition("=")[2] or None
+    return None

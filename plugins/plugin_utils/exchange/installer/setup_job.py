@@ -31,7 +31,8 @@ REPORTED_FILE = "reported.txt"
 IDLE = ("none", "prepared", "armed")
 """Phases of a job that has not been started."""
 ENDED = ("finished", "interrupted")
-AGAIN = "Check the server, and fix the cause."
+"""Phases of a job that was started, and no longer runs."""
+DEFAULT_REMEDY = "Check the server, and fix the cause."
 
 
 class Limit:
@@ -43,7 +44,7 @@ class Limit:
         self.at = session.clock.now() + seconds
 
     @property
-    def rest(self) -> float:
+    def remaining_seconds(self) -> float:
         """Remaining seconds, at least 0."""
         return max(self.at - self._clock.now(), 0.0)
 
@@ -80,9 +81,9 @@ class SetupJob:
         (text,) = self.job.texts(REPORTED_FILE)
         return None if text is None else text.strip()
 
-    def report(self, words: str) -> None:
+    def report(self, text: str) -> None:
         """Save that the job's failure has been reported."""
-        self.session.write_text(self.path(REPORTED_FILE), [words])
+        self.session.write_text(self.path(REPORTED_FILE), [text])
 
     def forget(self) -> None:
         """Remove the job, so that it can be started again."""
@@ -123,37 +124,39 @@ class SetupJob:
         state: JobState,
         limit: Limit,
         watch: Callable[[], None] | None = None,
-        word: ProgressReporter | None = None,
+        progress: ProgressReporter | None = None,
     ) -> JobState:
         """Wait until the job has ended. Raises WaitTimeout; the job continues then.
 
-        ``watch``: called at each check. ``word``: reports the progress.
+        ``watch``: called at each check. ``progress``: reports the progress.
         """
         if state.phase in ENDED:
             # The run that started the job may have been killed before it could do this.
             self.job.forget_account(state)
             return state
-        return self.job.wait(limit.rest, self.what, watch, word)
+        return self.job.wait(limit.remaining_seconds, self.what, watch, progress)
 
     def problems(
-        self, state: JobState, exit_codes: Mapping[int, ExitCode] | None = None, remedy: str = AGAIN
+        self, state: JobState, exit_codes: Mapping[int, ExitCode] | None = None, remedy: str = DEFAULT_REMEDY
     ) -> list[dict[str, str]]:
         """Return the problems of a job that has ended, each with ``what`` and ``remedy``, or [] if no job was run.
 
         ``exit_codes``: their meanings, as in a catalogue. Without them only 0 means success.
         """
         if state.phase == "interrupted":
-            cut = "by a restart of the host" if state.restart_since else "without leaving an exit code"
-            return [{"what": f"{self.what} was interrupted {cut}", "remedy": remedy}]
+            interruption = "by a restart of the host" if state.restart_since else "without leaving an exit code"
+            return [{"what": f"{self.what} was interrupted {interruption}", "remedy": remedy}]
         if state.exit_code is None or (exit_codes is None and not state.exit_code):
             return []
         meaning = (exit_codes or {}).get(state.exit_code & 0xFFFFFFFF)
         if meaning is not None and meaning["success"]:
             return []
-        words = "" if exit_codes is None else f": {meaning['meaning'] if meaning else 'its meaning is unknown'}"
-        return [
-            {"what": f"{self.what} ended with exit code {exit_code_text(state.exit_code)}{words}", "remedy": remedy}
-        ]
+        what = f"{self.what} ended with exit code {exit_code_text(state.exit_code)}"
+        if meaning:
+            what += f": {meaning['meaning']}"
+        elif exit_codes is not None:
+            what += ": its meaning is unknown"
+        return [{"what": what, "remedy": remedy}]
 
 
 def check_account(account: str | None, password: str | None, what_for: str, rights: str) -> None:

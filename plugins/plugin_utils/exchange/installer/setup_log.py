@@ -16,38 +16,39 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass, field
 from typing import Any, Literal
 
-PATH = r"C:\ExchangeSetupLogs\ExchangeSetup.log"
+LOG_PATH = r"C:\ExchangeSetupLogs\ExchangeSetup.log"
 
 Result = Literal["unfinished", "succeeded", "prerequisites", "broken_off"]
 
-_STAMP = re.compile(r"\[([^\[\]]*\d[:.]\d\d[:.]\d\d[^\[\]]*)\] ?\[\d+\] ?(.*)")
-_FRACTION = re.compile(r"(?<=[:.]\d\d)[.,]\d+(?=\D*$)")
+_TIMESTAMPED_LINE = re.compile(r"\[([^\[\]]*\d[:.]\d\d[:.]\d\d[^\[\]]*)\] ?\[\d+\] ?(.*)")
+_FRACTION_OF_SECOND = re.compile(r"(?<=[:.]\d\d)[.,]\d+(?=\D*$)")
 # Remains of other encodings: the byte order mark, also as it looks if it was decoded wrongly.
-_MARKS = ("\ufeff", "\ufffe", "\u00ef\u00bb\u00bf", "\u00ff\u00fe", "\u00fe\u00ff", "\ufffd\ufffd")
+_BYTE_ORDER_MARKS = ("\ufeff", "\ufffe", "\u00ef\u00bb\u00bf", "\u00ff\u00fe", "\u00fe\u00ff", "\ufffd\ufffd")
 _PARAMETER = re.compile(r"Command Line Parameter Name='(\w+)', Value='([^']*)'")
 _COMPONENT = re.compile(r"Processing component '([^']*)'(?: \((.*)\))?")
 _ROLE = re.compile(r"(?:[A-Z]\w* )+role(?:: [^.]*)?")
-_MODE = re.compile(r"The installation mode is set to: 'BuildToBuildUpgrade'")
+_UPGRADE_MODE = re.compile(r"The installation mode is set to: 'BuildToBuildUpgrade'")
 _BUILD = re.compile(r"\b(\d+\.\d+\.\d+\.\d+)\b")
-_HELP = re.compile(r"setupreadiness\.(\w+)\.aspx", re.IGNORECASE)
+_RULE_HELP_URL = re.compile(r"setupreadiness\.(\w+)\.aspx", re.IGNORECASE)
 _FAILED_RULE = re.compile(r"Failed \[Rule:(\w+)\](?: \[Message:(.*)\])?")
-_EVALUATED = re.compile(r'Evaluated \[Rule:(\w+)\].*\[Value:"True"\]')
-_STEP = re.compile(r"\[ERROR-REFERENCE\] Id=(\S+)")
+_RULE_THAT_APPLIED = re.compile(r'Evaluated \[Rule:(\w+)\].*\[Value:"True"\]')
+_FAILED_STEP = re.compile(r"\[ERROR-REFERENCE\] Id=(\S+)")
 # Errors that are not marked as such, for example after a script, which fills lines without a timestamp.
-_ASIDE = re.compile(
+_UNMARKED_ERROR = re.compile(
     r"(?:\" was run: \"|\d+\.  ErrorRecord: |Watson dump is being generated: )(?:[\w.]+Exception(?: \(0x\w+\))?: )?(.+)"
 )
-_UNABLE = re.compile(r"couldn't |can't |cannot |unable to |is denied", re.IGNORECASE)
-_EXIT = re.compile(r"CurrentResult setupbase\.maincore:\d+: (-?\d+)")
+_INABILITY = re.compile(r"couldn't |can't |cannot |unable to |is denied", re.IGNORECASE)
+_EXIT_CODE = re.compile(r"CurrentResult setupbase\.maincore:\d+: (-?\d+)")
 # Work of setup besides installing and upgrading, each with its own switch.
-_PREPARES = ("prepareschema", "preparead", "preparedomain", "preparealldomains")
+_PREPARATION_SWITCHES = ("prepareschema", "preparead", "preparedomain", "preparealldomains")
 
-BEGINS, COMES_TO = "Starting Microsoft Exchange Server", "Processing component '"
-_CHECKS = "Setup checks failed:"
+FIRST_LINE_PHRASE = "Starting Microsoft Exchange Server"
+COMPONENT_PHRASE = "Processing component '"
+_CHECKS_FAILED = "Setup checks failed:"
 PHRASES = (
-    *(BEGINS, "Setup version:", "Command Line Parameter Name=", COMES_TO),
+    *(FIRST_LINE_PHRASE, "Setup version:", "Command Line Parameter Name=", COMPONENT_PHRASE),
     *("installed version", "[REQUIRED]", "setupreadiness.", "Failed [Rule:", "[ERROR", "failed during prereq check"),
-    *("installation mode is set to", "[WARNING]", "was run: ", "ErrorRecord: ", "Watson dump", _CHECKS),
+    *("installation mode is set to", "[WARNING]", "was run: ", "ErrorRecord: ", "Watson dump", _CHECKS_FAILED),
     *("couldn't ", "can't ", "cannot ", "unable to ", "is denied"),
     *("setup operation", "because of one or more critical errors", "CurrentResult setupbase.maincore"),
 )
@@ -88,131 +89,143 @@ class SetupRun:
     """All rules that applied, including harmless ones."""
     sentences: dict[str, str] = field(default_factory=dict, repr=False)
     """Rule -> setup's sentence on it."""
-    aside: list[str] = field(default_factory=list, repr=False)
+    unmarked_errors: list[str] = field(default_factory=list, repr=False)
     """Errors that are not marked as such."""
-    unable: list[str] = field(default_factory=list, repr=False)
+    inabilities: list[str] = field(default_factory=list, repr=False)
     """Other lines on something that could not be done."""
     text: str = field(default="", repr=False)
     """All text of this run."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return plain JSON types, without the fields that only this package needs."""
-        return {name: value for name, value in asdict(self).items() if name not in _INNER}
+        return {name: value for name, value in asdict(self).items() if name not in _INTERNAL_FIELDS}
 
 
-_INNER = ("text", "evaluated", "sentences", "aside", "unable")
+_INTERNAL_FIELDS = ("text", "evaluated", "sentences", "unmarked_errors", "inabilities")
 
 
 def read_setup_log(lines: Iterable[str]) -> SetupRun | None:
     """Return the last run in the log, or None if there is none. A log without its beginning counts as one run."""
-    last = _last_run(lines)
-    run = SetupRun(text="\n".join(last))
-    for line in last:
-        if stamp := _STAMP.match(line):
-            run.last = _FRACTION.sub("", stamp[1])
+    last_run_lines = _lines_of_last_run(lines)
+    run = SetupRun(text="\n".join(last_run_lines))
+    for line in last_run_lines:
+        if timestamped := _TIMESTAMPED_LINE.match(line):
+            run.last = _FRACTION_OF_SECOND.sub("", timestamped[1])
             run.begun = run.begun or run.last
-            text = stamp[2].strip()
-            if not (_read_head(run, text) or _read_trouble(run, text) or _read_end(run, text)):
-                _read_aside(run, text)
-        elif told := _ASIDE.search(line):
-            _add(run.aside, told[1].rstrip('". '))
-    for collected in (run.rules, run.required, run.errors, run.warnings, run.evaluated, run.aside, run.unable):
+            text = timestamped[2].strip()
+            if not (_parse_progress(run, text) or _parse_problem(run, text) or _parse_result(run, text)):
+                _parse_unmarked_error(run, text)
+        elif error := _UNMARKED_ERROR.search(line):
+            _append_if_not_empty(run.unmarked_errors, error[1].rstrip('". '))
+    for collected in (
+        run.rules,
+        run.required,
+        run.errors,
+        run.warnings,
+        run.evaluated,
+        run.unmarked_errors,
+        run.inabilities,
+    ):
         # Setup repeats many lines.
         collected[:] = dict.fromkeys(collected)
     return run if run.last else None
 
 
-def _last_run(lines: Iterable[str]) -> list[str]:
-    last: list[str] = []
-    for each in lines:
-        line = each.replace("\0", "").rstrip("\r\n")
-        for mark in _MARKS:
+def _lines_of_last_run(lines: Iterable[str]) -> list[str]:
+    run_lines: list[str] = []
+    for raw_line in lines:
+        line = raw_line.replace("\0", "").rstrip("\r\n")
+        for mark in _BYTE_ORDER_MARKS:
             line = line.removeprefix(mark)
-        if _begins(line):
-            last = []
-        last.append(line)
-    return last
+        if _is_first_line_of_run(line):
+            run_lines = []
+        run_lines.append(line)
+    return run_lines
 
 
-def _begins(text: str) -> bool:
-    return BEGINS in text and text.rstrip().endswith("Setup")
+def _is_first_line_of_run(text: str) -> bool:
+    return FIRST_LINE_PHRASE in text and text.rstrip().endswith("Setup")
 
 
-def _read_head(run: SetupRun, text: str) -> bool:
+def _parse_progress(run: SetupRun, text: str) -> bool:
     """Parse lines on the run itself and its progress. Return whether this was one."""
-    if _begins(text):
+    if _is_first_line_of_run(text):
         run.product = text.removeprefix("Starting Microsoft ").removesuffix("Setup").strip()
     elif text.startswith("Setup version:"):
-        run.version = _build(text)
-    elif given := _PARAMETER.match(text):
-        name, value = given[1].lower(), given[2].lower()
-        if name in _PREPARES or (name in ("mode", "m") and not run.task):
-            run.task = name if name in _PREPARES else value
-    elif _MODE.match(text):
+        run.version = _find_build(text)
+    elif parameter := _PARAMETER.match(text):
+        name = parameter[1].lower()
+        value = parameter[2].lower()
+        if name in _PREPARATION_SWITCHES:
+            run.task = name
+        elif name in ("mode", "m") and not run.task:
+            run.task = value
+    elif _UPGRADE_MODE.match(text):
         # The graphical setup starts every upgrade as an installation.
         run.task = "upgrade"
     elif "installed version" in text:
         # If an earlier run has completed a part, only the first line of this kind shows the version from before.
-        run.from_version = run.from_version or _build(text)
+        run.from_version = run.from_version or _find_build(text)
     elif component := _COMPONENT.match(text):
-        role = _ROLE.search(component[2] or "")
-        run.at, run.role = component[1], role[0] if role else run.role
+        run.at = component[1]
+        if role := _ROLE.search(component[2] or ""):
+            run.role = role[0]
     else:
         return False
     return True
 
 
-def _read_trouble(run: SetupRun, text: str) -> bool:
+def _parse_problem(run: SetupRun, text: str) -> bool:
     """Parse unmet prerequisites, errors and warnings. Return whether this was one."""
-    if rule := _HELP.search(text):
+    if rule := _RULE_HELP_URL.search(text):
         # This line follows setup's sentence on the rule.
-        _add(run.rules, rule[1])
+        _append_if_not_empty(run.rules, rule[1])
         if run.required:
             run.sentences[rule[1]] = run.required[-1]
     elif rule := _FAILED_RULE.match(text):
-        _add(run.rules, rule[1])
+        _append_if_not_empty(run.rules, rule[1])
         run.sentences.setdefault(rule[1], rule[2] or "")
-    elif rule := _EVALUATED.match(text):
-        _add(run.evaluated, rule[1])
+    elif rule := _RULE_THAT_APPLIED.match(text):
+        _append_if_not_empty(run.evaluated, rule[1])
     elif text.startswith("[REQUIRED]"):
-        _add(run.required, text.removeprefix("[REQUIRED]").strip())
-    elif step := _STEP.match(text):
+        _append_if_not_empty(run.required, text.removeprefix("[REQUIRED]").strip())
+    elif step := _FAILED_STEP.match(text):
         run.step = step[1]
     elif text.startswith("[ERROR]"):
         # The script fills the lines after this one, and its errors follow once more.
         if "The following error was generated when" not in text:
-            _add(run.errors, text.removeprefix("[ERROR]").strip())
+            _append_if_not_empty(run.errors, text.removeprefix("[ERROR]").strip())
         else:
-            _read_aside(run, text)
+            _parse_unmarked_error(run, text)
     elif text.startswith("[WARNING]"):
-        _add(run.warnings, text.removeprefix("[WARNING]").strip())
+        _append_if_not_empty(run.warnings, text.removeprefix("[WARNING]").strip())
     else:
         return False
     return True
 
 
-def _read_aside(run: SetupRun, text: str) -> None:
+def _parse_unmarked_error(run: SetupRun, text: str) -> None:
     """Parse lines that may show a failure for which setup has no line of its own."""
-    if told := _ASIDE.search(text):
-        _add(run.aside, told[1].rstrip('". '))
-    elif _UNABLE.search(text) and not text.startswith(("[", " ", "Evaluated", "Failed", "Help URL")):
-        _add(run.unable, text)
+    if error := _UNMARKED_ERROR.search(text):
+        _append_if_not_empty(run.unmarked_errors, error[1].rstrip('". '))
+    elif _INABILITY.search(text) and not text.startswith(("[", " ", "Evaluated", "Failed", "Help URL")):
+        _append_if_not_empty(run.inabilities, text)
 
 
-def _read_end(run: SetupRun, text: str) -> bool:
+def _parse_result(run: SetupRun, text: str) -> bool:
     """Parse lines on the result. The exit code comes last, and is 0 in the graphical setup even after an error."""
     if "failed during prereq check" in text:
         run.result = "prerequisites"
-    elif text.startswith(_CHECKS):
+    elif text.startswith(_CHECKS_FAILED):
         run.result = "prerequisites"
-        _add(run.errors, text.removeprefix(_CHECKS).strip())
+        _append_if_not_empty(run.errors, text.removeprefix(_CHECKS_FAILED).strip())
     elif "because of one or more critical errors" in text:
         run.result = "broken_off"
     elif "setup operation completed successfully" in text:
         run.result = "succeeded"
     elif "setup operation didn't complete" in text and run.result == "unfinished":
         run.result = "broken_off"
-    elif ended := _EXIT.match(text):
+    elif ended := _EXIT_CODE.match(text):
         run.exit_code = int(ended[1])
         if run.result == "unfinished":
             run.result = "succeeded" if run.exit_code == 0 and not run.errors else "broken_off"
@@ -221,11 +234,11 @@ def _read_end(run: SetupRun, text: str) -> bool:
     return True
 
 
-def _build(text: str) -> str:
-    found = _BUILD.search(text)
-    return found[1] if found else ""
+def _find_build(text: str) -> str:
+    match = _BUILD.search(text)
+    return match[1] if match else ""
 
 
-def _add(known: list[str], more: str) -> None:
-    if more:
-        known.append(more)
+def _append_if_not_empty(texts: list[str], text: str) -> None:
+    if text:
+        texts.append(text)

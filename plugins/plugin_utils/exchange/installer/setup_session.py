@@ -19,8 +19,8 @@ from .installer import Installer
 STATE_FILE = "by-hand.txt"
 """State file with the start time of Windows when the operator was called. The restart is due until Windows starts
 again."""
-_SERVICE = "TermService"
-_CONSOLE = 0
+_TERMINAL_SERVICES = "TermService"
+_CONSOLE_SESSION = 0
 
 
 class SetupSession:
@@ -28,22 +28,23 @@ class SetupSession:
 
     def __init__(self, session: Session, installer: Installer, exchange: Exchange) -> None:
         """Read whether the session matters. ``exchange``: as ``read_exchange``."""
-        self._session, self._programs = session, installer.programs
+        self._session = session
+        self._programs = installer.programs
         self._state_file = path(installer)
-        self._boot = str(exchange["boot_time"])
-        self._seen: set[int] = set()
+        self._boot_time = str(exchange["boot_time"])
+        self._sessions_of_setup: set[int] = set()
         self.matters = False
         if _may_matter(installer, exchange):
-            service = session.services([_SERVICE]).get(_SERVICE)
+            service = session.services([_TERMINAL_SERVICES]).get(_TERMINAL_SERVICES)
             self.matters = service is not None and service.state != "stopped"
-        self._console_is_near = exchange["os"]["name"] == "server2003"
+        self._console_is_reachable_remotely = exchange["os"]["name"] == "server2003"
 
     @property
     def advice(self) -> str:
         """Advice for the operator who logs on, or "" if the session does not matter."""
         if not self.matters:
             return ""
-        if self._console_is_near:
+        if self._console_is_reachable_remotely:
             return (
                 "With Remote Desktop, use the console session (mstsc /console, or /admin): any other session "
                 "requires a restart."
@@ -54,7 +55,7 @@ class SetupSession:
         """Save on the host that a restart may be due, in case this run is interrupted."""
         if self.matters:
             self._session.make_dir(self._state_file.rpartition("\\")[0])
-            self._session.write_text(self._state_file, [self._boot])
+            self._session.write_text(self._state_file, [self._boot_time])
 
     def forget(self) -> None:
         """Delete the state file, because no restart is due."""
@@ -62,50 +63,50 @@ class SetupSession:
             self._session.delete(self._state_file)
 
     @property
-    def why(self) -> str:
+    def restart_reason(self) -> str:
         """Reason for the restart."""
-        if self._seen:
+        if self._sessions_of_setup:
             return "Setup ran in a Remote Desktop session, not in the console session"
         return "it is unknown whether Setup ran at the console or over Remote Desktop"
 
     def poll(self) -> None:
         """Look for the programs of the setup until they have been seen once."""
-        if not self.matters or self._seen:
+        if not self.matters or self._sessions_of_setup:
             return
         desktops = self._session.desktops() or []
-        names = running((image for image, unused in desktops), self._programs)
-        self._seen = {number for image, number in desktops if image in names}
+        names = running((image for image, _number in desktops), self._programs)
+        self._sessions_of_setup = {number for image, number in desktops if image in names}
 
     @property
     def asks_for_restart(self) -> bool:
         """True if the setup was, or may have been, outside the console."""
-        return self.matters and self._seen != {_CONSOLE}
+        return self.matters and self._sessions_of_setup != {_CONSOLE_SESSION}
 
 
-def restart_due(boot: str | None, installer: Installer, exchange: Exchange) -> bool:
+def restart_due(boot_time_at_call: str | None, installer: Installer, exchange: Exchange) -> bool:
     """Return whether an operator was called for an update that is installed now, without a restart of Windows since.
 
-    ``boot``: the text at ``path``, or None if there is none.
+    ``boot_time_at_call``: the text at ``path``, or None if there is none.
     """
-    if not (boot and boot.strip()) or not _may_matter(installer, exchange):
+    if not (boot_time_at_call and boot_time_at_call.strip()) or not _may_matter(installer, exchange):
         return False
-    return not has_boot_time_changed(boot, str(exchange["boot_time"]))
+    return not has_boot_time_changed(boot_time_at_call, str(exchange["boot_time"]))
 
 
 def forget(session: Session, installer: Installer) -> None:
-    """Delete the state file on the operator's call, at the end of the turn."""
-    if _asks(installer):
+    """Delete the state file on the operator's call, at the end of the server's update."""
+    if _has_session_rule(installer):
         session.delete(path(installer))
 
 
 def _may_matter(installer: Installer, exchange: Exchange) -> bool:
-    return _asks(installer) and not exchange["clustered"]
+    return _has_session_rule(installer) and not exchange["clustered"]
 
 
-def _asks(installer: Installer) -> bool:
-    """Return whether the article asks for a restart after such an update, and no other rule decides that."""
-    asked = installer.kind.as_product and installer.procedure.session_restart
-    return asked and installer.update["restart"] == "asked"
+def _has_session_rule(installer: Installer) -> bool:
+    """Return whether KB 328839 asks for a restart after such an update, and no other rule decides that."""
+    applies_to_kind = installer.kind.as_product and installer.procedure.session_restart
+    return applies_to_kind and installer.update["restart"] == "asked"
 
 
 def path(installer: Installer) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from functools import cache
-from typing import Final, Required, TypedDict
+from typing import Required, TypedDict
 
 from ..catalogue.builds import load_data
 from . import setup_log
@@ -28,7 +28,7 @@ _OTHER_WAYS = {
     ),
 }
 """Texts for the operator, by the value of ``way`` in the table."""
-_LAST = 3
+_QUOTED_LINES = 3
 """Setup logs an error from the outside in, so the last few lines belong together."""
 
 
@@ -55,37 +55,46 @@ def _troubles() -> dict[str, _Entry]:
 
 def phrases() -> list[str]:
     """Return the phrases of all log lines that are needed from a server."""
-    words = {words[0] for entry in _troubles().values() for words in entry.get("text", [])}
+    # A line is fetched by the first phrase of each combination that the table looks for.
+    first_phrases = {combination[0] for entry in _troubles().values() for combination in entry.get("text", [])}
     rules = {f"[Rule:{rule}]" for entry in _troubles().values() for rule in entry.get("rules", [])}
-    return [*setup_log.PHRASES, *sorted(words | rules)]
+    return [*setup_log.PHRASES, *sorted(first_phrases | rules)]
 
 
 def explain(run: SetupRun) -> list[Trouble]:
     """Return each cause, or [] without errors: ``id``, ``explanation``, ``remedy``, ``source``, ``evidence``."""
     if not _has_failed(run):
         return []
-    parts: Final = ("explanation", "remedy", "source")
-    known = [
-        {"id": key, **{part: _troubles()[key][part] for part in parts}, "evidence": said}
-        for key, said in _find_troubles(run)
-    ]
-    others = [_unmet(sentence) for sentence in run.required if not _is_known(run, sentence)]
-    return [*known, *others] or [_unknown(run)]
+    causes: list[Trouble] = []
+    for key, evidence in _find_troubles(run):
+        entry = _troubles()[key]
+        causes.append(
+            {
+                "id": key,
+                "explanation": entry["explanation"],
+                "remedy": entry["remedy"],
+                "source": entry["source"],
+                "evidence": evidence,
+            }
+        )
+    causes += [_unknown_prerequisite(sentence) for sentence in run.required if not _is_known(run, sentence)]
+    return causes or [_unknown_failure(run)]
 
 
-def passes(run: SetupRun) -> bool:
+def is_transient(run: SetupRun) -> bool:
     """Return whether the cause of the failure is transient, so that the same command can be retried."""
-    return _has_failed(run) and any(_troubles()[key].get("again") for key, unused in _find_troubles(run))
+    return _has_failed(run) and any(_troubles()[key].get("again") for key, _proof in _find_troubles(run))
 
 
-def other_way(run: SetupRun) -> str:
+def manual_recovery_advice(run: SetupRun) -> str:
     """Return what to do if the same setup cannot continue, or "" if it can."""
     if not _has_failed(run) or run.task.startswith("prepare"):
         return ""
-    ways = {_troubles()[key].get("way", "") for key, unused in _find_troubles(run)}
+    ways = {_troubles()[key].get("way", "") for key, _proof in _find_troubles(run)}
     if run.task == "install" and run.result == "broken_off":
         # It has left a watermark that unattended setup refuses [V, the support's page on the rule InstallWatermark].
         ways.add("graphical")
+    # The more drastic way comes last in the table, and wins.
     return next((text for way, text in reversed(_OTHER_WAYS.items()) if way in ways), "")
 
 
@@ -93,7 +102,7 @@ def way_on(run: SetupRun) -> str:
     """Return a sentence on what the next attempt does, or "" if setup has completed."""
     if run.result == "succeeded":
         return ""
-    if other := other_way(run):
+    if other := manual_recovery_advice(run):
         return other
     if run.result == "unfinished":
         return "If ExSetup.exe is no longer running, Setup was interrupted: run it again with the same command."
@@ -109,72 +118,79 @@ def way_on(run: SetupRun) -> str:
 
 def _has_failed(run: SetupRun) -> bool:
     """Return whether the log shows a failure, even if its end is missing."""
-    return run.result in ("prerequisites", "broken_off") or (
-        run.result == "unfinished" and bool(run.errors or run.required)
-    )
+    if run.result == "unfinished":
+        return bool(run.errors or run.required)
+    return run.result in ("prerequisites", "broken_off")
 
 
 def _find_troubles(run: SetupRun) -> list[tuple[str, str]]:
     """Return the known problems to report, each with its evidence."""
-    seen = {key: evidence for key, entry in _troubles().items() if (evidence := _evidence(entry, run))}
+    evidence_by_key = {key: evidence for key, entry in _troubles().items() if (evidence := _evidence(entry, run))}
     if run.result != "broken_off":
         # Rules that applied without a sentence of setup are less certain, so they come last. After the checks they mean
         # nothing.
-        came_true = {key: _rule(entry, run, run.evaluated) for key, entry in _troubles().items() if key not in seen}
-        seen |= {key: rule for key, rule in came_true.items() if rule}
-    covered = {other for key in seen for other in _troubles()[key].get("rather_than", [])}
-    return [(key, evidence) for key, evidence in seen.items() if key not in covered]
+        applied_rules = {
+            key: _rule_evidence(entry, run, run.evaluated)
+            for key, entry in _troubles().items()
+            if key not in evidence_by_key
+        }
+        evidence_by_key |= {key: rule for key, rule in applied_rules.items() if rule}
+    superseded = {other for key in evidence_by_key for other in _troubles()[key].get("rather_than", [])}
+    return [(key, evidence) for key, evidence in evidence_by_key.items() if key not in superseded]
 
 
 def _evidence(entry: _Entry, run: SetupRun) -> str:
     """Return the evidence of a problem in setup's words, or "" if there is none."""
-    if rule := _rule(entry, run, run.rules):
+    if rule := _rule_evidence(entry, run, run.rules):
         return rule
-    if sentence := next((each for each in run.required if _requires(entry, each)), ""):
+    if sentence := next((required for required in run.required if _explains_prerequisite(entry, required)), ""):
         return sentence
     step = entry.get("step", "")
     if step and not run.step.casefold().startswith(step.casefold()):
         return ""
     if "text" not in entry:
         return f"failed step {run.step}" if step else ""
-    said = run.text.casefold()
+    log_text = run.text.casefold()
     for words in entry["text"]:
-        if _holds(said, words):
-            return _line(run, words)
+        if _contains_all(log_text, words):
+            return _line_with(run, words)
     return ""
 
 
-def _rule(entry: _Entry, run: SetupRun, seen: Collection[str]) -> str:
-    rule = next((rule for rule in entry.get("rules", []) if rule in seen), "")
-    return run.sentences.get(rule) or (f"prerequisite {rule}" if rule else "")
+def _rule_evidence(entry: _Entry, run: SetupRun, rules: Collection[str]) -> str:
+    """Return Setup's sentence on the first rule of an entry that is among ``rules``, or "" if none is."""
+    rule = next((rule for rule in entry.get("rules", []) if rule in rules), "")
+    if not rule:
+        return ""
+    return run.sentences.get(rule) or f"prerequisite {rule}"
 
 
-def _requires(entry: _Entry, sentence: str) -> bool:
-    return "required" in entry and _holds(sentence, [entry["required"]])
+def _explains_prerequisite(entry: _Entry, sentence: str) -> bool:
+    return "required" in entry and _contains_all(sentence, [entry["required"]])
 
 
-def _holds(text: str, words: Sequence[str]) -> bool:
+def _contains_all(text: str, words: Sequence[str]) -> bool:
     return all(word.casefold() in text.casefold() for word in words)
 
 
-def _line(run: SetupRun, words: list[str]) -> str:
+def _line_with(run: SetupRun, words: list[str]) -> str:
     """Return the log's sentence with the words, or the words themselves."""
-    lines = [*run.required, *run.errors, *run.warnings, *run.aside]
-    return next((line for line in lines if _holds(line, words)), " ... ".join(words))
+    lines = [*run.required, *run.errors, *run.warnings, *run.unmarked_errors]
+    return next((line for line in lines if _contains_all(line, words)), " ... ".join(words))
 
 
 def _is_known(run: SetupRun, sentence: str) -> bool:
     """Return whether the table explains a sentence on a prerequisite."""
-    rules = {rule for rule, said in run.sentences.items() if said == sentence}
+    rules = {rule for rule, rule_sentence in run.sentences.items() if rule_sentence == sentence}
     return any(
         rules & set(entry.get("rules", []))
-        or _requires(entry, sentence)
-        or any(_holds(sentence, words) for words in entry.get("text", []))
+        or _explains_prerequisite(entry, sentence)
+        or any(_contains_all(sentence, words) for words in entry.get("text", []))
         for entry in _troubles().values()
     )
 
 
-def _unmet(sentence: str) -> Trouble:
+def _unknown_prerequisite(sentence: str) -> Trouble:
     """Return a prerequisite that the table lacks. Setup itself says what to do."""
     return {
         "id": "unknown",
@@ -185,15 +201,20 @@ def _unmet(sentence: str) -> Trouble:
     }
 
 
-def _unknown(run: SetupRun) -> Trouble:
+def _unknown_failure(run: SetupRun) -> Trouble:
     """Return a problem of unknown cause, with the last errors that setup has logged."""
-    said = next((lines for lines in (run.errors, run.aside, run.warnings, run.unable) if lines), [])
-    told = " ".join(line if line.endswith((".", "!", "?")) else f"{line}." for line in said[-_LAST:])
-    where = f"{run.at or 'a step'} ({run.step})" if run.step else run.at or "its checks"
+    # The most telling kind of lines that the log has.
+    lines = run.errors or run.unmarked_errors or run.warnings or run.inabilities
+    sentences = [line if line.endswith((".", "!", "?")) else f"{line}." for line in lines[-_QUOTED_LINES:]]
+    quotation = " ".join(sentences)
+    reason = f"Setup said: {quotation}" if quotation else "Its log gives no reason."
+    where = run.at or "its checks"
+    if run.step:
+        where = f"{run.at or 'a step'} ({run.step})"
     return {
         "id": "unknown",
-        "explanation": f"Setup stopped in {where}. {f'Setup said: {told}' if told else 'Its log gives no reason.'}",
-        "remedy": f"Read the preceding lines in {setup_log.PATH}, and search Microsoft's KB articles for the step.",
+        "explanation": f"Setup stopped in {where}. {reason}",
+        "remedy": f"Read the preceding lines in {setup_log.LOG_PATH}, and search Microsoft's KB articles for the step.",
         "source": "setup's own words",
-        "evidence": told or "no reason",
+        "evidence": quotation or "no reason",
     }

@@ -30,6 +30,8 @@ T = TypeVar("T")
 
 SHARE = re.compile(r"^(\\\\[^\\]+\\[^\\]+)(?:\\.*)?$")
 _NET_USE_TIMEOUT = 120.0
+_REPETITIONS = 2
+"""How often a reading is repeated because the share was lost meanwhile."""
 
 
 def share_is_readable(session: Session, path: str, user: str | None, password: str | None) -> str:
@@ -39,10 +41,10 @@ def share_is_readable(session: Session, path: str, user: str | None, password: s
     """
     if SHARE.match(path) is None:
         return f"{path} is not a path on a share"
-    if here := session.open_share_on_control_node(path, user, password):
+    if control_node_share := session.open_share_on_control_node(path, user, password):
         try:
-            with here:
-                return "" if here.file(path) else f"{path} does not exist"
+            with control_node_share:
+                return "" if control_node_share.file(path) else f"{path} does not exist"
         except CommandFailed as error:
             return explain(error)
     try:
@@ -64,7 +66,8 @@ class OpenedShare:
     def __init__(self, session: Session, path: str, user: str | None, password: str | None) -> None:
         """Store the account. Without a user, the host reads the share as it can."""
         share = SHARE.match(path)
-        self._session, self._account = session, (user or "", password)
+        self._session = session
+        self._account = (user or "", password)
         self._share = share[1] if share and user else None
         self._shell: object = None
 
@@ -89,18 +92,22 @@ class OpenedShare:
         If the shell was replaced meanwhile, neither a result nor an error says anything about the share. Then the share
         is opened again, and the action is repeated.
         """
-        for last in (False, False, True):
-            if self._is_lost:
-                self._open()
+        for _attempt in range(_REPETITIONS):
+            self._reopen_if_lost()
             try:
                 result = action()
             except (CommandFailed, Refused):
-                if last or not self._is_lost:
+                if not self._is_lost:
                     raise
             else:
-                if last or not self._is_lost:
+                if not self._is_lost:
                     return result
-        raise AssertionError("unreachable")
+        self._reopen_if_lost()
+        return action()
+
+    def _reopen_if_lost(self) -> None:
+        if self._is_lost:
+            self._open()
 
     @property
     def _is_lost(self) -> bool:
@@ -118,25 +125,27 @@ def open_share(session: Session, share: str, user: str, password: str | None) ->
     try:
         # Each host that opens the share queries Active Directory.
         with session.trying(user, password or "", session.host):
-            _open(session, share, user, password)
+            _connect(session, share, user, password)
     except NotTried as error:
-        raise _not_opened(share, user, None, error.message) from None
+        raise _open_error(share, user, None, error.message) from None
 
 
-def _not_opened(share: str, user: str, exit_code: int | None, output: str, *errors: int) -> CommandFailed:
-    """Return the error. ``errors``: numbers that may include the one of Windows."""
-    kind = AccountRefused if any(map(refuses_password, errors)) else CommandFailed
+def _open_error(share: str, user: str, exit_code: int | None, output: str, *error_codes: int) -> CommandFailed:
+    """Return the error. ``error_codes``: numbers of which one may be the error code of Windows."""
+    error_class = AccountRefused if any(map(refuses_password, error_codes)) else CommandFailed
     remedy = "Check the account, its password, and its read access to the share."
-    return kind(f"the share {share} cannot be opened as {user}", exit_code=exit_code, output=output, remedy=remedy)
+    return error_class(
+        f"the share {share} cannot be opened as {user}", exit_code=exit_code, output=output, remedy=remedy
+    )
 
 
-def _open(session: Session, share: str, user: str, password: str | None) -> None:
+def _connect(session: Session, share: str, user: str, password: str | None) -> None:
     try:
         if session.open_share(share, user, password or ""):
             return
     except CommandFailed as error:
         code = error.exit_code
-        raise _not_opened(share, user, code, error.message, code or 0) from None
+        raise _open_error(share, user, code, error.message, code or 0) from None
     line = command("net", "use", quote(share), secret(password or ""), Raw("/user:" + quote(user)))
     for attempt in (1, 2):
         output = session.surely(
@@ -145,7 +154,8 @@ def _open(session: Session, share: str, user: str, password: str | None) -> None
         if output.exit_code == 0:
             return
         text = output.text.replace(password, "********") if password else output.text
-        failed = _not_opened(share, user, output.exit_code, text, *map(int, re.findall(r"\b\d{2,5}\b", text)))
+        numbers_in_output = [int(number) for number in re.findall(r"\b\d{2,5}\b", text)]
+        failed = _open_error(share, user, output.exit_code, text, *numbers_in_output)
         if attempt == 2 or isinstance(failed, PasswordRefused):
             raise failed
         # The connection may be left over from an earlier run, perhaps by another account (error 1219).

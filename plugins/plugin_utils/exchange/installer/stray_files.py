@@ -15,15 +15,17 @@ from ...hosts.run_folder import remember_folder
 from ...hosts.session import Session
 from .installer import Installer
 
-_TEXTS = (".txt", ".log", ".tmp", ".new", ".part", ".proof")
+_HARMLESS_EXTENSIONS = (".txt", ".log", ".tmp", ".new", ".part", ".proof")
 """Extensions of the run's own files. No program loads such a file by itself."""
-_COPYING = 1800.0
+_COPY_TIMEOUT = 1800.0
 
 
 def find_stray_files(names: list[str], package: str) -> list[str]:
     """Return the files in an update's folder that belong neither to the run nor to the package (a file name)."""
-    own = {package.casefold(), "run.cmd"}
-    return [name for name in names if name.casefold() not in own and not name.casefold().endswith(_TEXTS)]
+    expected = {package.casefold(), "run.cmd"}
+    return [
+        name for name in names if name.casefold() not in expected and not name.casefold().endswith(_HARMLESS_EXTENSIONS)
+    ]
 
 
 def isolate_package(session: Session, installer: Installer, package: str) -> str:
@@ -31,15 +33,15 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
 
     Raises CommandFailed if a file cannot be removed.
     """
-    above, _separator, name = package.rpartition("\\")
+    package_folder, _separator, name = package.rpartition("\\")
     folder = installer.folder
-    if above.casefold() != folder.casefold():
-        if not _stands_by_itself(installer, name):
+    if package_folder.casefold() != folder.casefold():
+        if not _is_self_contained(installer, name):
             return package
         # On drives other than C:, all users can usually write to an administrator's folders.
         session.make_dir(folder)
         line = command("copy", Raw("/y"), Raw("/b"), quote(package), quote(f"{folder}\\{name}"))
-        session.change(line, f"copying {package} to {folder}", timeout=_COPYING)
+        session.change(line, f"copying {package} to {folder}", timeout=_COPY_TIMEOUT)
     names = session.file_names(folder) or []
     if names:
         remember_folder(session, folder)
@@ -51,10 +53,12 @@ def isolate_package(session: Session, installer: Installer, package: str) -> str
     return f"{folder}\\{name}"
 
 
-def _stands_by_itself(installer: Installer, name: str) -> bool:
+def _is_self_contained(installer: Installer, name: str) -> bool:
     """Return whether a program is a package as Microsoft offers it, which needs no file next to it.
 
     Another program may be the setup of an unpacked medium. Any other file is opened by a program of Windows.
     """
-    known = str(installer.update["package"]["file"] or "")
-    return not installer.kind.whole and name.casefold().endswith(".exe") and name.casefold() == known.casefold()
+    catalogue_name = str(installer.update["package"]["file"] or "")
+    return (
+        not installer.kind.whole and name.casefold().endswith(".exe") and name.casefold() == catalogue_name.casefold()
+    )

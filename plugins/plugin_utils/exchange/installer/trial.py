@@ -13,12 +13,12 @@ from ...hosts.computer import to_down_level_name
 from ...hosts.errors import HostError, ReadOnlyViolation, Unreachable
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
-from .package import no_hash, source_path
+from .package import no_hash_problem, source_path
 from .package_sources import Files
 from .shares import SHARE, OpenedShare
 
 _TASK = "mailops-may-log-on"
-_WHERE = (
+_MISSING_FILE_REMEDY = (
     "put the file there, or correct package.path in the catalogue file; also check that mailops_exchange_share_user "
     "can read it"
 )
@@ -29,21 +29,21 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
 
     Raises ReadOnlyViolation in a session that may change nothing.
     """
-    whole = [each for each in updates if kind_of(each).whole and not each["package"].get("copy")]
-    media = [str(source_path(each, None) or "") for each in whole]
-    file = next(filter(SHARE.match, media), None)
+    run_from_source = [update for update in updates if kind_of(update).whole and not update["package"].get("copy")]
+    media_paths = [str(source_path(update, None) or "") for update in run_from_source]
+    file = next((path for path in media_paths if SHARE.match(path)), None)
     result: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
     try:
         trial = session.starter(session.place, _TASK).log_on(to_down_level_name(session, account), password, file)
     except (ReadOnlyViolation, Unreachable):
         raise
     except HostError as error:
-        told: AccountTrial = {
+        failure: AccountTrial = {
             "problem": error.message,
             "remedy": error.remedy,
             "exit_code": error.details.get("exit_code"),
         }
-        return {**result, "administrator": None, "sees": None, **told}
+        return {**result, "administrator": None, "sees": None, **failure}
     return {**result, "administrator": trial.administrator, "sees": trial.sees}
 
 
@@ -59,34 +59,34 @@ def shared_files(session: Session, updates: Iterable[Update], user: str | None, 
         if not SHARE.match(path):
             continue
         try:
-            seen = _read_shared(session, update["package"], path, user, password)
+            source_file = _read_shared(session, update["package"], path, user, password)
         except (ReadOnlyViolation, Unreachable):
             raise
         except HostError as error:
-            said = " ".join(str(error.details.get("output") or "").split())
-            problem = f"{error.message}{f': {said[:200]}' if said else ''}"
-            seen = {"size": None, "sha256": None, "problem": problem, "remedy": error.remedy}
-        files[path.casefold()] = seen
+            output = " ".join(str(error.details.get("output") or "").split())
+            problem = f"{error.message}: {output[:200]}" if output else error.message
+            source_file = {"size": None, "sha256": None, "problem": problem, "remedy": error.remedy}
+        files[path.casefold()] = source_file
     return files
 
 
-def _read_shared(session: Session, wanted: Package, path: str, user: str | None, password: str | None) -> SourceFile:
+def _read_shared(session: Session, package: Package, path: str, user: str | None, password: str | None) -> SourceFile:
     """Return one entry of ``shared_files``. Raises HostError."""
-    seen: SourceFile = {"size": None, "sha256": None, "problem": "", "remedy": ""}
-    if here := session.open_share_on_control_node(path, user, password):
-        with here:
-            file = here.file(path)
-            seen["size"] = file.size if file else None
+    source_file: SourceFile = {"size": None, "sha256": None, "problem": "", "remedy": ""}
+    if control_node_share := session.open_share_on_control_node(path, user, password):
+        with control_node_share:
+            file = control_node_share.file(path)
+            source_file["size"] = file.size if file else None
     else:
         with OpenedShare(session, path, user, password) as share:
-            seen["size"] = share.read(lambda: session.file_size(path))
-            proves = wanted["verify"] == "sha256" and wanted["sha256"] and not session.copies_files
-            if proves and seen["size"] is not None and wanted["size"] in (None, seen["size"]):
-                seen["sha256"] = share.read(lambda: session.file_hash(path))
-                if seen["sha256"] is None:
-                    problem = no_hash(session)
-                    seen |= {"problem": problem["what"], "remedy": problem["remedy"]}
-    if seen["size"] is None:
-        seen["problem"] = "it does not exist, or the share account cannot read it"
-        seen["remedy"] = _WHERE
-    return seen
+            source_file["size"] = share.read(lambda: session.file_size(path))
+            needs_hash = package["verify"] == "sha256" and package["sha256"] and not session.copies_files
+            if needs_hash and source_file["size"] is not None and package["size"] in (None, source_file["size"]):
+                source_file["sha256"] = share.read(lambda: session.file_hash(path))
+                if source_file["sha256"] is None:
+                    problem = no_hash_problem(session)
+                    source_file |= {"problem": problem["what"], "remedy": problem["remedy"]}
+    if source_file["size"] is None:
+        source_file["problem"] = "it does not exist, or the share account cannot read it"
+        source_file["remedy"] = _MISSING_FILE_REMEDY
+    return source_file

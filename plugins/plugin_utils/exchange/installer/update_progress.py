@@ -22,18 +22,19 @@ from ...updates.windows_offers import read_offers
 from ..maintenance import obsolete_state
 from ..state_files.server_record import MAINTENANCE, TASKS, read_record, write_entries
 
-LASTS = 7 * 86400.0
+_EXPIRY_SECONDS = 7 * 86400.0
 """Seconds for which an entry counts. A run that was given up must not keep a server from next month's updates."""
-_NIGHT = 6 * 3600.0
+_RECENT_SECONDS = 6 * 3600.0
 """Seconds for which an entry replaces a search."""
-_MOST = 500
+_MAX_SAVED_UPDATES = 500
 """Most updates that fit into the state file. An entry that lacks some replaces no search."""
 SERVICING_KEY = r"HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\Interface"
-_IN_PROGRESS, _AT_WORK = "ServicingInProgress", 2
+_IN_PROGRESS_VALUE = "ServicingInProgress"
+_WHILE_INSTALLING = 2
 """Its value while Windows installs. It is missing or 0 on an idle server, and 1 while a restart is pending [V,
 ansible.windows 3.7.0, plugins/action/win_updates.py; Microsoft does not document it]. TiWorker.exe is no such sign: it
 can stay for hours after its work [V, rgl/packer-plugin-windows-update#22, #91 and #147]."""
-INSTALLING = f"Windows is still installing updates ({_IN_PROGRESS} is {_AT_WORK} in {SERVICING_KEY})"
+INSTALLING = f"Windows is still installing updates ({_IN_PROGRESS_VALUE} is {_WHILE_INSTALLING} in {SERVICING_KEY})"
 WHAT_ENDS_IT = (
     "Wait until it has finished. If the server's Windows Update page shows no progress for hours, restart the server."
 )
@@ -45,45 +46,66 @@ def observe(session: Session, update: Update) -> Installation:
     Besides: ``state``, ``articles``, ``left_out`` and ``saved``, as in ``updates/task_updates.py``. Only Windows
     can tell what unfinished tasks have left.
     """
-    entries, windows = obsolete_state.judge(session).entries, update["id"] == WINDOWS_UPDATES
-    saved, maintained = entries.get(TASKS, {}).get(update["id"]) or {}, MAINTENANCE in entries
-    age = abs(session.host_time() - (saved.get("at") or 0)) if saved else LASTS
-    state = saved["state"] if age < LASTS and saved.get("state") in (PREPARED, BEGUN, FINISHED) else "none"
-    counts = saved if state != "none" else {}
-    recent = age < _NIGHT and saved.get("left_out") is not None
-    if windows and state == FINISHED and maintained and not recent:
+    entries = obsolete_state.judge(session).entries
+    is_windows_updates = update["id"] == WINDOWS_UPDATES
+    in_maintenance = MAINTENANCE in entries
+    saved = entries.get(TASKS, {}).get(update["id"]) or {}
+    age = abs(session.host_time() - (saved.get("at") or 0)) if saved else _EXPIRY_SECONDS
+    is_valid = age < _EXPIRY_SECONDS and saved.get("state") in (PREPARED, BEGUN, FINISHED)
+    state = saved["state"] if is_valid else "none"
+    valid_entry = saved if is_valid else {}
+    replaces_search = age < _RECENT_SECONDS and saved.get("left_out") is not None
+    if is_windows_updates and state == FINISHED and in_maintenance and not replaces_search:
         # This server is not searched before the plan, so its tasks search again.
         state = BEGUN
-    phase = "finished" if state in (BEGUN, FINISHED) else "prepared" if saved else "none"
+
+    if is_windows_updates and in_maintenance and is_windows_installing(session):
+        phase = "running"
+    elif state in (BEGUN, FINISHED):
+        phase = "finished"
+    elif saved:
+        phase = "prepared"
+    else:
+        phase = "none"
+
+    if not is_valid:
+        kind_of_entry = ""
+    elif in_maintenance:
+        kind_of_entry = "maintained"
+    elif replaces_search:
+        kind_of_entry = "recent"
+    else:
+        kind_of_entry = "old"
+
     return {
-        "phase": "running" if windows and maintained and is_windows_installing(session) else phase,
+        "phase": phase,
         "exit_code": None,
-        "restart_pending": _is_before_restart(session, counts),
+        "restart_pending": _is_restart_pending(session, valid_entry),
         "unproven": False,
         # Outside of maintenance mode the tasks have ended, or a run has reported their failure.
-        "reported": not maintained,
+        "reported": not in_maintenance,
         "state": state,
-        "articles": read_articles(counts.get("articles")),
-        "left_out": read_offers(counts.get("left_out") or ()),
-        "saved": "" if not counts else "maintained" if maintained else "recent" if recent else "old",
+        "articles": read_articles(valid_entry.get("articles")),
+        "left_out": read_offers(valid_entry.get("left_out") or ()),
+        "saved": kind_of_entry,
     }
 
 
 def has_asked_for_restart(session: Session) -> bool:
     """Return whether the tasks of any update have asked for a restart that has not happened, however long ago."""
-    return any(_is_before_restart(session, saved) for saved in read_record(session).get(TASKS, {}).values())
+    return any(_is_restart_pending(session, saved) for saved in read_record(session).get(TASKS, {}).values())
 
 
-def _is_before_restart(session: Session, saved: SavedProgress | None) -> bool:
-    boot = (saved or {}).get("restart_after")
-    return bool(boot and not has_boot_time_changed(boot, session.boot_time()))
+def _is_restart_pending(session: Session, saved: SavedProgress | None) -> bool:
+    boot_time = (saved or {}).get("restart_after")
+    return bool(boot_time and not has_boot_time_changed(boot_time, session.boot_time()))
 
 
 def is_windows_installing(session: Session) -> bool:
     """Return whether Windows goes on with a call of win_updates that has not returned its result."""
     saved = read_record(session).get(TASKS, {}).get(WINDOWS_UPDATES) or {}
-    open_call = saved.get("state") == BEGUN and not saved.get("answered")
-    return open_call and session.registry_key(SERVICING_KEY).value(_IN_PROGRESS) == _AT_WORK
+    has_unanswered_call = saved.get("state") == BEGUN and not saved.get("answered")
+    return has_unanswered_call and session.registry_key(SERVICING_KEY).value(_IN_PROGRESS_VALUE) == _WHILE_INSTALLING
 
 
 def wait_for_windows(session: Session, seconds: float) -> None:
@@ -119,15 +141,15 @@ def save(
     saved: SavedProgress = {
         "state": state,
         "at": session.host_time(),
-        "articles": list(articles[:_MOST]),
+        "articles": list(articles[:_MAX_SAVED_UPDATES]),
         "restart_after": restart_after,
     }
-    if len(articles) + len(left_out) <= _MOST:
+    if len(articles) + len(left_out) <= _MAX_SAVED_UPDATES:
         saved["left_out"] = list(left_out)
     write_entries(session, {TASKS: {**read_record(session).get(TASKS, {}), key: saved}})
 
 
 def clear(session: Session, key: str) -> None:
     """Remove the progress of an update."""
-    others = {name: each for name, each in read_record(session).get(TASKS, {}).items() if name != key}
+    others = {name: saved for name, saved in read_record(session).get(TASKS, {}).items() if name != key}
     write_entries(session, {TASKS: others or None})

@@ -27,12 +27,14 @@ def phrases(installer: Installer) -> list[str]:
     return setup_troubles.phrases() if installer.kind.judged_by == "setup" else relevant_phrases(installer.update)
 
 
-def met_another(installer: Installer, state: JobState, read: Callable[[], Sequence[str]]) -> bool:
-    """Return whether another installation prevented this one. ``read``: returns the log of a setup."""
+def was_blocked_by_other_installer(
+    installer: Installer, state: JobState, read_log: Callable[[], Sequence[str]]
+) -> bool:
+    """Return whether another installation prevented this one. ``read_log``: returns the log of a setup."""
     if installer.kind.judged_by != "setup" or not state.exit_code:
-        return installer.met_another(state.exit_code)
-    run = read_setup_log(read())
-    return run is not None and setup_troubles.passes(run)
+        return installer.was_blocked_by_other_installer(state.exit_code)
+    run = read_setup_log(read_log())
+    return run is not None and setup_troubles.is_transient(run)
 
 
 def verdict(
@@ -43,15 +45,15 @@ def verdict(
     after: Exchange,
 ) -> Outcome:
     """Return the outcome of a job that has ended. ``lines``: what the log contains since its start."""
-    cut = ""
+    interruption = ""
     if state.phase == "interrupted":
-        cut = "by a restart of the host" if state.restart_since else "without leaving an exit code"
+        interruption = "by a restart of the host" if state.restart_since else "without leaving an exit code"
     if installer.kind.judged_by == "setup":
-        return judge_setup(installer.update, state.exit_code, lines, after, cut=cut)
+        return judge_setup(installer.update, state.exit_code, lines, after, interruption=interruption)
     outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
-    if not cut:
+    if not interruption:
         return outcome
-    if installer.begins_again_on(after):
+    if installer.is_repeated_on(after):
         remedy = "Check the System log for the cause. The next run installs the same package again."
     elif installer.kind.one_of_many:
         remedy = manual_repair_advice(installer.folder)
@@ -60,12 +62,15 @@ def verdict(
             "Read the installer log and the System log. Run the update manually until it finishes without errors, "
             f"delete the folder {installer.folder} on the server."
         )
-    problem = {"what": f"the installation was interrupted {cut}", "remedy": remedy}
+    problem = {"what": f"the installation was interrupted {interruption}", "remedy": remedy}
     # All other problems follow from the interruption, and end with it.
-    rest = [{**each, "remedy": remedy} for each in outcome.problems]
-    return replace(outcome, success=False, restart_required=False, problems=[problem, *rest])
+    consequences = [{**other, "remedy": remedy} for other in outcome.problems]
+    return replace(outcome, success=False, restart_required=False, problems=[problem, *consequences])
 
 
-def has_what_it_had(installer: Installer, state: JobState, lines: Sequence[str]) -> bool:
+def can_run_old_version(installer: Installer, state: JobState, lines: Sequence[str]) -> bool:
     """Return whether a server whose update has failed still has its old version, and can run with it."""
-    return not installer.kind.resumes or (has_changed_nothing(lines) and state.phase != "interrupted")
+    if not installer.kind.resumes:
+        # Only the Setup of a cumulative update stops halfway, to be resumed.
+        return True
+    return has_changed_nothing(lines) and state.phase != "interrupted"

@@ -16,10 +16,10 @@ from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Event, Session
 from ..catalogue.builds import load_data
 
-LOG = "Application"
-SLACK = 300.0
+APPLICATION_LOG = "Application"
+CLOCK_SKEW_SECONDS = 300.0
 """Seconds by which a host's clock may differ from ours. Kerberos allows no more than five minutes in a domain."""
-_LIMIT = 20
+_MAX_EVENTS = 20
 
 
 @dataclass(frozen=True)
@@ -87,9 +87,10 @@ def recognise(signs: Signs, product: str | None = None) -> Trouble | None:
 
 def of_file(name: str, product: str) -> Trouble | None:
     """Return the known problem of a file in use, by its name without a folder (``mdbperf.dll``), or None."""
-    wanted = name.replace("/", "\\").rpartition("\\")[2].casefold()
+    file_name = name.replace("/", "\\").rpartition("\\")[2].casefold()
     for key, entry in _troubles().items():
-        if product in entry.get("products", [product]) and any(s.get("file") == wanted for s in entry["signs"]):
+        is_for_product = product in entry.get("products", [product])
+        if is_for_product and any(sign.get("file") == file_name for sign in entry["signs"]):
             return _trouble(key, entry)
     return None
 
@@ -105,14 +106,14 @@ def recent_events(session: Session, since: float) -> list[Event]:
     The nodes of a cluster send their events to each other unless that is switched off ([V] Q283078, KB 224969), so the
     log of one node includes those of the others. ``since``: epoch seconds by the session's clock.
     """
-    wanted = [(sign["source"], number) for sign in _all_signs() for number in sign.get("event", [])]
+    known_events = [(sign["source"], number) for sign in _all_signs() for number in sign.get("event", [])]
     try:
         return session.events(
-            LOG,
-            source=sorted({source for source, unused in wanted}),
-            ids=sorted({number for unused, number in wanted}),
-            since=since - SLACK,
-            limit=_LIMIT,
+            APPLICATION_LOG,
+            source=sorted({source for source, _number in known_events}),
+            ids=sorted({number for _source, number in known_events}),
+            since=since - CLOCK_SKEW_SECONDS,
+            limit=_MAX_EVENTS,
         )
     except HostError as error:
         session.progress(f"the event log cannot be searched for the cause: {error.message}")
@@ -126,14 +127,18 @@ def explain_failures(session: Session, product: str | None = None) -> Iterator[N
     The error's details get ``trouble`` (see ``recognise``), and its remedy becomes that of the problem. This applies
     only to actions that were started and failed. Refusals and lost connections have their own messages.
     """
-    started = session.clock.now()
+    started_at = session.clock.now()
     try:
         yield
     except (CommandFailed, WaitTimeout) as error:
-        trouble = error.details.get("trouble") or recognise(
-            Signs(recent_events(session, started), getattr(error, "exit_code", None), getattr(error, "output", "")),
-            product,
-        )
+        trouble = error.details.get("trouble")
+        if not trouble:
+            signs = Signs(
+                events=recent_events(session, started_at),
+                exit_code=getattr(error, "exit_code", None),
+                text=getattr(error, "output", ""),
+            )
+            trouble = recognise(signs, product)
         if trouble:
             attach(error, trouble)
         raise
@@ -150,7 +155,8 @@ def _trouble(key: str, entry: _Entry) -> Trouble:
 
 
 def _evidence(sign: _Sign, signs: Signs) -> list[str]:
-    words = str(sign.get("text", "")).casefold()
+    """Return in words what among the observed ``signs`` matches one ``sign`` of the table, or [] if nothing does."""
+    phrase = str(sign.get("text", "")).casefold()
     if "file" in sign:
         # The installer's log shows this, see ``of_file``.
         return []
@@ -160,15 +166,15 @@ def _evidence(sign: _Sign, signs: Signs) -> list[str]:
             for event in signs.events
             if event.id in sign["event"]
             and event.source.casefold() == sign["source"].casefold()
-            and words in " ".join([event.text, *event.strings]).casefold()
+            and phrase in " ".join([event.text, *event.strings]).casefold()
         ]
         return [f"event {event.id} of {event.source}: {' '.join(event.text.split())[:300]}" for event in events]
     if "timeout" in sign:
         return [f"timed out: {signs.timeout}"] if signs.timeout == sign["timeout"] else []
     if "code" in sign:
-        seen = signs.exit_code is not None and signs.exit_code & 0xFFFFFFFF == sign["code"]
-        return [f"exit code 0x{sign['code']:08x}"] if seen else []
-    line = next((line.strip() for line in signs.text.splitlines() if words in line.casefold()), "")
+        matches = signs.exit_code is not None and signs.exit_code & 0xFFFFFFFF == sign["code"]
+        return [f"exit code 0x{sign['code']:08x}"] if matches else []
+    line = next((line.strip() for line in signs.text.splitlines() if phrase in line.casefold()), "")
     return [f"output: {line[:300]}"] if line else []
 
 

@@ -19,19 +19,21 @@ from ...hosts.errors import HostError
 from ...hosts.lost_contact import GONE
 from ...hosts.models import Event
 from ...hosts.session import Session
-from .virtual_server_troubles import LOG, SLACK
+from .virtual_server_troubles import APPLICATION_LOG, CLOCK_SKEW_SECONDS
 
-_SOURCE, _INSTALLED, _FAILED = "MsiInstaller", 1022, 1023
-_RESULTS = (1019, _INSTALLED, _FAILED, 1024)
+_EVENT_SOURCE = "MsiInstaller"
+_INSTALLED_EVENT = 1022
+_FAILED_EVENT = 1023
+_RESULT_EVENTS = (1019, _INSTALLED_EVENT, _FAILED_EVENT, 1024)
 """A patch was removed, installed, or not installed (with and without a log) [V, Windows Installer, Event Logging]."""
 SUCCESS_CODES = (0, 1641, 3010)
 """Exit codes with which Windows Installer reports a success [V, Microsoft's list of its error codes]."""
-_ERRORS = range(11000, 13000)
-_SUCCESSES = frozenset({11707, 11724, 11728})
+_ERROR_EVENTS = range(11000, 13000)
+_SUCCESS_EVENTS = frozenset({11707, 11724, 11728})
 """Installed, removed, configured: successes have numbers in that range, too [V, lists of events to watch for]."""
-_LAST = 2
+_REPORTED_ERRORS = 2
 """Number of errors that are reported: the last ones, after which the installation was abandoned."""
-_PATH = re.compile(r"[A-Za-z]:\\.+\.log", re.IGNORECASE)
+_LOG_PATH = re.compile(r"[A-Za-z]:\\.+\.log", re.IGNORECASE)
 
 
 def add_installer_cause(
@@ -43,24 +45,33 @@ def add_installer_cause(
     """
     first, *others = map(dict, problems)
     try:
-        events = session.events(LOG, source=_SOURCE, since=since - SLACK)
+        events = session.events(APPLICATION_LOG, source=_EVENT_SOURCE, since=since - CLOCK_SKEW_SECONDS)
     except HostError as error:
         session.trace(f"the event log cannot be searched for the cause: {error.message}")
         return [first, *others]
-    causes, place = find_causes(events)
+    causes, actual_log = find_causes(events)
     if causes:
         first["what"] = f"{first['what'].rstrip('.')}. Windows Installer says: {' / '.join(causes)}"
-    if place and log:
-        first["remedy"] = first["remedy"].replace(log, place)
+    if actual_log and log:
+        first["remedy"] = first["remedy"].replace(log, actual_log)
     return [first, *others]
 
 
 def find_causes(events: Sequence[Event]) -> tuple[list[str], str]:
     """Return the causes in the events (newest first), in their order, and the path of the log. Pure."""
-    errors = [event for event in events if event.id in _ERRORS and event.id not in _SUCCESSES]
+    errors = [event for event in events if event.id in _ERROR_EVENTS and event.id not in _SUCCESS_EVENTS]
+    # The text of an event is "Product: NAME -- MESSAGE".
     messages = [" ".join(event.text.split()).partition(" -- ")[2] for event in errors]
-    places = [_PATH.search("\n".join((*event.strings, event.text))) for event in events if event.id == _FAILED]
-    return list(dict.fromkeys(filter(None, messages)))[:_LAST][::-1], next((match[0] for match in places if match), "")
+    distinct_messages = list(dict.fromkeys(message for message in messages if message))
+    causes = list(reversed(distinct_messages[:_REPORTED_ERRORS]))
+    for event in events:
+        if event.id == _FAILED_EVENT and (log_path := _LOG_PATH.search(_full_text(event))):
+            return causes, log_path[0]
+    return causes, ""
+
+
+def _full_text(event: Event) -> str:
+    return "\n".join((*event.strings, event.text))
 
 
 def installed_at(session: Session, update: Update, since: float) -> float | None:
@@ -71,7 +82,7 @@ def installed_at(session: Session, update: Update, since: float) -> float | None
 def read_results(session: Session, since: float | None) -> list[Event]:
     """Return the results of patches, newest first, or none if the event log cannot be searched."""
     try:
-        return session.events(LOG, source=_SOURCE, ids=_RESULTS, since=since)
+        return session.events(APPLICATION_LOG, source=_EVENT_SOURCE, ids=_RESULT_EVENTS, since=since)
     except GONE:
         raise
     except HostError as error:
@@ -87,7 +98,7 @@ def find_success(events: Sequence[Event], update: Update) -> float | None:
 
 def is_success(result: Event) -> bool:
     """Return whether an event says that a patch was installed."""
-    return result.id == _INSTALLED
+    return result.id == _INSTALLED_EVENT
 
 
 def find_last_result(events: Sequence[Event], names: Iterable[object]) -> Event | None:
@@ -97,5 +108,5 @@ def find_last_result(events: Sequence[Event], names: Iterable[object]) -> Event 
     (KB5019758) 15.2.1118.20" [V, learn.microsoft.com/answers/questions/1158449].
     """
     pattern = "|".join(re.escape(str(name)) for name in names if name)
-    own = (event for event in events if re.search(rf"\b(?:{pattern})\b", "\n".join((*event.strings, event.text))))
-    return next(own, None)
+    events_of_update = (event for event in events if re.search(rf"\b(?:{pattern})\b", _full_text(event)))
+    return next(events_of_update, None)

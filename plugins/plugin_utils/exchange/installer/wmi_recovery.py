@@ -28,7 +28,8 @@ from .installer import Installer
 
 TIMEOUT = 4 * 3600.0
 """Longer than the longest known setup of a cumulative update."""
-_WMI, _STARTED = "Winmgmt", "started.txt"
+_WMI = "Winmgmt"
+_STARTED_FILE = "started.txt"
 
 
 class SetupAtWork(Refused):
@@ -51,7 +52,7 @@ def wait_for_wmi_recovery(session: Session) -> bool:
     Raises SetupAtWork in a session that only reads, because that does not wait.
     """
     try:
-        if _runs(session):
+        if _wmi_is_running(session):
             return False
     except Unreadable:
         # Report the first error instead.
@@ -72,18 +73,18 @@ def wait_for_wmi_recovery(session: Session) -> bool:
         raise SetupAtWork(_title(ended[0]), computer_name(session), state, is_running=is_running)
     for name in running:
         session.progress("Setup from an earlier run is still running on the server: waiting for it to finish")
-        _wait(session, jobs[name], name)
-    if not _runs(session) and not session.read_only:
+        _wait_for_job(session, jobs[name], name)
+    if not _wmi_is_running(session) and not session.read_only:
         service_snapshot.ServiceSnapshot(session).enable()
-    return _runs(session)
+    return _wmi_is_running(session)
 
 
-def _wait(session: Session, job: Job, name: str) -> None:
-    cumulative = name in builtin_entries()
+def _wait_for_job(session: Session, job: Job, name: str) -> None:
+    is_cumulative_update = name in builtin_entries()
     what = f"the installation of {_title(name)}"
     try:
-        timeout = TIMEOUT if cumulative else running_installers.TIMEOUT
-        job.wait(timeout, what, SetupProgress(session).poll if cumulative else None)
+        timeout = TIMEOUT if is_cumulative_update else running_installers.TIMEOUT
+        job.wait(timeout, what, SetupProgress(session).poll if is_cumulative_update else None)
     except WaitTimeout as error:
         error.remedy = (
             "The installer was not stopped. It may be waiting at a hidden dialog box. Do not restart the server "
@@ -94,9 +95,9 @@ def _wait(session: Session, job: Job, name: str) -> None:
 
 
 def _title(name: str) -> str:
-    entry = builtin_entries().get(name) or security_updates.with_defaults(
-        security_updates.builtin_entries().get(name, {})
-    )
+    entry = builtin_entries().get(name)
+    if not entry:
+        entry = security_updates.with_defaults(security_updates.builtin_entries().get(name, {}))
     return str(entry.get("title", "the update that an earlier run started"))
 
 
@@ -107,17 +108,19 @@ def _started_updates(session: Session) -> list[str]:
     that was moved away from there.
     """
 
-    def names(place: str) -> Iterator[str]:
-        for path in session.find_files(place, _STARTED):
+    def started_in(place: str) -> Iterator[str]:
+        for path in session.find_files(place, _STARTED_FILE):
             # Without the names of the update and of the file, the folder of the runs remains.
-            above, name, _file = path.rsplit("\\", 2)
-            if above.casefold() == place.casefold() and not name.startswith(AWAY):
+            parent_folder, name, _file = path.rsplit("\\", 2)
+            if parent_folder.casefold() == place.casefold() and not name.startswith(AWAY):
                 yield name
 
-    expected = {*builtin_entries(), *security_updates.builtin_entries()}
-    return list(dict.fromkeys([*names(session.place), *(name for name in names(ROOT) if name in expected)]))
+    known_updates = {*builtin_entries(), *security_updates.builtin_entries()}
+    of_this_release = list(started_in(session.place))
+    of_earlier_releases = [name for name in started_in(ROOT) if name in known_updates]
+    return list(dict.fromkeys([*of_this_release, *of_earlier_releases]))
 
 
-def _runs(session: Session) -> bool:
+def _wmi_is_running(session: Session) -> bool:
     service = session.services([_WMI]).get(_WMI)
     return service is not None and service.state in ACTIVE

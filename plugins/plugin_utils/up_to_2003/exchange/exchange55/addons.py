@@ -20,7 +20,7 @@ from typing import Any
 from ....exchange.catalogue.load import fill, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING, package_copied
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import DEFAULT_REMEDY, ENDED, IDLE, Limit, SetupJob, check_account
 from ....formats.results import SetupOutcome
 from ....formats.update import Update
 from ....hosts.caller import Expected
@@ -113,7 +113,7 @@ def upgrade(
     if after is None or after["due"]:
         version = (after["version"] if after else None) or "(not known)"
         what = f"{title} is version {version}, but {update['title']} contains a later one ({build})"
-        problems.append({"what": what, "remedy": AGAIN})
+        problems.append({"what": what, "remedy": DEFAULT_REMEDY})
     work.end(problems, exit_code)
     return _result(True, problems, exit_code, before, after)
 
@@ -197,7 +197,7 @@ class _Work:
             task=f"run the setup of {title}",
             steps=(f"Log on to {session.host} as a local administrator.", f"Run {setup}."),
             given={"program": setup},
-            after=f"leaves {title} as it is, and stops",
+            reaction_to_failure=f"leaves {title} as it is, and stops",
             remedy=f"Run {setup} on the host manually (or set mailops_exchange_addons: leave).",
         )
         build = int(self.update["result"]["build"])

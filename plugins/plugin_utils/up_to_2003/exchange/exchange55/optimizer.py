@@ -149,7 +149,7 @@ def run(
         state = _begin(once, state_file, lines, account, password, service_timeout)
     try:
         state = once.wait(state, limit)
-        _wait_for_program(session, max(limit.rest, 60.0))
+        _wait_for_program(session, max(limit.remaining_seconds, 60.0))
     except WaitTimeout as error:
         error.remedy = _hang_remedy(session)
         once.report(_NOT_ENDED)

@@ -16,7 +16,7 @@ from functools import partial
 from ....exchange.catalogue.load import fill, fill_folder
 from ....exchange.installer.install_checks import CONFLICTING, package_copied
 from ....exchange.installer.operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from ....exchange.installer.setup_job import AGAIN, ENDED, IDLE, Limit, SetupJob, check_account
+from ....exchange.installer.setup_job import DEFAULT_REMEDY, ENDED, IDLE, Limit, SetupJob, check_account
 from ....exchange.installer.shares import OpenedShare
 from ....exchange.state_files.json_files import read_json, remove_json, write_json
 from ....formats.host import Connector
@@ -263,7 +263,7 @@ def _by_operator(
         task="run Active Directory Connector Setup",
         steps=steps,
         given={"folder": folder} if unpacked else {},
-        after="leaves the connector as it is, and stops",
+        reaction_to_failure="leaves the connector as it is, and stops",
         remedy=f"Run the connector's Setup from {update['title']} on the host manually.",
     )
 
@@ -291,12 +291,12 @@ def _conclude(
     restart = bool(meaning and meaning["success"] and meaning["restart"])
     state_file = read_json(session, STATE_FILE) or {}
     if state_file.get("ran") and not problems:
-        problems += _service_runs(session, min(max(limit.rest, 60.0), _SETTLING))
+        problems += _service_runs(session, min(max(limit.remaining_seconds, 60.0), _SETTLING))
     after = read_connector(session, updates, shipped, maps)
     version = after["version"] if after else None
     if not has_version(version, update):
         what = f"adc.exe is version {version or '(not known)'}, but {update['title']} contains a later one"
-        problems.append({"what": what, "remedy": AGAIN})
+        problems.append({"what": what, "remedy": DEFAULT_REMEDY})
     if problems and state.phase in ENDED:
         once.report(f"exit code {state.exit_code}")
     return _result(True, before, after, problems, state.exit_code, restart)

@@ -409,7 +409,7 @@ def _call(group: str, network_name: str, node: str, update: Update, caller: Call
         about=("virtual_server", network_name),
         computer=node,
         task=f"upgrade the virtual server {network_name}",
-        away=f"Mail on {network_name} is unavailable until this is done.",
+        user_impact=f"Mail on {network_name} is unavailable until this is done.",
         steps=(
             f"Log on to {node} as an Exchange Full Administrator and open a single Cluster Administrator there.",
             f"Open the group {group} and right-click its System Attendant resource, which is offline.",
@@ -422,6 +422,6 @@ def _call(group: str, network_name: str, node: str, update: Update, caller: Call
             "Error c1037b44 means that it reached a node without the service pack: Cluster Administrator was opened on"
             f" another computer, or {group} was moved. Retry on {node} itself; if that fails too, report it.",
         ),
-        after=f"brings {network_name} back online on a node that supports its version, and stops",
+        reaction_to_failure=f"brings {network_name} back online on a node that supports its version, and stops",
         remedy="Have an operator available. The next run resumes here.",
     )
