@@ -61,7 +61,7 @@ def test_every_part_of_the_suite_is_expected(
 def test_a_level_has_the_suites_words_for_its_pack_alone() -> None:
     action = module("update_install")
     results = ({"service_pack": 3, "build": 6249}, {key: LEVEL[key] for key in LEVEL})
-    plain, suite = (action._level({"result": result}, SUITE) for result in results)
+    plain, suite = (action._update_level({"result": result}, SUITE) for result in results)
     assert plain == {"service_pack": 3, "build": 6249, "hotfixes": []}
     assert suite == {**LEVEL, "hotfixes": []}
 
