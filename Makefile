@@ -14,7 +14,7 @@ ROOT := $(CURDIR)
 COPY := .cache/copy/ansible_collections/mailops/exchange
 PY := .venv/bin/python
 # shellcheck checks these scripts.
-SCRIPTS := .ci/run .ci/release .ci/packages .ci/targets requirements/install.sh requirements/control_node.sh requirements/lock.sh
+SCRIPTS := .ci/run .ci/release .ci/packages .ci/targets requirements/install.sh requirements/control_node.sh requirements/find_folders.sh requirements/lock.sh
 
 # Values from the command line reach the recipes through the environment, because a path may contain blanks.
 export ESTATE FAULTS FOLDER INVENTORY OUT PYTHON ROOT
@@ -67,8 +67,8 @@ setup: .venv/dev.ready ## Create the environment for all tests and linters
 
 kerberos: .venv/kerberos.ready .venv/pykerberos.ready ## Compile what the tests with a real KDC need (Debian: libkrb5-dev, krb5-kdc, krb5-admin-server)
 
-install: ## Make this machine a control node: the collection, and an environment in a folder (FOLDER=~/exchange LEGACY=1)
-	@requirements/control_node.sh "$${FOLDER:-$$HOME/exchange}" $(if $(LEGACY),legacy)
+install: ## Make this machine a control node, or upgrade it: the collection, and an environment in a folder (FOLDER=~/exchange LEGACY=1)
+	@requirements/control_node.sh "$${FOLDER:-}" $(if $(LEGACY),legacy)
 
 powershell: .cache/powershell/powershell.ready ## Get what the tests with a real PowerShell need (by micromamba)
 

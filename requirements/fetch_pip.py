@@ -4,28 +4,53 @@
 """Fetch the newest pip wheel from the package index into the file named on the command line.
 
 For a Python that came without pip and without ensurepip (Debian keeps both in packages of their own): a pip
-wheel can be run as it is. PIP_INDEX_URL names another index, as for pip itself.
+wheel can be run as it is. pip's settings index-url, cert and proxy apply, from the environment or pip.conf.
 """
 
 from __future__ import annotations
 
+import configparser
 import hashlib
 import json
 import os
+import ssl
 import sys
 import urllib.parse
 import urllib.request
 from pathlib import Path
 
-INDEX = os.environ.get("PIP_INDEX_URL", "https://pypi.org/simple").rstrip("/")
 JSON = "application/vnd.pypi.simple.v1+json"  # PEP 691
+
+
+def pip_setting(name: str) -> str:
+    """Return a setting of pip, or "". A later file overrides an earlier one, as in pip's page "Configuration"."""
+    shared = [Path(folder, "pip/pip.conf") for folder in os.environ.get("XDG_CONFIG_DIRS", "/etc/xdg").split(":")]
+    config_home = os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config"
+    own = [Path.home() / ".pip/pip.conf", Path(config_home, "pip/pip.conf")]
+    files = configparser.RawConfigParser()
+    files.read([*shared, "/etc/pip.conf", *own, Path(sys.prefix, "pip.conf"), os.environ.get("PIP_CONFIG_FILE", "")])
+    in_files = files.get("install", name, fallback="") or files.get("global", name, fallback="")
+    return os.environ.get(f"PIP_{name.upper().replace('-', '_')}") or in_files
+
+
+def download(address: str, accept: str = "*/*") -> bytes:
+    """Return the content at an address."""
+    context = ssl.create_default_context()
+    if authority := pip_setting("cert"):
+        context.load_verify_locations(Path(authority).expanduser())
+    proxy = pip_setting("proxy")
+    opener = urllib.request.build_opener(
+        urllib.request.HTTPSHandler(context=context),
+        urllib.request.ProxyHandler({"http": proxy, "https": proxy} if proxy else None),
+    )
+    with opener.open(urllib.request.Request(address, headers={"Accept": accept}), timeout=60) as response:
+        return bytes(response.read())
 
 
 def newest_wheel() -> tuple[str, str]:
     """Return the address and the SHA-256 of the newest final release's wheel."""
-    request = urllib.request.Request(f"{INDEX}/pip/", headers={"Accept": JSON})
-    with urllib.request.urlopen(request, timeout=60) as response:
-        files = json.load(response)["files"]
+    page = f"{(pip_setting('index-url') or 'https://pypi.org/simple').rstrip('/')}/pip/"
+    files = json.loads(download(page, JSON))["files"]
     wheels = {}
     for file in files:
         parts = file["filename"].split("-")
@@ -34,19 +59,24 @@ def newest_wheel() -> tuple[str, str]:
             if all(part.isdigit() for part in version):
                 wheels[tuple(map(int, version))] = file
     file = wheels[max(wheels)]
-    return urllib.parse.urljoin(f"{INDEX}/pip/", file["url"]), file["hashes"]["sha256"]
+    return urllib.parse.urljoin(page, file["url"]), file["hashes"]["sha256"]
 
 
 def main(target: Path) -> None:
     """Write the wheel to ``target``, complete or not at all."""
     address, digest = newest_wheel()
-    with urllib.request.urlopen(address, timeout=60) as response:
-        content = response.read()
+    content = download(address)
     if hashlib.sha256(content).hexdigest() != digest:
         sys.exit(f"{address}: the content does not have the SHA-256 that the index names")
+    target.parent.mkdir(exist_ok=True)
     part = target.with_suffix(".part")
     part.write_bytes(content)
     part.replace(target)
 
 
-main(Path(sys.argv[1]))
+try:
+    main(Path(sys.argv[1]))
+except (OSError, ValueError, KeyError, configparser.Error) as error:
+    # The text of other errors may have the index's address, with its password.
+    reason = error if isinstance(error, OSError) else "the index or pip.conf has an unexpected form"
+    sys.exit(f"pip is missing, and cannot be downloaded ({reason}). On Debian, install the package python3-venv.")

@@ -6,6 +6,8 @@
 # install.sh SET DIRECTORY: create a virtual environment in DIRECTORY with the packages of requirements/SET.txt, and make the
 # checkout importable as the collection mailops.exchange. The Makefile calls it when necessary.
 # install.sh SET DIRECTORY REQUIREMENT: the same with another ansible-core than the pinned one ('ansible-core==2.18.*').
+# install.sh node DIRECTORY SET...: install these sets into the environment of a control node, and create it if necessary.
+# This takes pip alone, because uv does not read pip.conf, which may name a company's package index and CA.
 # install.sh windows DIRECTORY: add the collection ansible.windows to that environment, or upgrade it.
 # install.sh check DIRECTORY: print "yes" if the environment still fits this checkout and PYTHON=...
 # install.sh python: print the path of the newest usable Python.
@@ -84,7 +86,7 @@ pip_in() {
   local python=$1/bin/python pip=(-m pip) said status=0
   shift
   if ! "$python" -m pip --version >/dev/null 2>&1; then
-    [ -e .cache/pip.whl ] || "$python" requirements/fetch_pip.py .cache/pip.whl
+    [ -e .cache/pip.whl ] || "$python" requirements/fetch_pip.py .cache/pip.whl || return 1
     pip=(.cache/pip.whl/pip)
   fi
   said=$("$python" "${pip[@]}" -qq "$@" 2>&1) || status=$?
@@ -99,6 +101,19 @@ pip_in() {
 plain_environment() { # Debian ships ensurepip in a package of its own
   "$python" -m venv "$1" >/dev/null 2>&1 || { rm -rf "$1" && "$python" -m venv --without-pip "$1"; }
 }
+
+add_pip() { # Messages of the collection use pip to install missing libraries.
+  "$environment/bin/python" -m pip --version >/dev/null 2>&1 ||
+    "$environment/bin/python" -m ensurepip --default-pip >/dev/null 2>&1 ||
+    PYTHONNOUSERSITE='' "$python" -m pip --python "$environment/bin/python" install --quiet pip 2>/dev/null ||
+    pip_in "$environment" install pip
+}
+
+# Virus scanners report the programs of impacket, also in the caches of uv and pip. Only the tests use them.
+remove_programs_of_impacket() (
+  cd "$environment"/lib/python*/site-packages
+  sed -n 's|^\(\.\./\.\./\.\./bin/[^,]*\),.*|\1|p' impacket-*.dist-info/RECORD | xargs rm -rf impacket/examples
+)
 
 find_uv() { # sets $uv; empty: there is none
   uv=$(command -v uv || true)
@@ -129,7 +144,10 @@ choose_list() {
 by_uv() {
   [ -n "$uv" ] || return 1
   # With pip, because messages of the collection use it to install missing libraries.
-  [ -e "$environment/bin/python" ] || "$uv" venv --quiet --seed --python "$python" "$environment"
+  if [ ! -e "$environment/bin/python" ] && ! "$uv" venv --quiet --seed --python "$python" "$environment"; then
+    rm -rf "$environment" # It has no pip.
+    return 1
+  fi
   # sync also removes packages that are not in the list. An operator's environment may have more.
   if [ "$set_name" != dev ] && [ "$set_name" != importer ]; then
     "$uv" pip install --quiet ${core:+--upgrade-package ansible-core} "${exact[@]}" \
@@ -193,6 +211,20 @@ if [ "$set_name" = python ]; then
   exit 0
 fi
 
+if [ "$set_name" = node ]; then
+  choose_python
+  [ -e "$environment/bin/python" ] || plain_environment "$environment"
+  add_pip
+  for name in "${@:3}"; do
+    options=(--no-deps --require-hashes)
+    [ "$name" != legacy ] || options+=(--no-cache-dir)
+    pip_in "$environment" install "${options[@]}" -r "requirements/$name.txt"
+    [ "$name" != legacy ] || remove_programs_of_impacket
+    touch "$environment/$name.ready"
+  done
+  exit 0
+fi
+
 # Ansible searches the environment last, so a copy that the site has installed itself has priority.
 if [ "$set_name" = windows ]; then
   collections "$(echo "$environment"/lib/python*/site-packages)" ansible/windows
@@ -205,11 +237,9 @@ if [[ $set_name =~ ^(kerberos|pykerberos|legacy|conformance)$ ]]; then
   python=$(sed -n 2p "$environment/made-for")
   find_uv
   choose_list
-  # Virus scanners report the programs of impacket, also in the caches of uv and pip. Only the tests use them.
   [ "$set_name" != legacy ] || export UV_NO_CACHE=1 PIP_NO_CACHE_DIR=1
   by_uv || by_pip
-  [ "$set_name" != legacy ] || (cd "$environment"/lib/python*/site-packages &&
-    sed -n 's|^\(\.\./\.\./\.\./bin/[^,]*\),.*|\1|p' impacket-*.dist-info/RECORD | xargs rm -rf impacket/examples)
+  [ "$set_name" != legacy ] || remove_programs_of_impacket
   [ "$set_name" != conformance ] || collections .cache/tree ansible/windows
   touch "$environment/$set_name.ready"
   exit 0

@@ -1,15 +1,25 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`make install` writes where docs/security.md says, and works from the tarball. It downloads, so it is nightly."""
+"""`make install` writes where docs/security.md says, works from the tarball, and upgrades.
+
+It downloads, so it is nightly.
+"""
 
 from __future__ import annotations
 
 import json
 import os
 import re
+import shutil
+import ssl
 import subprocess
 import sys
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT
@@ -19,18 +29,24 @@ FLAGGED = ("secretsdump.py", "psexec.py", "ntlmrelayx*")
 ONE_SERVER = "{speed: 0, weather: calm, update: exchange-2026-10-su, hosts: {ex1: {product: se}}}"
 
 
-def run(command: list[str], folder: Path, home: Path, temporary: Path) -> str:
-    """Run a command as a user with this home directory, and return its output."""
-    own = ("ANSIBLE_", "XDG_", "MAKE", "UV_CACHE_DIR", "PIP_CACHE_DIR", "FOLDER")
+def run(
+    command: list[str], folder: Path, home: Path, temporary: Path, *, pip_conf: Path | None = None, fails: bool = False
+) -> str:
+    """Run a command as a user with this home directory, and return its output. ``pip_conf``: pip's only settings."""
+    own = ("ANSIBLE_", "XDG_", "MAKE", "UV_CACHE_DIR", "PIP_" if pip_conf else "PIP_CACHE_DIR", "FOLDER")
     environment = {name: value for name, value in os.environ.items() if not name.startswith(own)}
     # pip asks rustc for its version, and rustup then creates its folder.
     environment |= {"HOME": str(home), "TMPDIR": str(temporary), "RUSTUP_HOME": str(home.with_name("rustup"))}
     # Kerberos would take minutes to compile, into the same environment.
     environment |= {"PYTHON": sys.executable, "KERBEROS": "no"}
+    if pip_conf:
+        # These variables would override the file's CA.
+        environment = {name: value for name, value in environment.items() if not name.endswith("_CA_BUNDLE")}
+        environment |= {"PIP_CONFIG_FILE": str(pip_conf), "no_proxy": "localhost"}
     done = subprocess.run(
         command, cwd=folder, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False
     )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert bool(done.returncode) == fails, done.stdout + done.stderr
     return done.stdout
 
 
@@ -72,3 +88,62 @@ def test_the_recipe_for_the_tarball_gives_a_control_node_that_updates_a_server(t
     output = run(["bash", "-ec", f"unset PYTHONPATH; {script}"], home / "exchange", home, temporary)
     assert "ansible.windows" in output
     assert json.loads((home / "exchange/first/record.json").read_text(encoding="utf-8"))["outcome"] == "done"
+
+
+@contextmanager
+def private_index(folder: Path) -> Iterator[Path]:
+    """Serve the libraries of a control node with a certificate that only pip.conf trusts. Yield that file."""
+    download = [sys.executable, "-m", "pip", "download", "--quiet", "--no-deps", "-r", ROOT / "requirements/run.txt"]
+    subprocess.run([*download, "-d", folder], check=True, timeout=LIMIT)
+    for wheel in list(folder.iterdir()):
+        project = folder / re.sub(r"[_.]", "-", wheel.name.partition("-")[0].lower())
+        project.mkdir()
+        wheel.rename(project / wheel.name)
+    certify = "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out ca.pem -subj /CN=localhost -addext"
+    subprocess.run([*certify.split(), "subjectAltName=DNS:localhost"], cwd=folder, check=True, capture_output=True)
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(folder / "ca.pem", folder / "key.pem")
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=str(folder))) as server:
+        server.socket = tls.wrap_socket(server.socket, server_side=True)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        settings = f"index-url = https://localhost:{server.server_port}/\ncert = {folder}/ca.pem\nretries = 0"
+        (folder / "pip.conf").write_text(f"[global]\n{settings}\nextra-index-url =\nfind-links =\n", encoding="utf-8")
+        try:
+            yield folder / "pip.conf"
+        finally:
+            server.shutdown()
+
+
+def test_an_upgrade_keeps_the_installation_also_behind_a_private_ca(tmp_path: Path) -> None:
+    home, temporary, site, release = (tmp_path / name for name in ("home", "tmp", "my site", "release"))
+    home.mkdir()
+    temporary.mkdir()
+    shutil.copytree(ROOT, release, ignore=shutil.ignore_patterns(".*", "build", "tests"))
+    collection = home / ".ansible/collections/ansible_collections/mailops/exchange"
+
+    def has_the_new_release() -> bool:
+        script = ". venv/bin/activate; ansible-playbook --syntax-check mailops.exchange.apply; python -c 'import own'"
+        run(["bash", "-ec", f"{script}; pip --version"], site, home, temporary)
+        assert {each.name for each in site.iterdir()} == {"venv", "ansible.cfg"} and not (home / "exchange").exists()
+        assert (site / "ansible.cfg").read_text(encoding="utf-8") == "# my own\n"
+        return (collection / "NEWS").exists()
+
+    with private_index(tmp_path / "index") as pip_conf:
+        make = partial(run, home=home, temporary=temporary, pip_conf=pip_conf)
+        make(["make", "install", f"FOLDER={site}"], ROOT)
+        (site / "ansible.cfg").write_text("# my own\n", encoding="utf-8")
+        (next(site.glob("venv/lib/python*/site-packages")) / "own.py").touch()
+        (release / "NEWS").touch()
+
+        pins = (release / "requirements/run.txt").read_text(encoding="utf-8")
+        missing = f"not-in-the-index==1.0 --hash=sha256:{'0' * 64}\n"
+        (release / "requirements/run.txt").write_text(pins + missing, encoding="utf-8")
+        make(["make", "install"], release, fails=True)
+        (release / "requirements/run.txt").write_text(pins, encoding="utf-8")
+        (release / "playbooks/apply.yml").write_text("- damaged", encoding="utf-8")
+        make(["make", "install"], release, fails=True)
+        assert not has_the_new_release()
+
+        shutil.copy(ROOT / "playbooks/apply.yml", release / "playbooks")
+        make(["make", "install"], release)
+        assert has_the_new_release()

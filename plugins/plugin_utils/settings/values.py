@@ -252,7 +252,11 @@ def _read_mapping(setting: Setting, place: str, value: Any, mistakes: list[Mista
     for key, item in given.items():
         name = str(key)
         if options and name not in options:
-            mistakes.append(Mistake(f"{place}.{name} is not known", did_you_mean(nearest(name, options)) + remedy))
+            hint = did_you_mean(nearest(name, options))
+            if item is None and not hint:
+                # In braces, YAML ends a text at its first comma, and takes the rest for a key without a value.
+                hint = "Put a text with a comma in quotes. "
+            mistakes.append(Mistake(f"{place}.{name} is not known", hint + remedy))
             continue
         option = options.get(name) or Setting(f"{setting.name}.{name}", "raw")
         converted_item = _read(option, f"{place}.{name}", item, mistakes)

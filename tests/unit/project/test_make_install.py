@@ -78,3 +78,52 @@ def test_it_is_read_without_ansible() -> None:
     """The script runs it with a Python that has no libraries."""
     assert "lacking" in runpy.run_path(str(ROOT / "plugins/plugin_utils/hosts/kerberos_packages.py"))
     assert os.access(ROOT / "requirements/control_node.sh", os.X_OK)
+
+
+def find_folders(home: Path) -> tuple[list[str], str]:
+    """Return the folders for an upgrade, and the message."""
+    command = [str(ROOT / "requirements/find_folders.sh"), str(home / "list")]
+    environment = {"PATH": os.defpath, "HOME": str(home)}
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=60, check=False)
+    assert bool(done.returncode) == bool(done.stderr)
+    return done.stdout.splitlines(), done.stderr
+
+
+def earlier_installation(folder: Path, checkout: Path) -> str:
+    """Leave what 1.2.0 and 1.3.0 have left in a folder."""
+    (folder / "venv").mkdir(parents=True)
+    (folder / "venv/run.ready").touch()
+    (folder / "venv/made-for").write_text(f"{checkout}\n{sys.executable}\n")
+    return str(folder)
+
+
+def test_the_saved_folders_are_upgraded_if_they_still_exist(tmp_path: Path) -> None:
+    assert find_folders(tmp_path)[0] == [f"{tmp_path}/exchange"]
+    (tmp_path / "my site").mkdir()
+    (tmp_path / "list").write_text(f"{tmp_path}/deleted\n{tmp_path}/my site\n")
+    assert find_folders(tmp_path)[0] == [f"{tmp_path}/my site"]
+
+
+def test_the_folder_of_an_earlier_release_is_found_or_asked_for(tmp_path: Path) -> None:
+    (tmp_path / ".ansible/collections/ansible_collections/mailops/exchange").mkdir(parents=True)
+    folders, said = find_folders(tmp_path)
+    if folders or "several" in said:
+        pytest.skip("this machine has a real installation")
+    assert "its folder was not found" in said and "FOLDER=" in said
+    first = earlier_installation(tmp_path / "mail/first site", tmp_path / "unpacked")
+    assert find_folders(tmp_path)[0] == [first]
+    second = earlier_installation(tmp_path / "second", tmp_path / "unpacked")
+    assert all(each in find_folders(tmp_path)[1] for each in (first, second, "FOLDER="))
+    of_this_checkout = earlier_installation(tmp_path / "third", ROOT)
+    assert find_folders(tmp_path)[0] == [of_this_checkout]
+
+
+def test_it_refuses_while_a_playbook_of_the_installation_runs(tmp_path: Path) -> None:
+    programs = tmp_path / "exchange/venv/bin"
+    programs.mkdir(parents=True)
+    (programs.parent / "pyvenv.cfg").touch()
+    (programs / "sh").symlink_to("/bin/sh")
+    (programs / "ansible-playbook").write_text("read line\n")
+    with subprocess.Popen([programs / "sh", programs / "ansible-playbook"], stdin=subprocess.PIPE) as playbook:
+        status, said = install(tmp_path, sys.executable)
+    assert status == 1 and f"is running (process {playbook.pid})" in said

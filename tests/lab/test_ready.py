@@ -1,0 +1,124 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The playbook ready fails until everything is ready, and the command that it prints stores a confirmation."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from ansible_collections.mailops.exchange.lab.estate.loader import complete
+from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.stored_confirmations import FILE
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
+from ansible_collections.mailops.exchange.tests.lab.support import serving
+
+NEWEST, WINDOWS = "exchange-newest-su", "windows-updates"
+DOWNLOADED, OFFERED = "KB9900100", "KB9900200"
+PACKAGE = {"product": "se", "build": "15.2.2562.200", "hotfix": DOWNLOADED}
+FILE_NAME = f"ExchangeSubscriptionEdition-{DOWNLOADED}-x64-en.exe"
+NOT_READ = {"operator": {"read_release_notes": False}}
+
+
+def offer(kb, build):
+    return {"kb": kb, "title": f"Security Update For Exchange Server SE RTM ({kb})", "build": f"15.2.2562.{build}"}
+
+
+def estate(build, *offers, update=(NEWEST, WINDOWS), more=None, **host):
+    server = {"product": "se", "build": f"15.2.2562.{build}", "windows_updates": [{"kb": "KB9900101"}, *offers], **host}
+    return {
+        "speed": 0,
+        "weather": "calm",
+        "update": list(update),
+        "packages": {"exchangese-rtm-kb9900100": {**PACKAGE, "file": FILE_NAME}},
+        "hosts": {"ex1": server},
+        **(more or {}),
+    }
+
+
+def to_do(run):
+    answer = run.record["readiness"]
+    assert answer["ready"] == (run.status == 0)
+    return [each["name"] for each in answer["download"]], [each["name"] for each in answer["confirm"]], answer["fix"]
+
+
+def last_lines(run):
+    return " ".join(summary(run.record, "record.html"))
+
+
+@pytest.fixture(autouse=True)
+def own_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PWD", str(tmp_path))
+
+
+@pytest.mark.parametrize("update", [[NEWEST, WINDOWS], [NEWEST]])
+def test_an_offered_security_update_has_to_be_downloaded_and_confirmed(tmp_path, update):
+    with bench(complete(estate(200, offer(OFFERED, 201), update=update)), tmp_path) as lab:
+        run = lab.run("ready")
+        assert to_do(run) == ([OFFERED], [OFFERED], []) and not run.record["changed"]
+        assert "NOT READY" in last_lines(run) and f"Search.aspx?q={OFFERED}" in last_lines(run)
+        assert f"mailops.exchange.confirm -e update={OFFERED}" in run.record["next_step"]
+        assert lab.run("confirm", extra={"update": OFFERED, "who": "A. Rossi"}).calls == []
+        assert to_do(lab.run("ready")) == ([OFFERED], [], [])
+        assert to_do(lab.run("ready", extra={"mailops_exchange_windows_reject": [OFFERED]})) == ([], [], [])
+
+
+def test_preflight_names_that_update_in_its_last_lines_and_passes(tmp_path):
+    with bench(complete(estate(200, offer(OFFERED, 201))), tmp_path) as lab:
+        run = lab.run("preflight")
+        assert run.status == 0 and f"ex1: {OFFERED} is not in the package folder" in last_lines(run)
+        # The plan finds the checks by their title.
+        assert run.record["title"] == lab.run("plan").record["title"] == "Windows updates"
+
+
+def test_a_failed_check_a_refused_plan_and_a_short_window_are_not_ready(tmp_path):
+    opens = (datetime.now(UTC) + timedelta(days=2)).replace(second=0, microsecond=0)
+    window = {"mailops_exchange_start_after": f"{opens:%Y-%m-%d %H:%M} UTC", "mailops_exchange_stop_after": "+1m"}
+    with bench(complete(estate(199, more=NOT_READ, free_mb=200)), tmp_path) as lab:
+        run = lab.run("ready", extra=window)
+        fix = ["the check disk_space fails on ex1", "the maintenance window is too short for ex1"]
+        assert to_do(run) == ([], [DOWNLOADED], fix)
+        assert run.record["readiness"]["opens"] == opens.isoformat()
+        overrides = [{"gate": gate, "reason": "Known."} for gate in ("disk_space", "release_notes")]
+        run = lab.run("ready", extra={"mailops_exchange_overrides": overrides, "mailops_exchange_rehearsed": True})
+        assert to_do(run) == ([], [], ["there is no plan that apply would accept"])
+        assert "dress_rehearsal has to succeed" in last_lines(run)
+
+
+def test_a_missing_package_of_the_catalogue_is_a_download_and_a_dead_server_is_named(tmp_path):
+    with bench(complete(estate(53, update=[NEWEST], more=NOT_READ)), tmp_path) as lab:
+        downloads, confirmations, fix = to_do(lab.run("ready", extra={"mailops_exchange_catalogue": []}))
+        assert len(downloads) == 1 and downloads == confirmations and downloads[0].startswith("KB") and fix == []
+        run = lab.run("ready", extra={"ansible_password": "wrong"})
+        assert to_do(run)[2] == ["the check channel fails on ex1"]
+
+
+def test_a_stored_confirmation_adds_to_the_inventorys_and_reaches_the_record_as_text(tmp_path):
+    words = """Read, twice: "fine", it's {{ 6 * 7 }} {% raw %}"""
+    with bench(complete(estate(199, offer(DOWNLOADED, 200), more=NOT_READ)), tmp_path) as lab:
+        assert lab.run("confirm", extra={"update": DOWNLOADED, "who": "S. O'Brien", "what": words}).status == 0
+        run = lab.run("ready")
+        assert to_do(run) == ([], [], []) and "is left out" not in " ".join(run.plan["notices"])
+        run = lab.run("apply")
+        confirmed = {row["id"]: row["statement"][0] for row in run.record["gates"] if row["statement"]}
+        assert run.outcome == "done" and "backup_system_state" in confirmed
+        assert (confirmed["release_notes"]["who"], confirmed["release_notes"]["what"]) == ("S. O'Brien", words)
+        assert "Left out" not in last_lines(run)
+
+
+def test_the_printed_command_works_on_a_real_command_line(tmp_path):
+    with serving(tmp_path, estate(199, update=[NEWEST], more=NOT_READ)) as lab:
+        run = lab.play("ready")
+        command = run.output.strip().splitlines()[-1].replace("YOUR NAME", "A. Rossi, IT: {{ night }}")
+        words = shlex.split(command)
+        assert run.status == 2 and words[3] == "mailops.exchange.confirm"
+        assert lab.play("confirm", *words[4:], "--limit", "ex1").status == 0
+        (stored,) = json.loads((lab.out / FILE).read_text(encoding="utf-8"))["release_notes"]
+        assert (stored["update"], stored["who"]) == (DOWNLOADED, "A. Rossi, IT: {{ night }}")
+        run = lab.play("ready")
+        assert run.status == 0 and "Security update for Exchange SE RTM: ready" in run.output

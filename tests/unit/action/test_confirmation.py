@@ -1,0 +1,107 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The playbook confirm stores each confirmation once, and loses none."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+
+import pytest
+import yaml
+
+from ansible import context
+from ansible.errors import AnsibleFilterError
+from ansible.parsing.dataloader import DataLoader
+from ansible_collections.mailops.exchange.plugins.action import confirmation
+from ansible_collections.mailops.exchange.plugins.filter.settings import setting
+from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.confirmation_file import (
+    find_file,
+    usable_confirmations,
+)
+from ansible_collections.mailops.exchange.plugins.plugin_utils.readiness.stored_confirmations import FILE
+
+from .runner import make
+
+KB = "KB5999901"
+
+
+@pytest.fixture
+def confirm(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PWD", str(tmp_path))
+    monkeypatch.setattr(context, "CLIARGS", {})
+
+    def run(check=False, **typed):
+        monkeypatch.setattr(confirmation, "load_extra_vars", lambda loader: {"update": KB, "who": "A. Rossi", **typed})
+        action = make(confirmation.ActionModule, {}, transport="local", check=check)
+        action._templar = SimpleNamespace(template=lambda value: value)
+        action._loader = DataLoader()
+        return action.run(task_vars={"inventory_hostname": "localhost"})
+
+    return run
+
+
+def stored():
+    return [(each.updates[0], each.who) for each in usable_confirmations([])]
+
+
+def test_check_mode_writes_nothing_and_a_second_time_changes_nothing(confirm, tmp_path):
+    assert confirm(check=True)["changed"] and not list(tmp_path.iterdir())
+    assert confirm()["changed"]
+    before = (tmp_path / FILE).read_bytes()
+    assert not confirm(update="kb5999901")["changed"]
+    assert (tmp_path / FILE).read_bytes() == before
+
+
+def test_later_confirmations_are_added(confirm):
+    confirm()
+    confirm(update="5999902, exchange-2026-10-su", who="B. Meier")
+    assert stored() == [(KB, "A. Rossi"), ("KB5999902", "B. Meier"), ("exchange-2026-10-su", "B. Meier")]
+
+
+@pytest.mark.parametrize(
+    ("typed", "words"),
+    [
+        ({"update": ""}, "update is missing"),
+        ({"update": "exchange-newest-su"}, "every future update"),
+        ({"update": f"{KB},KB59"}, "has no update KB59"),
+        ({"update": [KB]}, "update is no text"),
+        ({"who": "YOUR NAME"}, "placeholder"),
+        ({"who": None}, "who is missing"),
+        ({"who": "A.", "_raw_params": "Rossi"}, "quotes are missing"),
+    ],
+)
+def test_bad_input_stores_nothing(confirm, tmp_path, typed, words):
+    result = confirm(**typed)
+    assert result["failed"] and words in result["msg"] and not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize(
+    ("text", "mode", "words"),
+    [
+        ('{"release_notes": [', 0o644, "is damaged"),
+        ('{"release_notes": [{"update": "KB5999901"}]}', 0o644, "entry 1 must have"),
+        ('{"release_notes": []}', 0o666, "others can change it"),
+    ],
+)
+def test_a_bad_file_is_not_replaced_and_only_warns_a_run(confirm, tmp_path, text, mode, words):
+    (tmp_path / FILE).write_text(text)
+    (tmp_path / FILE).chmod(mode)
+    assert words in confirm()["msg"] and (tmp_path / FILE).read_text() == text
+    warnings = []
+    assert usable_confirmations(warnings) == [] and words in warnings[0]
+
+
+def test_the_file_is_next_to_a_folder_of_inventories_and_not_in_it(confirm, tmp_path, monkeypatch):
+    (tmp_path / "site/inventory").mkdir(parents=True)
+    monkeypatch.setattr(context, "CLIARGS", {"inventory": ["site/inventory"]})
+    assert find_file() == tmp_path / "site" / FILE
+
+
+def test_a_comma_in_a_confirmation_of_the_inventory_is_named_as_the_cause():
+    written = yaml.safe_load(
+        "[{gate: release_notes, who: A. Rossi, when: 2026-12-01, what: Read, no issue affects us.}]"
+    )
+    with pytest.raises(AnsibleFilterError, match="Put a text with a comma in quotes"):
+        setting(written, "statements")
