@@ -81,8 +81,9 @@ def test_a_failed_check_a_refused_plan_and_a_short_window_are_not_ready(tmp_path
     window = {"mailops_exchange_start_after": f"{opens:%Y-%m-%d %H:%M} UTC", "mailops_exchange_stop_after": "+1m"}
     with bench(complete(estate(199, more=NOT_READ, free_mb=200)), tmp_path) as lab:
         run = lab.run("ready", extra=window)
-        fix = ["the check disk_space fails on ex1", "the maintenance window is too short for ex1"]
-        assert to_do(run) == ([], [DOWNLOADED], fix)
+        # The backup's confirmation is valid now, and expires before the window.
+        checks = [f"the check {check} fails on ex1" for check in ("backup_system_state", "disk_space")]
+        assert to_do(run) == ([], [DOWNLOADED], [*checks, "the maintenance window is too short for ex1"])
         assert run.record["readiness"]["opens"] == opens.isoformat()
         overrides = [{"gate": gate, "reason": "Known."} for gate in ("disk_space", "release_notes")]
         run = lab.run("ready", extra={"mailops_exchange_overrides": overrides, "mailops_exchange_rehearsed": True})
@@ -91,9 +92,9 @@ def test_a_failed_check_a_refused_plan_and_a_short_window_are_not_ready(tmp_path
 
 
 def test_a_missing_package_of_the_catalogue_is_a_download_and_a_dead_server_is_named(tmp_path):
-    with bench(complete(estate(53, update=[NEWEST], more=NOT_READ)), tmp_path) as lab:
-        downloads, confirmations, fix = to_do(lab.run("ready", extra={"mailops_exchange_catalogue": []}))
-        assert len(downloads) == 1 and downloads == confirmations and downloads[0].startswith("KB") and fix == []
+    with bench(complete(estate(53, update=["exchange-2026-10-su"], more=NOT_READ)), tmp_path) as lab:
+        run = lab.run("ready", extra={"mailops_exchange_catalogue": []})
+        assert to_do(run) == (["KB5128895"], ["KB5128895"], [])
         run = lab.run("ready", extra={"ansible_password": "wrong"})
         assert to_do(run)[2] == ["the check channel fails on ex1"]
 
