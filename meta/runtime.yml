@@ -47,6 +47,7 @@ action_groups:
     - patch_report
     - performance_optimizer
     - planned_tasks
+    - play_check
     - preflight
     - preflight_facts
     - readiness

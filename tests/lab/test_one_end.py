@@ -14,6 +14,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import left_behind, unavailable
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import LONG_FORM
 from ansible_collections.mailops.exchange.tests.lab.support import write
 from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import (
     ALONE,
@@ -24,7 +25,6 @@ from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import 
     lab_of,
 )
 from ansible_collections.mailops.exchange.tests.lab.test_hooks import hooks, printed
-from ansible_collections.mailops.exchange.tests.lab.test_own_playbooks import WITH_ROLE
 
 DAG, FIRST = ROLES["exchange_dag"]
 TOOL = {"name": "Run the patch tool", "ansible.builtin.raw": "labupdate tool site-tool"}
@@ -197,7 +197,7 @@ def test_a_handler_restarts_the_server_while_it_is_in_maintenance_mode(tmp_path:
 
 @pytest.mark.parametrize(("faults", "failing"), [([FAILS], ""), ([], "before_run")])
 def test_a_playbook_of_your_own_has_the_same_end(tmp_path: Path, faults: list[Any], failing: str) -> None:
-    playbook = write(tmp_path, "own.yml", yaml.safe_load(WITH_ROLE))
+    playbook = write(tmp_path, "own.yml", yaml.safe_load(LONG_FORM))
     with lab_of(tmp_path, DAG, *faults) as lab:
         run = lab.run(playbook, extra=hooks(tmp_path, "before_run", "always") | {"failing": failing})
         assert_ended_well(lab, run, "Not now" if failing else "1603")

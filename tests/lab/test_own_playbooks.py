@@ -6,23 +6,17 @@
 from __future__ import annotations
 
 import json
-import re
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import KB_328839, LONG_FORM, MODULES_ALONE
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, Played, site
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import DAG as SCANNED_DAG
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT, Run, serving, write
 
-_IMPORTS, WITH_ROLE, MODULES_ALONE = re.findall(
-    r"```yaml\n(.*?)```", (ROOT / "docs/own-playbooks.md").read_text(encoding="utf-8"), re.DOTALL
-)
-(KB_328839,) = re.findall(
-    r"```yaml\n(- name: .*?)```", (ROOT / "docs/exchange-2003/clusters.md").read_text(encoding="utf-8"), re.DOTALL
-)
 FAILED_SETUP = {"on": "install", "do": "exit", "code": 1603, "times": 1}
 DAG = yaml.safe_load((ROOT / "extensions/molecule/exchange_dag/estate.yml").read_text(encoding="utf-8"))
 
@@ -37,7 +31,7 @@ def run(folder: Path, playbook: str, *arguments: str) -> tuple[Run, dict[str, An
 
 
 def test_the_plan_with_the_role_of_a_topology(tmp_path: Path) -> None:
-    done, referee = run(tmp_path, WITH_ROLE)
+    done, referee = run(tmp_path, LONG_FORM)
     assert (done.record["outcome"], referee["violations"]) == ("done", [])
     assert referee["installations"] == {"ex1": 1, "ex2": 1}
     assert "ex1 is next." in done.output

@@ -17,6 +17,7 @@ import yaml
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.lab.driven.topologies import ESTATES, extra
+from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import LONG_FORM
 from ansible_collections.mailops.exchange.tests.lab.support import Serving, rehearse, serving, write
 from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import ALONE, FAILED, OCTOBER
 from ansible_collections.mailops.exchange.tests.lab.test_faults import for_a_person, sample
@@ -30,7 +31,6 @@ from ansible_collections.mailops.exchange.tests.lab.test_one_end import (
     patching_role,
     site_tool,
 )
-from ansible_collections.mailops.exchange.tests.lab.test_own_playbooks import WITH_ROLE
 from ansible_collections.mailops.exchange.tests.versions.cores import ENVIRONMENTS, LEAST, NEWEST
 
 pytestmark = pytest.mark.parametrize("core", [LEAST, NEWEST])
@@ -82,7 +82,7 @@ def test_a_hook_cannot_skip_the_end(tmp_path: Path, core: str, task: dict[str, A
 
 
 def test_a_playbook_of_your_own_ends_after_a_failed_installer(tmp_path: Path, core: str) -> None:
-    playbook = write(tmp_path, "own.yml", yaml.safe_load(WITH_ROLE))
+    playbook = write(tmp_path, "own.yml", yaml.safe_load(LONG_FORM))
     with serving(tmp_path, {"speed": 0, **DAG}, [FAILS]) as lab:
         arguments = ["-e", json.dumps(say_hooks(tmp_path, "always"))]
         run = lab.play(str(playbook), *arguments, tools=ENVIRONMENTS / core / "bin")

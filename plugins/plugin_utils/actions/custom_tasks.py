@@ -21,12 +21,14 @@ from ansible.errors import AnsibleError
 from ..exchange.catalogue.check import TASK_FILES
 from ..formats.update import Update
 from ..hosts.errors import Refused
+from ..rolling.own_play import is_free_strategy
 from ..rolling.places import BALANCER, HOOK, STEP, UPDATE, Place, Strategy, last_hooks
 from ..settings.check import GivenVariable
 from ..settings.scopes import value_of
 from . import task_files
 from .folders import control_file
 from .task_files import FAILED, Finding, Kind, Reading
+from .written_plays import plays_around, updates_servers
 
 MODULES = "Correct the task, or install the collection that it needs"
 _INSTEAD = {
@@ -85,7 +87,7 @@ def uses_of(host: str, given: Mapping[str, GivenVariable], updates: Iterable[Upd
 
 
 class _Playbook(NamedTuple):
-    """The plays in the file of the current one."""
+    """The plays of the current playbook."""
 
     plays: list[Reading]
     updating: list[str]
@@ -157,7 +159,7 @@ class CustomTasks:
             return f"{finding.what} skips the rest of the play, and its rescue", remedy, runs is not Strategy.LAST
         if finding.kind is Kind.ONCE and runs is Strategy.FREE:
             strategies = self._playbook.updating
-            if strategies and not any(re.search("free|pinned", each) for each in strategies):
+            if strategies and not any(map(is_free_strategy, strategies)):
                 return None
             what = f"{finding.what} ends the playbook, because apply runs this place with strategy free"
             return what, _INSTEAD.get(finding.what, "Move it to the hook before_run"), bool(strategies)
@@ -198,23 +200,12 @@ class CustomTasks:
 
     @cached_property
     def _playbook(self) -> _Playbook:
-        path, written = Path(self._task.get_play().get_path().rpartition(":")[0]), []
-        with suppress(OSError, AnsibleError):
-            written = task_files.load(self._loader, path)
-        plays = [task_files.read_play(self._loader, play, path) for play in written]
-        updating = [
-            str(play.get("strategy") or vars(constants)["DEFAULT_STRATEGY"])
-            for play, reading in zip(written, plays, strict=True)
-            if any(start == "main" and _updates(role) for role, start in reading.own_roles)
-        ]
+        written = plays_around(self._loader, self._task.get_play())
+        plays = [task_files.read_play(self._loader, play.content, play.file) for play in written]
+        updating = [play.strategy for play, reading in zip(written, plays, strict=True) if updates_servers(reading)]
         return _Playbook(plays, updating)
 
 
 def _handler(notified: str) -> str:
     """Return the name of a handler without that of its role."""
     return notified.rpartition(" : ")[2]
-
-
-def _updates(role: str) -> bool:
-    """Return whether a role of this collection updates a server: exchange_roll, or that of a topology."""
-    return role.startswith(("exchange", "{{")) and role != "exchange_maintenance"

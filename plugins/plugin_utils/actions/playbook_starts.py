@@ -9,6 +9,11 @@ from pathlib import Path
 from typing import Any
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
+APPLY = PLAYBOOKS / "apply.yml"
+START = PLAYBOOKS / "start_run.yml"
+FINISH = PLAYBOOKS / "finish_run.yml"
+_OWN_PLAY = "exchange_roll_own_play"
+"""The variable of the plays in ``START`` that apply sets to false."""
 _first_lines: dict[Path, str] = {}
 """Playbook -> line of its first play. Ansible announces every play in its order, also one without hosts."""
 
@@ -35,12 +40,28 @@ def _has_file(task: Any) -> bool:
 def begins_playbook(play: Any) -> bool:
     """Return whether a play that starts now is the first one of a playbook of this collection."""
     file, line = _place(play)
+    if file in (APPLY, FINISH):
+        # Their run has begun in START.
+        return False
     return file.parent == PLAYBOOKS and _first_lines.setdefault(file, line) == line
 
 
+def precedes_own_play(play: Any) -> bool:
+    """Return whether a play belongs to start_run, and a user's playbook has imported that instead of apply."""
+    return _place(play)[0] == START and bool(play.vars.get(_OWN_PLAY))
+
+
+def finishes_run(play: Any) -> bool:
+    """Return whether a play belongs to finish_run."""
+    return _place(play)[0] == FINISH
+
+
 def playbook_name(play: Any) -> str:
-    """Return the name of the file in which a play is written, without its suffix."""
-    return _place(play)[0].stem
+    """Return the name of the playbook that begins with a play, or an empty text if that is a user's own."""
+    if precedes_own_play(play):
+        return ""
+    file = _place(play)[0]
+    return APPLY.stem if file == START else file.stem
 
 
 def _place(play: Any) -> tuple[Path, str]:

@@ -79,6 +79,6 @@ def _cause(record: ChangeRecord, servers: ServerStates, invocation: Invocation) 
         return Cause.NOT_PATCHED
     if invocation.playbook == "verify" and record["plan"].get("changes"):
         return Cause.NOT_PATCHED
-    if invocation.playbook == APPLY and invocation.window_has_ended and not record["check_mode"]:
+    if invocation.playbook in (APPLY, "") and invocation.window_has_ended and not record["check_mode"]:
         return Cause.WINDOW_ENDED
     return Cause.PROBLEM

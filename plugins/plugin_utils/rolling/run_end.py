@@ -130,8 +130,10 @@ class Stop(TypedDict):
     """Its whole batch fails, so that Ansible runs no further play, and this host has to end the run."""
 
 
-def stop_in_wave(hosts: Hosts, batch: Sequence[str]) -> Stop:
-    """Return what follows the turn of a host."""
+def stop_in_wave(hosts: Hosts, batch: Sequence[str], refusal: str = "") -> Stop:
+    """Return what follows the turn of a host. ``refusal``: why its play cannot follow the plan."""
+    if refusal:
+        return {"why": refusal, "ends_run": hosts.run.started and hosts.name in batch[:1]}
     broken, own = progress(hosts)["broken"], hosts.own
     if own.status == "failed":
         last = len(hosts.those(batch, lambda each: each.status == "failed")) == len(batch)
@@ -141,9 +143,9 @@ def stop_in_wave(hosts: Hosts, batch: Sequence[str]) -> Stop:
     if not (waits and broken) or hosts.those(broken, lambda each: each.is_cut_short):
         return {"why": "", "ends_run": False}
     why = (
-        f"{hosts.name} is skipped, because {', '.join(broken)} is not prepared or has to be updated first. Import the"
-        " task file prepare of mailops.exchange.exchange_roll for all servers, and update them in the order of the"
-        ' plan\'s waves: see "A playbook of your own" in docs/own-playbooks.md.'
+        f"{hosts.name} is skipped, because {', '.join(broken)} is not prepared or has to be updated first. Import"
+        " mailops.exchange.start_run, which prepares all servers, and update them in the order of the plan's waves: see"
+        " docs/own-playbooks.md."
     )
     return {"why": why, "ends_run": hosts.run.started and hosts.name in batch[:1]}
 

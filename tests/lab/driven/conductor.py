@@ -136,6 +136,11 @@ class Conductor:
         """Hosts of the play that have not dropped out."""
         return [host for host in self.play_hosts_all if host not in self.failed | self.unreachable | self._ended]
 
+    @property
+    def _top(self) -> Place:
+        """The place of the play's own tasks. No role has a variable with the name of one of a play."""
+        return Place(layers=(self._play.get("vars", {}),))
+
     def run(self, playbook: str) -> None:
         """Run a playbook of the collection to its end."""
         for play in plays(playbook):
@@ -146,7 +151,7 @@ class Conductor:
         """Run a play. Return False if all hosts of a batch have failed, which ends Ansible's run."""
         self._play, self.play_roles = play, imported_roles(play["tasks"], ROOT / "playbooks")
         self._ended.clear()
-        names = Scope(self, "localhost", Place())
+        names = Scope(self, "localhost", self._top)
         hosts = evaluate(play["hosts"], names)
         every = [hosts] if isinstance(hosts, str) else list(hosts)
         self.play_hosts_all = [
@@ -180,7 +185,7 @@ class Conductor:
 
     def _all_tasks(self, hosts: list[str]) -> None:
         """Run the tasks of the play for these hosts, and drop those that fail."""
-        self._tasks(hosts, self._play["tasks"], Place())
+        self._tasks(hosts, self._play["tasks"], self._top)
         self.failed |= set(self._failing)
         self._failing.clear()
 

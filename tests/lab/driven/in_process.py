@@ -225,7 +225,7 @@ class InProcess:
     def run(self, playbook: str | Path) -> None:
         """Run a playbook of the collection, or one given by its path, to its end."""
         path = playbook if isinstance(playbook, Path) else ROOT / "playbooks" / f"{playbook}.yml"
-        with TemporaryDirectory() as folder, self._without_forks():
+        with TemporaryDirectory() as folder, self._without_forks(path):
             file = Path(folder, "inventory.json")
             file.write_text(json.dumps(self.inventory), encoding="utf-8")
             loader = DataLoader()
@@ -242,9 +242,10 @@ class InProcess:
             self.facts = dict(known._nonpersistent_fact_cache)
             self.failed, self.unreachable = set(manager._stats.failures), set(manager._stats.dark)
 
-    def _options(self) -> dict[str, Any]:
+    def _options(self, playbook: Path) -> dict[str, Any]:
         """Return the command line, as ansible-playbook has parsed it."""
         return {
+            "args": (str(playbook),),
             "check": self.check,
             "connection": "ssh",
             "extra_vars": (trust_as_template(json.dumps(self.extra, default=str)),),
@@ -256,7 +257,7 @@ class InProcess:
         }
 
     @contextmanager
-    def _without_forks(self) -> Iterator[None]:
+    def _without_forks(self, playbook: Path) -> Iterator[None]:
         def get_connection(executor: TaskExecutor, *arguments: Any) -> Any:
             connection = _GET_CONNECTION(executor, *arguments)
             self.hosts.connect(connection, executor._task.delegate_to or executor._host.name)
@@ -280,7 +281,7 @@ class InProcess:
                 (TaskExecutor, "_get_connection", get_connection),
                 (ActionBase, "_execute_module", _execute_module),
                 # Ansible keeps these for its whole process, and a test may start a run within another one.
-                (context, "CLIARGS", CLIArgs(self._options())),
+                (context, "CLIARGS", CLIArgs(self._options(playbook))),
                 (variables.load_extra_vars, "extra_vars", None),
                 (variables.load_options_vars, "options_vars", None),
                 (AnsibleCollectionConfig, "_default_collection", None),

@@ -44,8 +44,8 @@ OPTIONS = {
     "set_stats": {"data"},
     "wait_for": {"timeout"},
 }
-PLAY_KEYWORDS = {"name", "hosts", "check_mode", "ignore_unreachable", "tasks", "serial", "strategy"}
-#: Keywords of a play that the conductor knows with this value alone, with which they change nothing.
+PLAY_KEYWORDS = {"name", "hosts", "check_mode", "ignore_unreachable", "tasks", "serial", "strategy", "vars"}
+#: Keywords of a play or block that the conductor knows with this value alone, with which they change nothing.
 NEUTRAL = {
     **dict.fromkeys(("any_errors_fatal", "become", "force_handlers", "gather_facts", "no_log"), False),
     **{"debugger": "never", "timeout": 0},
@@ -145,7 +145,8 @@ class Place:
 
     def within(self, node: Node) -> Place:
         """Return the place inside a block, whose variables, conditions and keywords also apply to included files."""
-        _refuse(node, KEYWORDS["block"], f"the block {node.get('name')}")
+        unusual = (name for name, value in node.items() if (name, value) not in NEUTRAL.items())
+        _refuse(unusual, KEYWORDS["block"], f"the block {node.get('name')}")
         return replace(
             self,
             layers=(node["vars"], *self.layers) if node.get("vars") else self.layers,
@@ -196,9 +197,14 @@ def imported_roles(nodes: list[Node], folder: Path) -> tuple[Role, ...]:
 
 
 def plays(playbook: str) -> list[Node]:
-    """Return the plays of a playbook."""
+    """Return the plays of a playbook, and of those that it imports."""
     found: list[Node] = []
     for play in read(ROOT / "playbooks" / f"{playbook}.yml"):
+        if imported := play.get("ansible.builtin.import_playbook"):
+            _refuse(play, ("name", "vars", "ansible.builtin.import_playbook"), f"the import of {imported}")
+            for each in plays(imported.removesuffix(".yml")):
+                found.append({**each, "vars": each.get("vars", {}) | play.get("vars", {})})
+            continue
         unusual = (name for name, value in play.items() if (name, value) not in NEUTRAL.items())
         _refuse(unusual, PLAY_KEYWORDS, f"the play {play.get('name')}")
         found.append(play)

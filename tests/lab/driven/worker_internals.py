@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
+from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
@@ -22,6 +23,7 @@ if IS_2_19:
     from ansible.executor.task_result import _RawTaskResult
 else:
     from ansible._internal._plugins._strategy import StrategyContext
+    from ansible._internal._worker._inventory_rpc import InventoryRPC
 
 
 def execute(
@@ -66,5 +68,10 @@ def own_run(see_error: Callable[[Any, BaseException], None]) -> Iterator[None]:
         if IS_2_19:
             yield
         else:
-            with patch.object(StrategyContext, "_current", None):
+            # add_host would wait for the strategy, which waits for this worker.
+            direct = SimpleNamespace(add_host=vars(InventoryRPC.add_host)["__wrapped__"])
+            with (
+                patch.object(StrategyContext, "_current", None),
+                patch.object(InventoryRPC, "get_client", lambda: direct),
+            ):
                 yield

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -18,17 +17,16 @@ from ansible_collections.mailops.exchange.tests.lab.guards.situations import (
     interrupt,
     report,
 )
+from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import DAG_WITH_ROLE, MODULES_ALONE
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import task
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, write
+from ansible_collections.mailops.exchange.tests.lab.support import write
 
 FORCED = {"mailops_exchange_rehearsal": "true"}
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("number", [1, 2], ids=["a role", "modules"])
-def test_the_playbooks_of_the_manual_need_check_mode(tmp_path: Path, number: int) -> None:
-    manual = (ROOT / "docs/own-playbooks.md").read_text(encoding="utf-8")
-    playbook = re.findall(r"```yaml\n(.*?)```", manual, re.DOTALL)[number]
+@pytest.mark.parametrize("playbook", [DAG_WITH_ROLE, MODULES_ALONE], ids=["a role", "modules"])
+def test_the_playbooks_of_the_manual_need_check_mode(tmp_path: Path, playbook: str) -> None:
     hook = write(tmp_path, "hook.yml", [{"ansible.builtin.raw": "net stop W3SVC /y"}])
     with estate(PAIR, tmp_path) as here:
         extra = {**FORCED, "exchange_shell": here.shell, "mailops_exchange_hooks": {"before_run": str(hook)}}

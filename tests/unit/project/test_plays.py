@@ -15,6 +15,7 @@ import pytest
 import yaml
 
 from ansible.playbook.play import Play
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.own_play import GROUP
 
 ROOT = Path(__file__).resolve().parents[3]
 
@@ -70,7 +71,8 @@ def _plays(where: str, text: str) -> Iterator[Any]:
     # An excerpt in an example may not be valid YAML by itself.
     found = yaml.load(text, _Loader) if re.search(r"^[- ] hosts:", text, re.MULTILINE) else None
     for number, play in enumerate(found if isinstance(found, list) else []):
-        if isinstance(play, dict) and "hosts" in play and {"tasks", "roles"} & set(play):
+        # In a user's play between start_run and finish_run, the role sets the keywords for its own tasks.
+        if isinstance(play, dict) and play.get("hosts", GROUP) != GROUP and {"tasks", "roles"} & set(play):
             yield pytest.param(play, id=f"{where}-{number}")
 
 

@@ -34,9 +34,10 @@ class Command:
         )
         self.callback.v2_playbook_on_start(None)
 
-    def play(self, path: Path, line: int) -> None:
+    def play(self, path: Path, line: int, *, own_play: bool = False) -> None:
         variables = SimpleNamespace(extra_vars={})
         play = SimpleNamespace(get_path=lambda: f"{path}:{line}", get_variable_manager=lambda: variables, hosts=[])
+        play.vars = {"exchange_roll_own_play": own_play}
         self.callback.v2_playbook_on_play_start(play)
 
     def task(self, name: str, **result: Any) -> None:
@@ -48,7 +49,7 @@ class Command:
 
     def playbook(self, name: str, digest: str, *, steps: bool = True, check: bool = False) -> None:
         """Run two plays: the first one makes a plan, the second one takes its steps."""
-        self.play(playbook_starts.PLAYBOOKS / f"{name}.yml", 7)
+        self.play(playbook_starts.START if name == "apply" else playbook_starts.PLAYBOOKS / f"{name}.yml", 7)
         self.task("n1", plan={**PLAN, "digest": digest, "title": digest}, check_mode=check)
         self.play(playbook_starts.PLAYBOOKS / f"{name}.yml", 20)
         for step in PLAN["steps"] if steps else ():
@@ -104,6 +105,19 @@ def test_a_failure_in_a_later_play_of_the_site_is_not_in_the_record(command: Com
     assert command.end("n1")["first"]["problems"] == []
 
 
+def test_the_record_includes_the_plays_between_the_start_and_the_finish(command: Command, tmp_path: Path) -> None:
+    command.play(playbook_starts.START, 7, own_play=True)
+    command.task("n1", plan={**PLAN, "digest": "own", "title": "own"})
+    command.play(tmp_path / "site.yml", 3)
+    for step in PLAN["steps"]:
+        command.task(step["host"], step=step, changed=True)
+    command.play(playbook_starts.FINISH, 5)
+    command.play(tmp_path / "site.yml", 9)
+    command.task("n1", failed=True, msg="The web server is down")
+    record = command.end("n1")["own"]
+    assert (record["outcome"], len(record["steps"]), record["problems"]) == ("done", len(PLAN["steps"]), [])
+
+
 @pytest.mark.parametrize(("failed", "outcome"), [((), "done"), (("n1",), "stopped")])
 def test_a_failure_in_the_last_play_counts_unless_it_was_rescued(
     command: Command, failed: tuple[str, ...], outcome: str
@@ -138,7 +152,7 @@ def test_a_run_that_is_stopped_while_it_reads_the_servers_says_how_to_continue(
 ) -> None:
     monkeypatch.setattr("signal.signal", lambda number, handler: None)
     monkeypatch.setattr("sys.argv", ["ansible-playbook", "mailops.exchange.apply"])
-    command.play(playbook_starts.PLAYBOOKS / "apply.yml", 7)
+    command.play(playbook_starts.START, 7)
     command.task("n1")
     command.callback._interrupted = True
     command.callback._end_early()

@@ -12,6 +12,7 @@
     exchange_roll_plan: {}
     exchange_roll_front_waves: []
     exchange_roll_back_waves: []
+    exchange_roll_interrupted_servers: []
     exchange_roll_remaining: "{{ ansible_play_hosts_all }}"
   delegate_to: localhost
   delegate_facts: true
@@ -37,6 +38,7 @@
     exchange_roll_shell_servers: []
     exchange_roll_gates: []
     exchange_roll_lock: {}
+    exchange_roll_play: {}
     exchange_roll_mail_asked: {}
     exchange_roll_proved: {}
     exchange_roll_peer_states: {}

@@ -1,0 +1,7 @@
+minor_changes:
+  - start_run, finish_run - these new playbooks are the beginning and the end of ``apply``. Between them, your own play can run
+    the role of a topology on the group ``exchange_servers_to_update``, with ``serial`` 1 (``docs/own-playbooks.md``).
+bugfixes:
+  - roles - a play of your own that cannot follow the plan is refused before it takes a server out of service, with the lines to
+    write. It used to advise a rerun after a wrong order, and to blame a healthy member of a divided pool.
+  - roles - a play that lists the roles of several topologies updates each server only once.

@@ -1,0 +1,1 @@
+__internal/own_play.py

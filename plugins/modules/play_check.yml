@@ -1,0 +1,16 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+DOCUMENTATION:
+  module: play_check
+  short_description: "Internal: Check that a user's play can follow the plan"
+  version_added: 1.4.0
+  description: Only for the collection's own roles and playbooks.
+  options: {}
+  extends_documentation_fragment:
+    - mailops.exchange.attributes.CONTROL
+  author:
+    - the mailops.exchange contributors (@mailops-exchange)
+
+EXAMPLES: "# None: the module is internal."

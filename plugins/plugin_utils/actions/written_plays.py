@@ -1,0 +1,168 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Read the plays of a run from their files, before Ansible gets to them: those of apply, or those of a user."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import takewhile
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from ansible import constants, context
+from ansible.errors import AnsibleError
+from ansible.utils.helpers import pct_to_int
+
+from ..rolling import own_play
+from ..rolling.data_format import Plan
+from . import task_files
+from .playbook_starts import APPLY, FINISH, PLAYBOOKS, START, precedes_own_play
+
+_IMPORTS = ("import_playbook", "ansible.builtin.import_playbook", "ansible.legacy.import_playbook")
+_SECTIONS = ("pre_tasks", "roles", "tasks", "post_tasks", "handlers")
+
+
+class WrittenPlay(NamedTuple):
+    """A play as it is written, without any template evaluated."""
+
+    file: Path
+    content: Mapping[str, Any]
+    """Empty in place of a playbook that was not read: a variable names it, or it is in another collection."""
+
+    @property
+    def strategy(self) -> str:
+        """The strategy of the play, or else that of ansible.cfg."""
+        return str(self.content.get("strategy") or vars(constants)["DEFAULT_STRATEGY"])
+
+
+def plays_around(loader: Any, play: Any) -> list[WrittenPlay]:
+    """Return the plays in the file of a running play. For a part of a run, return those of the whole run."""
+    file = Path(play.get_path().rpartition(":")[0])
+    if file.resolve() not in (START, APPLY):
+        return [WrittenPlay(file, content) for content in _entries(loader, file)]
+    if precedes_own_play(play):
+        return [*_read(loader, START), *_own_plays(loader), *_read(loader, FINISH)]
+    return list(_read(loader, APPLY))
+
+
+def updates_servers(reading: task_files.Reading) -> bool:
+    """Return whether tasks use a role that updates a server: exchange_roll, or that of a topology."""
+    return any(
+        start == "main" and role.startswith(("exchange", "{{")) and role != "exchange_maintenance"
+        for role, start in reading.own_roles
+    )
+
+
+def tasks_precede_role(loader: Any) -> bool:
+    """Return whether a task of the user can end the playbook between start_run and the role."""
+    for play in _own_plays(loader):
+        for is_role, can_fail in _parts(loader, play):
+            if is_role or can_fail:
+                return not is_role
+    return False
+
+
+def own_plays_refusal(loader: Any, task: Any, plan: Plan) -> str:
+    """Return why the plays after start_run cannot follow the plan, as far as their text shows it, or an empty text.
+
+    The role checks its play again, with all variables known. By then the ``pre_tasks`` of the first batch have run.
+    """
+    if not (context.CLIARGS.get("args") and precedes_own_play(task.get_play())):
+        return ""
+    runs = list(_plays_after_each_start(loader))
+    if any(map(_lacks_finish, runs)):
+        return own_play.NO_FINISH
+    if len(runs) != 1:
+        # The text does not show which of several runs this is.
+        return ""
+    updating = [play for play in _own_plays(loader) if any(is_role for is_role, _can_fail in _parts(loader, play))]
+    has_own_tasks = any(can_fail for play in updating for _is_role, can_fail in _parts(loader, play))
+    if has_own_tasks and (refusal := own_play.own_tasks_refusal(plan)):
+        return refusal
+    if not updating or not _is_literal(updating[0]):
+        return ""
+    batches = in_batches(own_play.servers_in_order(plan), updating[0].content.get("serial"))
+    return own_play.play_refusal(plan, own_play.OwnPlay(batches, updating[0].strategy))
+
+
+def in_batches(hosts: Sequence[str], serial: Any) -> list[list[str]]:
+    """Return the hosts of a play as Ansible divides them. The last size in ``serial`` is repeated."""
+    sizes = (list(serial) if isinstance(serial, list) else [serial or 0]) or [0]
+    batches: list[list[str]] = []
+    remaining = list(hosts)
+    while remaining:
+        size = pct_to_int(sizes[min(len(batches), len(sizes) - 1)], len(hosts))
+        if size <= 0:
+            size = len(remaining)
+        batches.append(remaining[:size])
+        remaining = remaining[size:]
+    return batches
+
+
+def _is_literal(play: WrittenPlay) -> bool:
+    """Return whether the text of a play shows its batches and its strategy."""
+    serial = play.content.get("serial") or 0
+    sizes = serial if isinstance(serial, list) else [serial]
+    return (
+        play.content.get("hosts") == own_play.GROUP
+        and "order" not in play.content
+        and all(str(size).removesuffix("%").isdecimal() for size in sizes)
+        and "{" not in play.strategy
+    )
+
+
+def _parts(loader: Any, play: WrittenPlay) -> Iterator[tuple[bool, bool]]:
+    """Yield for each task and role of a play whether it updates the server, and whether it is another that can fail."""
+    for section in _SECTIONS:
+        for part in play.content.get(section) or ():
+            is_role = updates_servers(task_files.read_play(loader, {section: [part]}, play.file))
+            keywords = {**play.content, **part} if isinstance(part, Mapping) else play.content
+            yield is_role, not is_role and keywords.get("ignore_errors") is not True
+
+
+def _own_plays(loader: Any) -> list[WrittenPlay]:
+    """Return the plays between start_run and finish_run, of all runs of the command."""
+    runs = _plays_after_each_start(loader)
+    return [play for plays in runs for play in takewhile(lambda play: play.file != FINISH, plays)]
+
+
+def _lacks_finish(plays: Sequence[WrittenPlay]) -> bool:
+    return not any(play.file == FINISH or not play.content for play in plays)
+
+
+def _plays_after_each_start(loader: Any) -> Iterator[list[WrittenPlay]]:
+    """Yield for each start_run of the command, except that of apply, the plays up to the next run."""
+    for name in context.CLIARGS.get("args") or ():
+        plays = list(_read(loader, _file_of(str(name), Path.cwd()), into_apply=False))
+        for position, play in enumerate(plays, start=1):
+            following = plays[position:]
+            if play.file == START and not (following and following[0].file == START):
+                yield list(takewhile(lambda play: play.file != START, following))
+
+
+def _read(loader: Any, file: Path, *, into_apply: bool = True) -> Iterator[WrittenPlay]:
+    """Yield the plays of a playbook and of those that it imports. Ansible has loaded them, so no import is circular."""
+    entries = _entries(loader, file)
+    if not entries:
+        yield WrittenPlay(file, {})
+    for entry in entries:
+        name = next((str(entry[keyword]) for keyword in _IMPORTS if keyword in entry), "")
+        if name and (into_apply or file != APPLY):
+            yield from _read(loader, _file_of(name, file.parent), into_apply=into_apply)
+        else:
+            yield WrittenPlay(file, entry)
+
+
+def _file_of(name: str, folder: Path) -> Path:
+    collection, _dot, playbook = name.rpartition(".")
+    if collection == task_files.COLLECTION:
+        return PLAYBOOKS / f"{playbook}.yml"
+    return (folder / name).resolve()
+
+
+def _entries(loader: Any, file: Path) -> list[Mapping[str, Any]]:
+    with suppress(OSError, AnsibleError):
+        return list(task_files.load(loader, file))
+    return []

@@ -1,0 +1,41 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Internal task file.
+# Before start_run reads the servers for its plan, if a user's play has tasks before the role. Those may fail, and most of
+# them expect a server that is in service.
+
+- name: Change nothing in check mode
+  ansible.builtin.meta: end_play
+  when: exchange_roll_check_mode
+
+- name: Return interrupted servers to service
+  block:
+    - name: Log on, and read the server
+      ansible.builtin.import_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: facts
+        rolespec_validate: false
+      vars:
+        exchange_roll_lookback: "{{ preflight_lookback }}"
+
+    - name: Restore mail service after an interrupted run
+      ansible.builtin.include_role:
+        name: mailops.exchange.exchange_roll
+        tasks_from: run/interrupted_server
+        rolespec_validate: false
+      when: exchange_roll_server.must_return and inventory_hostname in exchange_roll_survey.to_return
+
+  rescue:
+    - name: Leave the server to the preflight checks and the plan
+      ansible.builtin.debug:
+        msg: "{{ inventory_hostname }}: {{ exchange_roll_failure }} The preflight checks decide whether the run continues."
+
+# Such a server may need nothing more, but the user's tasks after the role have yet to run for it.
+- name: Record the interrupted servers # noqa: var-naming[no-role-prefix]
+  ansible.builtin.set_fact:
+    exchange_roll_interrupted_servers: "{{ exchange_roll_survey.to_return }}"
+  delegate_to: localhost
+  delegate_facts: true
+  run_once: true

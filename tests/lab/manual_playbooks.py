@@ -1,0 +1,20 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The playbooks that the README and the manual show, as texts."""
+
+from __future__ import annotations
+
+import re
+
+from ansible_collections.mailops.exchange.tests.lab.support import ROOT
+
+
+def _playbooks(page: str) -> list[str]:
+    return re.findall(r"```yaml\n(- .*?)```", (ROOT / page).read_text(encoding="utf-8"), re.DOTALL)
+
+
+(README_CLUSTER,) = _playbooks("README.md")
+_IMPORTS, DAG_WITH_ROLE, MODULES_ALONE = _playbooks("docs/own-playbooks.md")
+(KB_328839,) = _playbooks("docs/exchange-2003/clusters.md")
+LONG_FORM = (ROOT / "tests/lab/own_playbook_1_3_0.yml").read_text(encoding="utf-8")

@@ -1,0 +1,214 @@
+# Copyright (c) 2026 the mailops.exchange contributors
+# GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A user's play with the role of a topology, between the playbooks start_run and finish_run."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_step import Cause
+from ansible_collections.mailops.exchange.tests.lab.driven import topologies
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, left_behind, unavailable, wait
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import DAG_WITH_ROLE, LONG_FORM, README_CLUSTER
+from ansible_collections.mailops.exchange.tests.lab.support import merge, write
+from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import FAILED, ROLES, installations, lab_of
+from ansible_collections.mailops.exchange.tests.lab.test_hooks import hooks, printed
+
+START, PLAY, FINISH = yaml.safe_load(DAG_WITH_ROLE)
+ESTATES = {role: estate for role, (estate, _first) in ROLES.items()} | {
+    "exchange2003_frontend": topologies.ESTATES["2003 front ends"],
+    "exchange2000_frontend": topologies.ESTATES["2000 front ends"],
+}
+DAG, CLUSTER, POOL = ESTATES["exchange_dag"], ESTATES["exchange2003_cluster"], ESTATES["exchange2003_frontend"]
+BATCHES = "{{ hostvars['localhost']['exchange_roll_batches'] | default(1) }}"
+KEYWORDS = {"exchange2003_frontend": {"serial": BATCHES}, "exchange55_cluster": {"pre_tasks": [], "post_tasks": []}}
+"""Role -> what its play needs, as the manual says."""
+FAILS = {"ansible.builtin.fail": {"msg": "Not now"}, "when": "inventory_hostname == failing_on | default('')"}
+
+
+def playbook(folder: Path, role: str, **keywords: Any) -> Path:
+    """Return the manual's playbook with another role, and with other keywords."""
+    return write(folder, "own.yml", [START, {**PLAY, "roles": [f"mailops.exchange.{role}"], **keywords}, FINISH])
+
+
+def own_output(run: Ended) -> list[str]:
+    return [line.partition(": ")[2] for line in run.said if line.endswith((" is next.", " is in service."))]
+
+
+def changes(run: Ended) -> list[dict[str, Any]]:
+    return [call for call in run.calls if call["changes"]]
+
+
+def problems(run: Ended) -> str:
+    return " ".join(problem["what"] for problem in run.record["problems"])
+
+
+def assert_updated(lab: Bench, run: Ended, estate: dict[str, Any]) -> None:
+    lab.settle()
+    assert (run.status, run.outcome, run.earlier) == (0, "done", []), problems(run)
+    assert installations(lab).keys() == estate["hosts"].keys()
+    # Follow-up tasks stay saved until an operator has done them.
+    files = [file for file in left_behind(lab) if not file.endswith(("backup-due.json", "optimizer-by-hand.json"))]
+    assert (unavailable(lab), files, lab.world.referee.report()["violations"]) == ([], [], [])
+
+
+@pytest.mark.integration
+def test_the_playbook_of_the_readme_updates_the_cluster(tmp_path: Path) -> None:
+    (tmp_path / "site.yml").write_text(README_CLUSTER, encoding="utf-8")
+    with lab_of(tmp_path, CLUSTER) as lab:
+        run = lab.run(tmp_path / "site.yml")
+        assert_updated(lab, run, CLUSTER)
+        assert own_output(run) == ["n2 is in service.", "n1 is in service."]
+
+
+@pytest.mark.parametrize("role", ESTATES)
+def test_in_check_mode_for_real_and_a_second_time(tmp_path: Path, role: str) -> None:
+    own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
+    with lab_of(tmp_path, ESTATES[role]) as lab:
+        checked = lab.run(own, check=True)
+        assert (checked.status, checked.outcome, changes(checked)) == (0, "planned", []), problems(checked)
+        real = lab.run(own)
+        assert_updated(lab, real, ESTATES[role])
+        assert own_output(checked) == own_output(real)
+        again = lab.run(own)
+        assert (again.status, again.steps, again.record["changed"], own_output(again)) == (0, [], False, [])
+
+
+@pytest.mark.parametrize("role", ESTATES)
+def test_after_a_kill(tmp_path: Path, role: str) -> None:
+    own = playbook(tmp_path, role, **KEYWORDS.get(role, {}))
+    with lab_of(tmp_path, ESTATES[role]) as lab:
+        after(lab, "installer_started", 30)
+        assert lab.run(own).killed
+        wait(lab, 1800)
+        assert_updated(lab, lab.run(own), ESTATES[role])
+
+
+@pytest.mark.parametrize(
+    ("role", "section", "host"),
+    [
+        ("exchange_dag", "pre_tasks", "m1"),
+        ("exchange_dag", "post_tasks", "m1"),
+        ("exchange2003_cluster", "post_tasks", "n2"),
+    ],
+)
+def test_a_failed_task_of_the_user_leaves_no_server_out(tmp_path: Path, role: str, section: str, host: str) -> None:
+    own = playbook(tmp_path, role, **{section: [FAILS]})
+    with lab_of(tmp_path, ESTATES[role]) as lab:
+        failed = lab.run(own, extra={"failing_on": host})
+        lab.settle()
+        assert (failed.status, failed.outcome, unavailable(lab)) == (FAILED, "stopped", [])
+        assert (problems(failed), failed.record["next_step"]) == (
+            "Not now",
+            "Fix the problems, then rerun the same command.",
+        )
+        assert_updated(lab, lab.run(own), ESTATES[role])
+
+
+def test_an_interrupted_server_returns_before_a_task_of_the_user_can_fail(tmp_path: Path) -> None:
+    own = playbook(tmp_path, "exchange_dag", pre_tasks=[FAILS])
+    with lab_of(tmp_path, DAG) as lab:
+        after(lab, "installer_started", 30)
+        assert lab.run(own).killed and unavailable(lab)
+        wait(lab, 1800)
+        failed = lab.run(own, extra={"failing_on": "m2"})
+        lab.settle()
+        assert (failed.status, unavailable(lab), failed.record["out_of_service"]) == (FAILED, [], {})
+        assert_updated(lab, lab.run(own), DAG)
+
+
+@pytest.mark.parametrize("cause", ["1603", "absent"])
+def test_after_a_failed_update_no_task_of_the_user_runs_but_the_end_does(tmp_path: Path, cause: str) -> None:
+    extra = hooks(tmp_path, "always")
+    faults = [{"host": "m2", "on": "install", "do": "exit", "code": 1603}] if cause == "1603" else []
+    if cause == "absent":
+        missing = write(tmp_path, "missing.yml", [{"ansible.builtin.include_role": {"name": "{{ 'absent' }}"}}])
+        extra["mailops_exchange_hooks"]["after_installation"] = str(missing)
+    with lab_of(tmp_path, DAG, *faults) as lab:
+        run = lab.run(playbook(tmp_path, "exchange_dag"), extra=extra)
+        lab.settle()
+        assert (run.status, unavailable(lab), own_output(run)) == (FAILED, [], ["m2 is next."])
+        assert cause in problems(run) and printed(run) == ["always"]
+        assert not [file for file in left_behind(lab) if file.endswith("run.json")]
+
+
+def test_after_a_failed_start_no_task_of_the_user_runs(tmp_path: Path) -> None:
+    with lab_of(tmp_path, DAG) as lab:
+        extra = hooks(tmp_path, "before_run") | {"failing": "before_run"}
+        run = lab.run(playbook(tmp_path, "exchange_dag"), extra=extra)
+        assert (run.status, own_output(run), installations(lab)) == (FAILED, [], {})
+
+
+def test_the_end_of_the_window_is_the_cause_of_the_next_step(tmp_path: Path) -> None:
+    with lab_of(tmp_path, DAG) as lab:
+        run = lab.run(playbook(tmp_path, "exchange_dag"), extra={"mailops_exchange_stop_after": "2000-01-01 00:00"})
+        assert (run.status, installations(lab)) == (FAILED, {})
+        assert run.situation and run.situation.cause is Cause.WINDOW_ENDED
+
+
+def test_a_pool_and_a_cluster_in_one_play_with_both_roles(tmp_path: Path) -> None:
+    estate = merge(CLUSTER, POOL)
+    roles = ["mailops.exchange.exchange2003_frontend", "mailops.exchange.exchange2003_cluster"]
+    with lab_of(tmp_path, estate) as lab:
+        run = lab.run(playbook(tmp_path, "", roles=roles, serial=BATCHES, become=True, any_errors_fatal=True))
+        assert_updated(lab, run, estate)
+        assert len(run.steps) == len(run.plan["steps"])
+
+
+def test_with_a_limit(tmp_path: Path) -> None:
+    with lab_of(tmp_path, topologies.ESTATES["2013 client access"]) as lab:
+        run = lab.run(playbook(tmp_path, "exchange_mailbox_server"), limit=["cas1"])
+        assert (run.status, installations(lab)) == (0, {"cas1": 1}), problems(run)
+
+
+@pytest.mark.parametrize(
+    ("role", "keywords", "words", "before_locks"),
+    [
+        ("exchange2003_cluster", {"hosts": "exchange_servers"}, "n2 has to be updated before n1", False),
+        ("exchange2003_cluster", {"serial": 2}, "The batch is too large", True),
+        ("exchange2003_cluster", {"serial": "{{ 2 }}"}, "The batch is too large", False),
+        ("exchange2003_cluster", {"check_mode": True}, "This play sets check_mode", False),
+        ("exchange2003_frontend", {}, "have to be updated together", True),
+        ("exchange2003_frontend", {"serial": BATCHES, "strategy": "free"}, "strategy: ansible.builtin.linear", False),
+        ("exchange55_cluster", {}, "mail would stay offline", True),
+    ],
+)
+def test_a_play_that_cannot_work_is_refused(
+    tmp_path: Path, role: str, keywords: dict[str, Any], words: str, before_locks: bool
+) -> None:
+    with lab_of(tmp_path, ESTATES[role]) as lab:
+        run = lab.run(playbook(tmp_path, role, **keywords))
+        assert (run.status, installations(lab), unavailable(lab)) == (FAILED, {}, [])
+        assert problems(run).count(words) == 1, problems(run)
+        assert not [file for file in left_behind(lab) if file.endswith("run.json")]
+        assert {step["phase"] for step in run.record["steps"]} == (set() if before_locks else {"prepare"})
+
+
+@pytest.mark.parametrize(
+    ("plays", "words"),
+    [
+        ([START, PLAY], "import_playbook: mailops.exchange.finish_run"),
+        ([{**PLAY, "hosts": "exchange_servers"}], "import_playbook: mailops.exchange.start_run"),
+        ([PLAY, FINISH], "that mailops.exchange.start_run has begun"),
+    ],
+)
+def test_a_missing_import_is_refused(tmp_path: Path, plays: list[Any], words: str) -> None:
+    with lab_of(tmp_path, DAG) as lab:
+        run = lab.run(write(tmp_path, "own.yml", plays))
+        assert (run.status, run.steps, left_behind(lab)) == (FAILED, [], [])
+        assert words in problems(run)
+
+
+def test_the_long_form_with_a_divided_pool_blames_no_member(tmp_path: Path) -> None:
+    plays = yaml.safe_load(LONG_FORM)
+    plays[1]["serial"] = 1
+    with lab_of(tmp_path, POOL) as lab:
+        run = lab.run(write(tmp_path, "own.yml", plays))
+        assert (run.status, unavailable(lab), run.record["sets"]["web"]["outages"]) == (FAILED, [], [])
+        assert "have to be updated together" in problems(run) and "serial: [2]" in problems(run)
