@@ -5,3 +5,4 @@ bugfixes:
   - roles - a play of your own that cannot follow the plan is refused before it takes a server out of service, with the lines to
     write. It used to advise a rerun after a wrong order, and to blame a healthy member of a divided pool.
   - roles - a play that lists the roles of several topologies updates each server only once.
+  - with a stdout callback that writes JSON, the collection's own lines go to standard error, so that the output is valid JSON.

@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import json
+import os
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -15,8 +17,18 @@ import yaml
 from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import KB_328839, LONG_FORM, MODULES_ALONE
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, Played, site
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import DAG as SCANNED_DAG
-from ansible_collections.mailops.exchange.tests.lab.support import ROOT, Run, serving, write
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, TOOLS, Run, serving, write
 
+JSON_CALLBACK = """
+import json
+from ansible.plugins.callback import CallbackBase
+
+class CallbackModule(CallbackBase):
+    CALLBACK_VERSION, CALLBACK_TYPE, CALLBACK_NAME = 2.0, "stdout", "site_json"
+
+    def v2_playbook_on_stats(self, stats):
+        self._display.display(json.dumps({"failures": stats.failures}))
+"""
 FAILED_SETUP = {"on": "install", "do": "exit", "code": 1603, "times": 1}
 DAG = yaml.safe_load((ROOT / "extensions/molecule/exchange_dag/estate.yml").read_text(encoding="utf-8"))
 
@@ -109,3 +121,19 @@ def test_a_role_without_a_plan_says_what_to_do(tmp_path: Path) -> None:
     assert done.status != 0
     assert "This role needs a plan" in " ".join(done.output.split())
     assert done.journal == []
+
+
+def test_the_output_of_a_json_callback_is_json(tmp_path: Path) -> None:
+    """The callback stands in for ansible.posix.json, which also prints one document at the end."""
+    (tmp_path / "site_json.py").write_text(JSON_CALLBACK, encoding="utf-8")
+    environment = os.environ | {
+        "ANSIBLE_CALLBACK_PLUGINS": str(tmp_path),
+        "ANSIBLE_STDOUT_CALLBACK": "site_json",
+        "ANSIBLE_CALLBACKS_ENABLED": "mailops.exchange.change_record",
+        "MAILOPS_EXCHANGE_RECORD_DIR": str(tmp_path / "record"),
+    }
+    with serving(tmp_path, {"update": "exchange2003-sp2", "speed": 0, "hosts": {"s1": {}}}) as lab:
+        command = [str(TOOLS / "ansible-playbook"), "-i", str(lab.inventory), "mailops.exchange.apply", "--check"]
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=LIMIT, check=False)
+    assert (done.returncode, json.loads(done.stdout)) == (0, {"failures": {}})
+    assert "The preflight checks passed" in done.stderr and "CHANGE RECORD" in done.stderr

@@ -26,6 +26,7 @@ from ..hosts.errors import Refused
 from ..hosts.session import Session
 from .action import HostAction
 from .folders import record_folder
+from .operator_output import show
 from .results import hide
 
 WIDTH = 100
@@ -52,9 +53,9 @@ class Terminal:
         """Show the lines in a frame, and ring the bell the first time."""
         frame = "*" * WIDTH
         text = "\n".join(folded for line in lines for folded in _wrap_line(line))
-        display.display(f"\n{frame}\n{self._hide(text)}\n{frame}\n", color=_COLOUR)
+        show(display, f"\n{frame}\n{self._hide(text)}\n{frame}\n", color=_COLOUR)
         if TERMINAL and not again:
-            display.display("\a", screen_only=True, newline=False)
+            show(display, "\a", screen_only=True, newline=False)
 
     def read_failure_report(self) -> str | None:
         """Return what somebody has written into the failure file, or None if there is no such file.
