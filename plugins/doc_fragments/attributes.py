@@ -21,7 +21,9 @@ attributes:
     details: Only the host's own programs run on the host. It needs neither Python nor PowerShell.
   action_group:
     support: full
-    description: Use C(group/mailops.exchange.exchange) in C(module_defaults) to set defaults for all of the modules.
+    description:
+      - A default for C(group/mailops.exchange.exchange) in C(module_defaults) reaches every module, and those without
+        that option fail. For a value such as the catalogue, use its setting C(mailops_exchange_*) instead.
     membership:
       - mailops.exchange.exchange
   async:
@@ -93,7 +95,9 @@ attributes:
     description: The module runs entirely on the control node, as an action plugin.
   action_group:
     support: full
-    description: Use C(group/mailops.exchange.exchange) in C(module_defaults) to set defaults for all of the modules.
+    description:
+      - A default for C(group/mailops.exchange.exchange) in C(module_defaults) reaches every module, and those without
+        that option fail. For a value such as the catalogue, use its setting C(mailops_exchange_*) instead.
     membership:
       - mailops.exchange.exchange
   async:

@@ -101,6 +101,13 @@ def test_the_cluster_playbook_continues_after_a_failed_setup(tmp_path: Path, hos
         assert here.violations() == []
 
 
+def test_the_cluster_playbook_takes_one_node_at_a_time_by_limit(tmp_path: Path) -> None:
+    with site(CLUSTER, tmp_path) as here:
+        for node in ("n2", "n1"):
+            here.play(KB_328839, limit=[node]).succeeded()
+        assert (here.lab.world.referee.report()["installations"], here.violations()) == ({"n1": 1, "n2": 1}, [])
+
+
 def test_the_dag_playbook_continues_after_a_failed_installer(tmp_path: Path) -> None:
     with site(SCANNED_DAG, tmp_path, [{**FAILED_SETUP, "host": "ex2"}]) as here:
         extra = {"exchange_shell": here.shell}
