@@ -211,6 +211,24 @@ EXAMPLES = r"""
   mailops.exchange.update_install:
     update: exchange2003-sp2
     state: cleared
+
+# A service pack on the active node of an Exchange 5.5 cluster, whose other node is n2.
+- name: Copy the package
+  mailops.exchange.update_package:
+    update: exchange55-sp4
+
+- name: Read the other node
+  mailops.exchange.update_install:
+    update: exchange55-sp4
+    state: observed
+  delegate_to: n2
+  register: other
+
+- name: Install the service pack
+  mailops.exchange.update_install:
+    update: exchange55-sp4
+    peers:
+      - "{{ other.node }}"
 """
 
 RETURN = r"""

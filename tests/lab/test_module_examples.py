@@ -17,6 +17,7 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, DAG, Site, estate, site
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 
@@ -55,7 +56,7 @@ WHERE = {
     "server_check": [MEMBER],
     "server_maintenance": [MEMBER],
     "setup_log_info": [MEMBER],
-    "update_install": [MEMBER, SINGLE],
+    "update_install": [MEMBER, SINGLE, (topologies.ESTATES["5.5 cluster"], "n1")],
     "update_package": [MEMBER, SINGLE],
     "virtual_server": [PASSIVE, UPDATED, UPDATED, (estate("exchange2000_active_passive"), "n2")],
     "web_test": [MEMBER],

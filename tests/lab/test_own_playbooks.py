@@ -14,8 +14,9 @@ from typing import Any
 import pytest
 import yaml
 
+from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import KB_328839, LONG_FORM, MODULES_ALONE
-from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, Played, site
+from ansible_collections.mailops.exchange.tests.lab.own_tasks import CLUSTER, Played, site, task
 from ansible_collections.mailops.exchange.tests.lab.own_tasks import DAG as SCANNED_DAG
 from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, TOOLS, Run, serving, write
 
@@ -106,6 +107,26 @@ def test_the_cluster_playbook_takes_one_node_at_a_time_by_limit(tmp_path: Path) 
         for node in ("n2", "n1"):
             here.play(KB_328839, limit=[node]).succeeded()
         assert (here.lab.world.referee.report()["installations"], here.violations()) == ({"n1": 1, "n2": 1}, [])
+
+
+@pytest.mark.parametrize("topology", ["5.5 cluster", "5.5 server"])
+def test_verify_asks_for_what_is_due_after_a_service_pack_by_modules(tmp_path: Path, topology: str) -> None:
+    update = "exchange55-sp4"
+    host, *others = topologies.ESTATES[topology]["hosts"]
+    tasks: list[dict[str, Any]] = [task("update_package", update=update)]
+    with site(topologies.ESTATES[topology], tmp_path) as here:
+        if others:
+            refused = here.run(host, [*tasks, task("update_install", update=update)])
+            assert "list its result node in peers" in refused.last["remedy"]
+            read = {**task("update_install", update=update, state="observed"), "delegate_to": others[0]}
+            tasks += [{**read, "register": "other"}, task("update_install", update=update, peers=["{{ other.node }}"])]
+        else:
+            tasks += [task("exchange_services", state="stopped"), task("update_install", update=update)]
+            tasks += [task("exchange_services", state="restored")]
+        here.run(host, tasks).succeeded()
+        verified = here.bench.run("verify")
+        said = json.dumps([verified.record, verified.said])
+        assert f"{host}: full backup due" in said and "Performance Optimizer" in said
 
 
 def test_the_dag_playbook_continues_after_a_failed_installer(tmp_path: Path) -> None:

@@ -17,6 +17,7 @@ EXPORTS = {
     "read_saved_services": "exchange.exchange55.server:read_saved_services",
     "state_of": "exchange.maintenance.offline_resources:state_of",
     "connector": "exchange.servers.connector",
+    "mark_optimizer_due": "exchange.exchange55.optimizer:mark_due",
     "optimizer_by_hand": "exchange.exchange55.optimizer_by_hand",
     "virtual_servers": "actions.mail_flow:virtual_servers",
     # gates

@@ -21,6 +21,7 @@ from typing import Any
 from ....exchange.installer.setup_job import IDLE, Limit, SetupJob, check_account
 from ....exchange.servers.exchange_info import SETUP_KEY, WINDOWS_KEY, read_marks
 from ....exchange.state_files.json_files import path_of, remove_json, write_json
+from ....formats.host import Exchange
 from ....formats.results import ServiceChanges, SetupOutcome
 from ....formats.state_files import SavedOptimizer
 from ....hosts import logs
@@ -89,16 +90,18 @@ def answers(settings: Mapping[str, Any] | None) -> list[str]:
     return lines
 
 
-def mark_due(session: Session, update: str) -> bool:
+def mark_due(session: Session, update: str, before: Exchange | None = None) -> bool:
     """Save before a service pack that the Performance Optimizer is due after it. Return False if that is already saved.
 
     The state file of an unfinished run is not changed. The current level of the host is saved as well. While it stays
     the same, the service pack is not installed, and nothing is due (see ``server.optimizer_due``).
+
+    ``before``: the host before the service pack, if that is installed already.
     """
     state_file = read_optimizer_state(session)
     if state_file is not None and state_file["optimizer"] is not None:
         return False
-    marks = read_marks(session)
+    marks = before or read_marks(session)
     level = [marks["service_pack"], marks["build"]]
     _write(session, {**(state_file or _UNKNOWN), "update": update, "optimizer": "due", "level": level})
     return True

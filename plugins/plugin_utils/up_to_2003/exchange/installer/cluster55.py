@@ -111,9 +111,12 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
     own = read_cluster(session).to_dict() if service.state == "running" else None
     reasons = obstacles(update, here, own, peers)
     if reasons:
+        remedy = " ".join(dict.fromkeys(each.remedy for each in reasons))
+        if not peers and session.caller.is_custom:
+            remedy = "Run update_install with state observed on the other node, and list its result node in peers."
         error = Refused(
             f"{update['id']} is not installed on {here}: {'; '.join(each.what for each in reasons)}",
-            remedy=" ".join(dict.fromkeys(each.remedy for each in reasons)),
+            remedy=remedy,
         )
         session.caller.refuse(error, *(each.expected for each in reasons))
 
