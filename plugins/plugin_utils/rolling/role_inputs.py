@@ -22,33 +22,38 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
 
     hosts: what was read from them.
     """
-    waiting = {
+    # The servers with Exchange 2013 and later that have cmdlets for the organization
+    full_names = {
         name: _full_name(hosts[name]["exchange"])
         for name, host in model.hosts.items()
         if planner_of(host.product).one_at_a_time and not host.edge and not host.tools
     }
-    taking = [name for name in waiting if not model.hosts[name].client_access]
+    mailbox_servers = [name for name in full_names if not model.hosts[name].client_access]
     for name, turn in plan["turns"].items():
-        together = plan["sets"].get(turn["set"] or "", {"hosts": [name]})["hosts"]
-        turn["mates"] = [host for host in together if host in plan["turns"]]
+        pool = plan["sets"].get(turn["set"] or "", {"hosts": [name]})["hosts"]
+        turn["mates"] = [host for host in pool if host in plan["turns"]]
         product = model.hosts[name].product
-        if name in waiting:
-            turn["hand_to"] = [waiting[other] for other in _serving(name, taking, plan["turns"], model)][:2]
-            turn["shells"] = [waiting[other] for other in plan["waves"][turn["wave"]] if other in waiting]
+        if name in full_names:
+            in_service = _in_service_during(name, mailbox_servers, plan["turns"], model)
+            turn["hand_to"] = [full_names[other] for other in in_service[:2]]
+            turn["shells"] = [full_names[other] for other in plan["waves"][turn["wave"]] if other in full_names]
         elif model.hosts[name].edge:
-            turn["hand_to"], turn["shells"] = [], []
+            turn["hand_to"] = []
+            turn["shells"] = []
         turn["updates"] = [entry["id"] for entry in entries if entry["product"] == product]
         cluster = None if PROCEDURES[product].frees_nodes else model.clusters.get(str(turn["cluster"]))
         turn["beside"] = _peers(cluster, name) if cluster else []
 
 
-def derive_role_inputs(plan: Order, initial: Model, end: Model, shown: Collection[str]) -> RoleInputs:
+def derive_role_inputs(plan: Order, initial: Model, end: Model, in_directory: Collection[str]) -> RoleInputs:
     """Return what the roles need besides the steps.
 
-    initial, end: the model before and after the plan. shown: the servers of Active Directory.
+    initial, end: the model before and after the plan. in_directory: the servers of Active Directory.
     """
     clusters = initial.clusters.values()
-    alone = [end.hosts[name] for name, turn in plan["turns"].items() if turn["install"] and not turn["cluster"]]
+    updated_outside_clusters = [
+        end.hosts[name] for name, turn in plan["turns"].items() if turn["install"] and not turn["cluster"]
+    ]
     return {
         "peers": {host: _peers(cluster, host) for cluster in clusters for host in cluster.hosts.values()},
         "clusters": {host: cluster.name for cluster in clusters for host in cluster.hosts.values()},
@@ -63,26 +68,28 @@ def derive_role_inputs(plan: Order, initial: Model, end: Model, shown: Collectio
                 "service_pack": host.level.service_pack,
                 "version": host.level.build if parts(host.level.build) else host.level.service_pack,
             }
-            for host in alone
+            for host in updated_outside_clusters
             # For an Edge Transport server the directory shows the version that it had when it was subscribed.
-            if host.computer in shown and not host.edge
+            if host.computer in in_directory and not host.edge
         },
     }
 
 
-def _serving(name: str, servers: Collection[str], turns: Mapping[str, Turn], model: Model) -> list[str]:
-    """Return the other servers that serve during the turn of ``name``.
+def _in_service_during(name: str, servers: Collection[str], turns: Mapping[str, Turn], model: Model) -> list[str]:
+    """Return the other servers that are in service during the update of ``name``.
 
-    Members of its availability group come first. Among these and among the others, those of its site come first.
+    Members of its DAG come first. Among these and among the others, those of its site come first.
     """
     others = [other for other in servers if other != name and _wave(other, turns) != turns[name]["wave"]]
-    dag, site = model.hosts[name].dag, model.hosts[name].site
+    updated = model.hosts[name]
 
-    def far(other: str) -> tuple[bool, bool]:
+    def distance(other: str) -> tuple[bool, bool]:
         host = model.hosts[other]
-        return dag is None or host.dag != dag, host.site != site
+        is_outside_dag = updated.dag is None or host.dag != updated.dag
+        is_in_other_site = host.site != updated.site
+        return is_outside_dag, is_in_other_site
 
-    return sorted(others, key=far)
+    return sorted(others, key=distance)
 
 
 def _wave(host: str, turns: Mapping[str, Turn]) -> int | None:

@@ -17,7 +17,7 @@ from .run_start import saving_host
 from .run_state import ALWAYS, ended_the_play
 from .server_summary import must_return, stopped_services
 
-_RESUMES = "remove_databases_note"
+_RESUME_FAILBACK = "remove_databases_note"
 """The step that resumes the automatic failback of a DAG."""
 
 
@@ -71,44 +71,77 @@ def due_at_end(
     rehearsal: bool,
     alone: bool = False,
 ) -> End:
-    """Return what is due. ``alone``: no other host reaches the end. For the rest, see ``due_at_start``."""
-    plan, name, seen = hosts.plan, hosts.name, progress(hosts)
-    waiting = unique(seen["unprepared"], seen["unfinished"], seen["open_finish"])
-    complete = not waiting and name in hosts.planned
-    everybody = unique(hosts.play, hosts.planned)
-    problems = unique(*(_problems(hosts, host, hooks) for host in everybody))
-    stopped = bool(seen["open"] or seen["dropped"] or problems or hosts.run.refusal or "refusal" in plan)
-    pending = pending_hooks({host: each.get("pending_hooks") or () for host, each in hosts.glances().items()})
-    last = [place for place in _due_hooks(hosts, seen, pending["after_run"], complete=complete) if place in hooks]
-    savers = {"after_wave": [wave[0] for wave in plan["waves"][-1:]]}
-    clear = complete and not (stopped or "always" in last or rehearsal)
-    others = dict.fromkeys(host for host in hosts.play if host in hosts.there and not alone)
-    is_first = next(iter(others), name) == name
-    finished = seen["held"] == "" and hosts.own.failback != "done" and not seen["unstarted"]
-    failback = plan["finish"][plan["members"][name]]["steps"] if finished and name in plan["members"] else ()
-    own, refusal = _problems(hosts, name, hooks), hosts.run.refusal or _left_out(plan, hosts.fact(name, GATES))
+    """Return what is due on a host at the end of the run.
+
+    ``alone``: no other host reaches the end. For the other arguments, see ``due_at_start``.
+    """
+    plan = hosts.plan
+    name = hosts.name
+    run_progress = progress(hosts)
+    not_done = unique(run_progress["unprepared"], run_progress["unfinished"], run_progress["open_finish"])
+    is_complete = not not_done and name in hosts.planned
+    all_hosts = unique(hosts.play, hosts.planned)
+    all_problems = unique(*(_problems(hosts, host, hooks) for host in all_hosts))
+    own_problems = _problems(hosts, name, hooks)
+    refusal = hosts.run.refusal or _why_only_finishing(plan, hosts.fact(name, GATES))
+
+    is_refused = bool(hosts.run.refusal) or "refusal" in plan
+    has_stopped = bool(run_progress["open"] or run_progress["dropped"] or all_problems or is_refused)
+    problems_for_hook = all_problems
+    if has_stopped and not all_problems:
+        problems_for_hook = ["The run is not complete: see its output and its change record."]
+
+    pending = pending_hooks({host: facts.get("pending_hooks") or () for host, facts in hosts.glances().items()})
+    due_places = _due_hooks(hosts, run_progress, pending["after_run"], complete=is_complete)
+    due_hooks = [place for place in due_places if place in hooks]
+    removes_progress = is_complete and not (has_stopped or "always" in due_hooks or rehearsal)
+    is_left_incomplete = bool(not_done) and not run_progress["unstarted"]
     return {
-        "failback_waits": _why_no_failback(hosts, seen["finish_waits"], closed=closed),
-        "incomplete": _describe(waiting, seen["updated"]) if waiting and not seen["unstarted"] else "",
-        "failback_paused": _paused_failback(hosts, seen["held"]),
+        "failback_waits": _why_no_failback(hosts, run_progress["finish_waits"], closed=closed),
+        "incomplete": _describe_incomplete_run(not_done, run_progress["updated"]) if is_left_incomplete else "",
+        "failback_paused": _paused_failback(hosts, run_progress["held"]),
         # An operator who has been called may start Setup at any moment, as with an installer that is running.
         "restore": hosts.own.is_cut_short and "hook attention" not in hosts.own.custom,
         "returns": not rehearsal and _was_passed_over(hosts),
-        "dag_files": [step for step in failback if (step["step"], step["host"]) == (_RESUMES, name)],
-        "complete": complete,
-        "version": _expected_version(hosts) if complete and not rehearsal else {},
-        "in_directory": {each["name"]: each["version"] for each in plan["in_directory"].values() if complete},
-        "hooks": last,
-        "saved_on": {place: unique(savers.get(place, saving_host(plan)), some) for place, some in pending.items()},
-        "outcome": "stopped" if stopped else "done",
-        "all_problems": problems or ["The run is not complete: see its output and its change record."][:stopped],
-        "clears": clear,
-        "jobs": _jobs(hosts) if clear else [],
-        "release": [host for host in hosts.run.locked if host == name or (host not in others and is_first)],
-        "cut_short": " ".join(unique(*(_ended_plays(hosts, host, hooks) for host in everybody))),
-        "problems": " ".join(filter(None, [*own, refusal])) if own else "",
-        "still_open": refusal or _still_open(hosts, seen, waiting, closed=closed, explained=bool(problems)),
+        "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
+        "complete": is_complete,
+        "version": _expected_version(hosts) if is_complete and not rehearsal else {},
+        "in_directory": {server["name"]: server["version"] for server in plan["in_directory"].values() if is_complete},
+        "hooks": due_hooks,
+        "saved_on": {place: unique(_hosts_that_save(place, plan), servers) for place, servers in pending.items()},
+        "outcome": "stopped" if has_stopped else "done",
+        "all_problems": problems_for_hook,
+        "clears": removes_progress,
+        "jobs": _finished_jobs(hosts) if removes_progress else [],
+        "release": _locks_to_release(hosts, alone=alone),
+        "cut_short": " ".join(unique(*(_ended_plays(hosts, host, hooks) for host in all_hosts))),
+        "problems": " ".join(filter(None, [*own_problems, refusal])) if own_problems else "",
+        "still_open": refusal
+        or _still_open(hosts, run_progress, not_done, closed=closed, explained=bool(all_problems)),
     }
+
+
+def _hosts_that_save(place: str, plan: Plan) -> list[str]:
+    """Return a list with the server on which this run saves that a hook is pending, if there is one."""
+    if place == "after_wave":
+        return [last_wave[0] for last_wave in plan["waves"][-1:]]
+    return saving_host(plan)
+
+
+def _locks_to_release(hosts: Hosts, *, alone: bool) -> list[str]:
+    """Return the host itself if it is locked. The first host also gets the servers that do not reach the end."""
+    reaching_end = [] if alone else [host for host in hosts.play if host in hosts.there]
+    is_first = not reaching_end or reaching_end[0] == hosts.name
+    return [host for host in hosts.run.locked if host == hosts.name or (is_first and host not in reaching_end)]
+
+
+def _steps_that_remove_dag_file(hosts: Hosts, run_progress: Progress) -> list[Step]:
+    """Return the steps that remove the host's state file of its DAG, if another member has finished that DAG."""
+    dag = hosts.plan["members"].get(hosts.name)
+    if dag is None or run_progress["held"] or run_progress["unstarted"] or hosts.own.failback == "done":
+        return []
+    steps = hosts.plan["finish"][dag]["steps"]
+    return [step for step in steps if step["step"] == _RESUME_FAILBACK and step["host"] == hosts.name]
 
 
 def _was_passed_over(hosts: Hosts) -> bool:
@@ -134,13 +167,15 @@ def stop_in_wave(hosts: Hosts, batch: Sequence[str], refusal: str = "") -> Stop:
     """Return what follows the turn of a host. ``refusal``: why its play cannot follow the plan."""
     if refusal:
         return {"why": refusal, "ends_run": hosts.run.started and hosts.name in batch[:1]}
-    broken, own = progress(hosts)["broken"], hosts.own
-    if own.status == "failed":
-        last = len(hosts.those(batch, lambda each: each.status == "failed")) == len(batch)
-        return {"why": " ".join(own.problems), "ends_run": last and hosts.run.started}
+    state = hosts.own
+    if state.status == "failed":
+        whole_batch_failed = all(hosts.state(host).status == "failed" for host in batch)
+        return {"why": " ".join(state.problems), "ends_run": whole_batch_failed and hosts.run.started}
+    broken = progress(hosts)["broken"]
+    awaits_update = hosts.name in hosts.plan["turns"] and not state.has_turn
     # Only a later play can restore a server that was cut short.
-    waits = hosts.name in hosts.plan["turns"] and not own.has_turn
-    if not (waits and broken) or hosts.those(broken, lambda each: each.is_cut_short):
+    needs_later_play = any(hosts.state(host).is_cut_short for host in broken)
+    if not (awaits_update and broken) or needs_later_play:
         return {"why": "", "ends_run": False}
     why = (
         f"{hosts.name} is skipped, because {', '.join(broken)} is not prepared or has to be updated first. Import"
@@ -152,23 +187,26 @@ def stop_in_wave(hosts: Hosts, batch: Sequence[str], refusal: str = "") -> Stop:
 
 def _ended_plays(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:
     """Return a problem for the custom tasks that have ended a play on a host, unless nothing follows them in it."""
-    state, last = hosts.state(host), [ALWAYS]
+    state = hosts.state(host)
+    may_end_play = [ALWAYS]
     if state.status in ("planned", "updated"):
-        last += [f"{HOOK} {name}" for name in last_hooks(hooks)]
-    return [ended_the_play(place, host) for place in state.custom if place not in last]
+        may_end_play += [f"{HOOK} {name}" for name in last_hooks(hooks)]
+    return [ended_the_play(place, host) for place in state.custom if place not in may_end_play]
 
 
 def _problems(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:
     """Return why a host fails."""
-    state, ended = hosts.state(host), _ended_plays(hosts, host, hooks)
-    if state.status == "updating" and not ended:
-        ended = [f"The update of {host} was cut short, because the play was ended."]
-    return [*ended, *state.problems]
+    state = hosts.state(host)
+    ended_plays = _ended_plays(hosts, host, hooks)
+    if state.status == "updating" and not ended_plays:
+        ended_plays = [f"The update of {host} was cut short, because the play was ended."]
+    return [*ended_plays, *state.problems]
 
 
-def _why_no_failback(hosts: Hosts, waits: Sequence[str], *, closed: bool) -> str:
-    if waits:
-        return f"The failback is postponed. Not done: {', '.join(waits)}. Fix what failed."
+def _why_no_failback(hosts: Hosts, not_done: Sequence[str], *, closed: bool) -> str:
+    """Return why the failback is postponed, or an empty text if it is not."""
+    if not_done:
+        return f"The failback is postponed. Not done: {', '.join(not_done)}. Fix what failed."
     if closed:
         return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}."
     return ""
@@ -178,25 +216,29 @@ def _paused_failback(hosts: Hosts, dag: str) -> str:
     """Return what to do if the host has failed to resume the automatic failback of its DAG, and so have the others."""
     if not hosts.fact(hosts.name, RESUMED).get("failed"):
         return ""
-    results = [hosts.fact(host, RESUMED) for host, own in hosts.plan["members"].items() if own == dag]
+    results = [hosts.fact(host, RESUMED) for host, its_dag in hosts.plan["members"].items() if its_dag == dag]
     # A member that has saved no interval has resumed nothing.
-    results = [each for each in results if (each.get("before") or {}).get("moves_home_every", True)]
+    results = [result for result in results if (result.get("before") or {}).get("moves_home_every", True)]
+    is_resumed = any(result and not (result.get("failed") or result.get("skipped")) for result in results)
     steps = hosts.plan["finish"][dag]["steps"]
-    intervals = (step["before"].get("moves_home_every") for step in steps if step["step"] == _RESUMES)
-    every = next(filter(None, intervals), None)
-    if every is None or any(each and not (each.get("failed") or each.get("skipped")) for each in results):
+    intervals = (step["before"].get("moves_home_every") for step in steps if step["step"] == _RESUME_FAILBACK)
+    interval = next(filter(None, intervals), None)
+    if interval is None or is_resumed:
         return ""
     return (
         f"{dag}: The automatic failback could not be resumed, so the databases stay put until the next run. To"
-        f" resume it now, run: {failback_command(dag, every)}"
+        f" resume it now, run: {failback_command(dag, interval)}"
     )
 
 
-def _describe(waiting: Sequence[str], unhealthy: Sequence[str]) -> str:
-    not_done = [host for host in waiting if host not in unhealthy]
-    lists = {"Not done yet": not_done, "Updated, but unhealthy": unhealthy}
-    told = "".join(f" {words}: {', '.join(some)}." for words, some in lists.items() if some)
-    return f"The state files stay on the servers, so that the next run can continue.{told}"
+def _describe_incomplete_run(open_servers: Sequence[str], unhealthy: Sequence[str]) -> str:
+    """Return what a run says if it leaves a part of its plan to the next one."""
+    sentences = ["The state files stay on the servers, so that the next run can continue."]
+    if not_done := [host for host in open_servers if host not in unhealthy]:
+        sentences.append(f"Not done yet: {', '.join(not_done)}.")
+    if unhealthy:
+        sentences.append(f"Updated, but unhealthy: {', '.join(unhealthy)}.")
+    return " ".join(sentences)
 
 
 def _own_steps(hosts: Hosts) -> list[Step]:
@@ -204,62 +246,68 @@ def _own_steps(hosts: Hosts) -> list[Step]:
 
 
 def _expected_version(hosts: Hosts) -> dict[str, Any]:
-    plan, name = hosts.plan, hosts.name
+    """Return the version and the state that the host has to show at the end. Empty if it is not checked."""
+    plan = hosts.plan
+    name = hosts.name
     # Even without changes, an earlier run may have stopped because of a service that still does not run.
     if not plan["changes"] and (hosts.own.problems or not stopped_services(hosts.host_facts(name))):
         return {}
     expected = dict(plan["predicted"]["hosts"][name])
     for step in _own_steps(hosts):
-        expected |= step["after"] if step["step"] == "verify_host" else {}
+        if step["step"] == "verify_host":
+            expected |= step["after"]
     return expected
 
 
-def _due_hooks(hosts: Hosts, seen: Progress, caught_up: Collection[str], *, complete: bool) -> list[str]:
-    """Return the places that are due. ``caught_up``: the servers on which an earlier run has left ``after_run``."""
-    left = hosts.planned and any(each.get("pending_hooks") for each in hosts.glances().values())
-    begun = hosts.those(unique(hosts.play, hosts.planned), lambda each: each.always_begun)
-    due = {
-        "after_wave": hosts.plan["waves"] and not seen["unfinished"],
-        "after_run": complete and (hosts.plan["changes"] or caught_up),
-        "always": (hosts.plan["changes"] or left) and not (begun or hosts.run.refusal),
+def _due_hooks(hosts: Hosts, run_progress: Progress, pending_on: Collection[str], *, complete: bool) -> list[str]:
+    """Return the places that are due. ``pending_on``: the servers on which an earlier run has left ``after_run``."""
+    has_pending_hooks = hosts.planned and any(facts.get("pending_hooks") for facts in hosts.glances().values())
+    always_has_begun = any(hosts.state(host).always_begun for host in unique(hosts.play, hosts.planned))
+    is_due = {
+        "after_wave": hosts.plan["waves"] and not run_progress["unfinished"],
+        "after_run": complete and (hosts.plan["changes"] or pending_on),
+        "always": (hosts.plan["changes"] or has_pending_hooks) and not (always_has_begun or hosts.run.refusal),
     }
-    return [place for place in due if due[place]]
+    return [place for place in is_due if is_due[place]]
 
 
 def pending_hooks(hosts: Mapping[str, Collection[str]]) -> dict[str, list[str]]:
     """Return place -> the hosts on which that hook of a wave or run is pending. ``hosts``: the hooks of each host."""
-    places = {host: {name.split()[0] for name in each} for host, each in hosts.items()}
+    places = {host: {hook.split()[0] for hook in hooks} for host, hooks in hosts.items()}
     return {place: [host for host in hosts if place in places[host]] for place in ("after_wave", "after_run", "always")}
 
 
-def _jobs(hosts: Hosts) -> list[str]:
-    facts, steps = hosts.host_facts(hosts.name), _own_steps(hosts)
+def _finished_jobs(hosts: Hosts) -> list[str]:
+    """Return the updates whose installers have ended on the host, so that their jobs can be removed."""
+    facts = hosts.host_facts(hosts.name)
+    planned = [step["object"] for step in _own_steps(hosts) if step["step"] == "install_update"]
+    other_run_is_over = (facts.get("at_work") or {}).get("over", True)
     # An installer that has ended while no run was watching is in no plan.
-    jobs = facts["installations"] if (facts.get("at_work") or {}).get("over", True) else {}
-    ended = (key for key, job in jobs.items() if job["phase"] not in ("none", "running"))
-    return unique((step["object"] for step in steps if step["step"] == "install_update"), ended)
+    jobs = facts["installations"] if other_run_is_over else {}
+    ended = [update for update, job in jobs.items() if job["phase"] not in ("none", "running")]
+    return unique(planned, ended)
 
 
-def _left_out(plan: Plan, gates: Sequence[CheckResult]) -> str:
-    """Return why a run has only finished the work of an earlier one."""
+def _why_only_finishing(plan: Plan, gates: Sequence[CheckResult]) -> str:
+    """Return why a run has only finished the work of an earlier one, or an empty text."""
     if "refusal" in plan:
         return str(plan["refusal"]["msg"])
     if "set_aside" not in plan:
         return ""
-    silent = [gate for gate in gates if "leaves_out" in gate and gate["id"] == "channel"]
+    unreadable = [gate for gate in gates if "leaves_out" in gate and gate["id"] == "channel"]
     return (
-        f"{', '.join(gate['host'] for gate in silent)} could not be read, so this run has only finished the work of an"
-        f" interrupted run. {' '.join(gate['remedy'] for gate in silent)}"
+        f"{', '.join(gate['host'] for gate in unreadable)} could not be read, so this run has only finished the work"
+        f" of an interrupted run. {' '.join(gate['remedy'] for gate in unreadable)}"
     )
 
 
-def _still_open(hosts: Hosts, seen: Progress, waiting: Sequence[str], *, closed: bool, explained: bool) -> str:
+def _still_open(hosts: Hosts, run_progress: Progress, not_done: Sequence[str], *, closed: bool, explained: bool) -> str:
     """Return what is open, unless the failure of a host explains it. So exit code 0 means that nothing is."""
-    if seen["left"] or (closed and seen["open_finish"]):
+    if run_progress["left"] or (closed and run_progress["open_finish"]):
         return (
             f"The maintenance window ended at {hosts.run.stop_after}, and the update is not complete. Remaining:"
-            f" {', '.join(unique(seen['left'], seen['open_finish']))}."
+            f" {', '.join(unique(run_progress['left'], run_progress['open_finish']))}."
         )
-    if waiting and not explained:
-        return f"The run is not complete. Not done: {', '.join(waiting)}."
+    if not_done and not explained:
+        return f"The run is not complete. Not done: {', '.join(not_done)}."
     return ""

@@ -50,32 +50,55 @@ class Start(TypedDict):
 
 
 def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsal: bool) -> Start:
-    """Return what is due. ``hooks``: the places that have any. ``closed``: the maintenance window has ended."""
-    plan, name = hosts.plan, hosts.name
-    everybody = hosts.glances().values()
-    facts, order = hosts.host_facts(name), [host for wave in plan["waves"] for host in wave]
-    under_way = plan["begun"] or any(
-        is_in_maintenance(each) or is_out_of_pool(each.get("rotation")) for each in everybody
-    )
-    to_lock = hosts.run.to_lock if plan["changes"] and not rehearsal and (under_way or not closed) else ()
-    steps: dict[str, list[Step]] = {each: [] for each in _PREPARATIONS + _SAVINGS}
-    for step in plan["prepare"].get(name, ()):
-        if not (step["step"] in _CHANGING and hosts.own.failed_checks):
-            steps[step["step"]].append(step)
-    saves = name in saving_host(plan) and not rehearsal
+    """Return what is due on a host before its update.
+
+    ``hooks``: the places that have custom tasks. ``closed``: the maintenance window has ended. ``rehearsal``: the run
+    is in check mode.
+    """
+    plan = hosts.plan
+    name = hosts.name
+    facts = hosts.host_facts(name)
+    servers_in_order = [host for wave in plan["waves"] for host in wave]
+    may_delete_leftovers = not rehearsal and (bool(hosts.run.locked) or not closed)
+    saves_hooks = name in saving_host(plan) and not rehearsal
     return {
-        "locks": [
-            *(Lock(host=host, only_read=True) for host in to_lock if host not in hosts.play),
-            *(Lock(host=host, only_read=False) for host in to_lock),
-        ],
-        "leftovers": bool(facts["leftovers"]) and not rehearsal and (bool(hosts.run.locked) or not closed),
-        "to_save": [place for place in ("after_run", "always") if place in hooks and saves],
-        "catch_up": {} if name in plan["turns"] else _catch_up(facts, everybody),
-        "keeps_plan": name in order[:1] + order[-1:],
-        "steps": steps,
+        "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
+        "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
+        "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
+        "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.glances().values()),
+        "keeps_plan": name in servers_in_order[:1] + servers_in_order[-1:],
+        "steps": _preparations(hosts),
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],
-        "stops": not hosts.run.in_apply and _has_failed(hosts),
+        "stops": not hosts.run.in_apply and _start_has_failed(hosts),
     }
+
+
+def _locks(hosts: Hosts, *, window_has_ended: bool) -> list[Lock]:
+    """Return the locks to read and to acquire. After the maintenance window, only an interrupted update needs any."""
+    if not hosts.plan["changes"]:
+        return []
+    if window_has_ended and not _is_update_in_progress(hosts):
+        return []
+    to_read = [Lock(host=host, only_read=True) for host in hosts.run.to_lock if host not in hosts.play]
+    to_acquire = [Lock(host=host, only_read=False) for host in hosts.run.to_lock]
+    return to_read + to_acquire
+
+
+def _is_update_in_progress(hosts: Hosts) -> bool:
+    """Return whether an earlier run has begun the update, or a server is out of service."""
+    if hosts.plan["begun"]:
+        return True
+    return any(is_in_maintenance(facts) or is_out_of_pool(facts.get("rotation")) for facts in hosts.glances().values())
+
+
+def _preparations(hosts: Hosts) -> dict[str, list[Step]]:
+    """Return the preparations that the host gets, by the name of their step."""
+    steps: dict[str, list[Step]] = {name: [] for name in _PREPARATIONS + _SAVINGS}
+    for step in hosts.plan["prepare"].get(hosts.name, ()):
+        if step["step"] in _CHANGING and hosts.own.failed_checks:
+            continue
+        steps[step["step"]].append(step)
+    return steps
 
 
 def saving_host(plan: Plan) -> list[str]:
@@ -83,19 +106,21 @@ def saving_host(plan: Plan) -> list[str]:
     return [step["host"] for step in plan["steps"][:1]] if plan["changes"] else []
 
 
-def _catch_up(facts: HostFacts, everybody: Collection[Glance]) -> dict[str, bool | int]:
+def _hooks_to_catch_up(facts: HostFacts, all_servers: Collection[Glance]) -> dict[str, bool | int]:
+    """Return the hooks that an earlier run has left pending on an updated server. See ``Start.catch_up``."""
     due: dict[str, bool | int] = {}
     for hook in facts["pending_hooks"]:
         place, _space, detail = hook.partition(" ")
         if place in ("after_installation", "after_turn"):
             due[place] = True
         # While another server is still being updated, the hook follows that wave.
-        elif place == "after_wave" and not any(each.get("under_way") for each in everybody):
+        elif place == "after_wave" and not any(server.get("under_way") for server in all_servers):
             due[place] = int(detail)
     return due
 
 
-def _has_failed(hosts: Hosts) -> bool:
-    """Return whether no server can be updated."""
-    seen = progress(hosts)
-    return bool(seen["unstarted"] or hosts.those(seen["broken"], lambda each: each.status == "unprepared"))
+def _start_has_failed(hosts: Hosts) -> bool:
+    """Return whether no server can be updated, because the start or the preparations have failed."""
+    run_progress = progress(hosts)
+    unprepared = hosts.those(run_progress["broken"], lambda state: state.status == "unprepared")
+    return bool(run_progress["unstarted"] or unprepared)
