@@ -19,7 +19,7 @@ from ..files.paths import is_of_windows
 from ..formats.host import HostFacts
 from ..formats.update import Update
 from ..record.scrub import HIDDEN, scrub
-from ..rolling.content import name_of, rows
+from ..rolling.content import content_rows, row_name
 from ..rolling.data_format import ContentRow, Plan
 from ..rolling.digest import COMMANDS, PACKAGES, TASKS, canonical, sha256
 from ..rolling.places import Place
@@ -91,8 +91,8 @@ def read_content(
         items[host] = [*packaged, *_of_settings(given), *_of_tasks(own, tasks)]
         uses += own
     return Content(
-        rows({host: [(each.kind, each.name, each.sha256) for each in own] for host, own in items.items()}),
-        rows({host: [(each.kind, each.name, each.earlier) for each in own] for host, own in items.items()}),
+        content_rows({host: [(each.kind, each.name, each.sha256) for each in own] for host, own in items.items()}),
+        content_rows({host: [(each.kind, each.name, each.earlier) for each in own] for host, own in items.items()}),
         uses,
         sources,
     )
@@ -115,7 +115,7 @@ def _of_updates(updates: Iterable[Update]) -> Iterator[Covered]:
         if digest := _package(update):
             yield Covered(PACKAGES, _package_name(update), _medium(update, digest) or digest, digest)
         lines = [*(update[key] for key in _LINES), update["log"]["path"]]
-        yield _command(name_of(COMMANDS, update["id"]), lines)
+        yield _command(row_name(COMMANDS, update["id"]), lines)
 
 
 def _command(name: str, lines: Any) -> Covered:
@@ -217,7 +217,7 @@ def missing_packages(plan: Plan, updates: Updates) -> list[str]:
 
 
 def _package_name(update: Update) -> str:
-    return name_of(PACKAGES, update["id"])
+    return row_name(PACKAGES, update["id"])
 
 
 def not_covered(uses: Iterable[Use], tasks: CustomTasks) -> list[str]:

@@ -12,7 +12,7 @@ from typing import Any
 from ..formats.update import Update
 from ..rolling.content import compare_content
 from ..rolling.data_format import Plan
-from ..rolling.digest import cover
+from ..rolling.digest import cover_content
 from ..rolling.places import strategy_of
 from ..settings.check import GivenVariable
 from . import plan_content
@@ -46,7 +46,7 @@ def check_content(
     """
     content = plan_content.read_content(settings_by_host, read_updates, custom_tasks)
     comparison = compare_content(approved_digest, approved, plan, content.rows, content.earlier)
-    cover(plan, comparison.content)
+    cover_content(plan, comparison.content)
     keep_copies(content.uses, custom_tasks)
     verdict = custom_tasks.judge(content.uses, lambda use: strategy_of(use.place, use.host, plan))
     if verdict.refusals and plan["begun"] and not custom_tasks.updates_servers:

@@ -12,196 +12,226 @@ server. Units with which a run has begun may be planned again. Everything else h
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import combinations
 
 from .data_format import Plan, Step
-from .digest import difference, in_approved_order, same_steps
+from .digest import describe_differences, in_approved_order, same_steps
 from .model import Model
 from .steps import DATABASE_MOVES
 
-Key = tuple[str, ...]
-_Units = dict[str, dict[Key, Step]]
-_BY_THE_WAY = frozenset({"stage_package", "note_owners", "note_databases", "remove_note", "remove_databases_note"})
+StepKey = tuple[str, ...]
+"""The approved part of a step."""
+_StepsByUnit = dict[str, dict[StepKey, Step]]
+"""Cluster, DAG or standalone server -> its steps."""
+_STEPS_WITHOUT_USER_IMPACT = frozenset(
+    {"stage_package", "note_owners", "note_databases", "remove_note", "remove_databases_note"}
+)
 """Steps without any effect for users, which an earlier run may have done."""
 _SAVING_STEPS = {"note_databases": "databases", "note_owners": "owners"}
-_MAY_GO = frozenset({"stop_services", "start_services", "restart_host"}) | DATABASE_MOVES
+"""Steps that save the original places -> the key of their ``after`` that has these."""
+_OPTIONAL_STEPS = frozenset({"stop_services", "start_services", "restart_host"}) | DATABASE_MOVES
 """Steps that a group may no longer need. What they were for is checked by the other steps and by the end."""
 
 
 def started_units(initial: Model) -> list[str]:
-    """Return the units with which a run has begun: clusters, availability groups, and servers outside of these."""
-    return sorted({host.within or host.name for host in initial.hosts.values() if host.begun or host.backup_due})
+    """Return the units with which a run has begun: clusters, DAGs, and servers outside of these."""
+    return sorted(
+        {host.cluster_or_dag or host.name for host in initial.hosts.values() if host.begun or host.backup_due}
+    )
 
 
 def plan_differences(approved: Plan, current: Plan) -> list[str]:
     """Return how the steps have changed since a plan was approved, in words. Empty if they are the same or the rest."""
     if same_steps(approved.get("digest"), current.get("digest")):
         return []
-    then, now, touched = _units(approved), _units(current), set(current["begun"])
-    done = {unit for unit in then if unit not in now}
+    approved_units = _steps_by_unit(approved)
+    current_units = _steps_by_unit(current)
+    started = set(current["begun"])
+    finished = approved_units.keys() - current_units.keys()
     if not same_steps(approved.get("scope_digest"), current.get("scope_digest")):
-        ends = _ends(approved, current)
-        # After a group is complete, it may move its databases itself.
-        if not ends or set(ends) - done or _differ(approved, current, "updates", "options"):
-            return [line for lines in ends.values() for line in lines] + difference(approved, current)
-    grouped = {str(step["cluster"]) for plan in (approved, current) for step in plan["steps"] if step["cluster"]}
-    moved = _describe_relocations(approved, current)
+        changed_places = _describe_final_place_changes(approved, current)
+        # After a DAG is complete, it may move its databases itself.
+        only_finished_units_differ = bool(changed_places) and changed_places.keys() <= finished
+        if not only_finished_units_differ or _differ_in(approved, current, "updates", "options"):
+            return [line for lines in changed_places.values() for line in lines] + describe_differences(
+                approved, current
+            )
+    clusters_and_dags = {str(step["cluster"]) for step in [*approved["steps"], *current["steps"]] if step["cluster"]}
+    relocations = _describe_relocations(approved, current)
     if approved.get("planner", 1) != current.get("planner", 1):
-        then, now = _without_database_moves(then, now, [unit for unit in then if unit in now and not moved.get(unit)])
-    why: list[str] = []
-    lines: list[str] = []
-    for unit in dict.fromkeys([*then, *now]):
-        if unit not in touched and unit not in done:
-            back = _moves_back(approved, current, unit) - then.get(unit, {}).keys()
-            planned = {key: step for key, step in now[unit].items() if key not in back}
-            others = list(_changes(then.get(unit, {}), planned, grouped=unit in grouped))
-            why += moved.get(unit, []) if others else []
-            lines += others
-    lines = why + lines
-    return lines if lines or touched or done else list(_order(approved, current))
+        unmoved_units = [unit for unit in approved_units if unit in current_units and not relocations.get(unit)]
+        approved_units, current_units = _without_database_moves(approved_units, current_units, unmoved_units)
+    causes: list[str] = []
+    step_changes: list[str] = []
+    for unit in dict.fromkeys([*approved_units, *current_units]):
+        if unit in started or unit in finished:
+            continue
+        approved_steps = approved_units.get(unit, {})
+        added_failbacks = _failbacks_after_failover(approved, current, unit) - approved_steps.keys()
+        current_steps = {key: step for key, step in current_units[unit].items() if key not in added_failbacks}
+        if changes := list(
+            _describe_step_changes(approved_steps, current_steps, is_cluster_or_dag=unit in clusters_and_dags)
+        ):
+            causes += relocations.get(unit, [])
+            step_changes += changes
+    if step_changes or started or finished:
+        return causes + step_changes
+    return list(_describe_wave_changes(approved, current))
 
 
 def _describe_relocations(approved: Plan, current: Plan) -> dict[str, list[str]]:
-    """Return cluster or availability group -> what has moved since the plan was approved, in words."""
-    then, now = _places(approved), _places(current)
-    return {
-        group: [
-            f"{name} of {group} is on {there}, and was on {then[group][name]} when the plan was approved"
-            for name, there in places.items()
-            if then.get(group, {}).get(name, there) != there
-        ]
-        for group, places in now.items()
-    }
+    """Return cluster or DAG -> what has moved since the plan was approved, in words."""
+    approved_places = _original_places(approved)
+    relocations: dict[str, list[str]] = {}
+    for unit, places in _original_places(current).items():
+        for name, server in places.items():
+            approved_server = approved_places.get(unit, {}).get(name, server)
+            if approved_server != server:
+                relocations.setdefault(unit, []).append(
+                    f"{name} of {unit} is on {server}, and was on {approved_server} when the plan was approved"
+                )
+    return relocations
 
 
-def _places(plan: Plan) -> dict[str, dict[str, str]]:
-    """Return cluster or availability group -> the original places, as the plan saves them on the servers."""
+def _original_places(plan: Plan) -> dict[str, dict[str, str]]:
+    """Return cluster or DAG -> the original places, as the plan saves them on the servers."""
     saving = [step for step in plan["steps"] if step["step"] in _SAVING_STEPS]
     return {str(step["cluster"]): dict(step["after"][_SAVING_STEPS[step["step"]]]) for step in saving}
 
 
-def _moves_back(approved: Plan, current: Plan, group: str) -> set[Key]:
-    """Return the moves to where they end of databases that have failed over since the plan was approved."""
-    then, now = (_places(plan).get(group, {}) for plan in (approved, current))
-    ends = current["final"].get("dags", {}).get(group, {})
-    away = {name: end["active"] for name, end in ends.items() if name in then and then[name] != now.get(name)}
-    moves = (step for step in current["steps"] if step["cluster"] == group and step["step"] in DATABASE_MOVES)
-    return {_key(step) for step in moves if away.get(step["object"]) == step["node"]}
+def _failbacks_after_failover(approved: Plan, current: Plan, dag: str) -> set[StepKey]:
+    """Return the switchovers that bring databases to their final server after a failover since the approval."""
+    approved_places = _original_places(approved).get(dag, {})
+    current_places = _original_places(current).get(dag, {})
+    failed_over = {name for name, server in approved_places.items() if server != current_places.get(name)}
+    final_copies = current["final"].get("dags", {}).get(dag, {})
+    final_server = {name: copy["active"] for name, copy in final_copies.items() if name in failed_over}
+    switchovers = (step for step in current["steps"] if step["cluster"] == dag and step["step"] in DATABASE_MOVES)
+    return {_step_key(step) for step in switchovers if final_server.get(step["object"]) == step["node"]}
 
 
-def _differ(one: Plan, other: Plan, *keys: str) -> bool:
+def _differ_in(one: Plan, other: Plan, *keys: str) -> bool:
     return any(one.get(key) != other.get(key) for key in keys)
 
 
-def _units(plan: Plan) -> _Units:
-    """Return cluster, availability group or single server -> its steps that have an effect for users."""
-    units: dict[str, dict[Key, Step]] = {}
+def _steps_by_unit(plan: Plan) -> _StepsByUnit:
+    """Return cluster, DAG or single server -> its steps that have an effect for users."""
+    units: dict[str, dict[StepKey, Step]] = {}
     for step in in_approved_order(plan["steps"]):
-        if step["step"] not in _BY_THE_WAY:
-            units.setdefault(str(step["cluster"] or step["host"]), {})[_key(step)] = step
+        if step["step"] not in _STEPS_WITHOUT_USER_IMPACT:
+            units.setdefault(str(step["cluster"] or step["host"]), {})[_step_key(step)] = step
     return units
 
 
-def _without_database_moves(then: _Units, now: _Units, groups: Iterable[str]) -> tuple[_Units, _Units]:
-    """Return the steps of two plans, without the moves of databases in groups where no database moves more often now.
+def _without_database_moves(
+    approved: _StepsByUnit, current: _StepsByUnit, dags: Iterable[str]
+) -> tuple[_StepsByUnit, _StepsByUnit]:
+    """Return the steps of two plans, without the switchovers in DAGs where no database moves more often now.
 
-    So a run that was begun with an earlier release can be continued with this one, which chooses other moves.
+    So a run that was begun with an earlier release can be continued with this one, which chooses other switchovers.
     """
-    then, now = dict(then), dict(now)
-    for group in groups:
-        before, after = (_moves(plan[group]) for plan in (then, now))
-        if after and after <= before:
-            for plan in (then, now):
+    approved = dict(approved)
+    current = dict(current)
+    for dag in dags:
+        current_counts = _count_switchovers(current[dag])
+        if current_counts and current_counts <= _count_switchovers(approved[dag]):
+            for units in (approved, current):
                 # The order of the members may differ, too.
-                steps = sorted(plan[group].items())
-                plan[group] = {key: step for key, step in steps if step["step"] not in DATABASE_MOVES}
-    return then, now
+                steps = sorted(units[dag].items())
+                units[dag] = {key: step for key, step in steps if step["step"] not in DATABASE_MOVES}
+    return approved, current
 
 
-def _moves(steps: Mapping[Key, Step]) -> Counter[str]:
+def _count_switchovers(steps: Mapping[StepKey, Step]) -> Counter[str]:
     """Return how often each database moves."""
     return Counter(str(step["object"]) for step in steps.values() if step["step"] in DATABASE_MOVES)
 
 
-def _key(step: Step) -> Key:
-    """Return the approved part of a step. It does not matter which member carries out the end of its group."""
+def _step_key(step: Step) -> StepKey:
+    """Return the approved part of a step. It does not matter which member carries out a failback."""
     host = "" if step["phase"] == "finish" else str(step["host"])
     return step["step"], str(step["object"]), str(step.get("node") or ""), *(step.get("nodes") or ()), host
 
 
-def _words(step: Step) -> str:
+def _describe_step(step: Step) -> str:
     return str(step.get("words") or f"{step['step']} {step['object']} on {step['host']}")
 
 
-def _changes(then: Mapping[Key, Step], now: Mapping[Key, Step], *, grouped: bool) -> Iterator[str]:
-    """Yield the differences between the steps of a group, or of a single server, with which no run has begun.
+def _describe_step_changes(
+    approved: Mapping[StepKey, Step], current: Mapping[StepKey, Step], *, is_cluster_or_dag: bool
+) -> Iterator[str]:
+    """Yield the differences between the steps of a cluster, DAG or standalone server with which no run has begun.
 
-    A single server may have less to do, because its plan has no alternatives. Preparations, stops of services and moves
-    of databases that are no longer needed may be missing, too.
+    A standalone server may have less to do, because its plan has no alternatives. Preparations, stops of services and
+    switchovers that are no longer needed may be missing, too.
     """
-    yield from (f"not approved: {_words(step)}" for key, step in now.items() if key not in then)
-    if not grouped:
+    for key, step in current.items():
+        if key not in approved:
+            yield f"not approved: {_describe_step(step)}"
+    if not is_cluster_or_dag:
         return
-    yield from (
-        f"no longer planned: {_words(step)}"
-        for key, step in then.items()
-        if key not in now and step["phase"] != "prepare" and step["step"] not in _MAY_GO
-    )
-    before, after = [key for key in then if key in now], [key for key in now if key in then]
-    late = next((key for key, other in zip(before, after, strict=True) if key != other), None)
-    if late:
-        yield f"in another order than approved: {_words(then[late])}"
+    for key, step in approved.items():
+        may_be_missing = step["phase"] == "prepare" or step["step"] in _OPTIONAL_STEPS
+        if key not in current and not may_be_missing:
+            yield f"no longer planned: {_describe_step(step)}"
+    approved_order = [key for key in approved if key in current]
+    current_order = [key for key in current if key in approved]
+    for approved_key, current_key in zip(approved_order, current_order, strict=True):
+        if approved_key != current_key:
+            yield f"in another order than approved: {_describe_step(approved[approved_key])}"
+            return
 
 
-def _order(approved: Plan, current: Plan) -> Iterator[str]:
+def _describe_wave_changes(approved: Plan, current: Plan) -> Iterator[str]:
     """Yield hosts that are out of service at the same time, or in another order, although that was not approved.
 
     If hosts are updated one after the other instead of together, this is accepted. A later version may be more careful.
     """
-    then, now = _waves(approved), _waves(current)
-    hosts = [host for host in now if host in then]
-    for number, host in enumerate(hosts):
-        for other in hosts[number + 1 :]:
-            if now[host] == now[other] and then[host] != then[other]:
-                yield f"{host} and {other} are updated at the same time, but were approved one after the other"
-            elif (now[host] - now[other]) * (then[host] - then[other]) < 0:
-                first, second = (host, other) if now[host] < now[other] else (other, host)
-                yield f"{first} is updated before {second}, but the reverse order was approved"
-    yield from _strangers(then, now)
+    approved_wave = _wave_of_hosts(approved)
+    current_wave = _wave_of_hosts(current)
+    # The hosts are in the order of their current waves.
+    common_hosts = [host for host in current_wave if host in approved_wave]
+    for host, later_host in combinations(common_hosts, 2):
+        if current_wave[host] == current_wave[later_host]:
+            if approved_wave[host] != approved_wave[later_host]:
+                yield f"{host} and {later_host} are updated at the same time, but were approved one after the other"
+        elif approved_wave[host] > approved_wave[later_host]:
+            yield f"{host} is updated before {later_host}, but the reverse order was approved"
+    yield from (f"{host} is no longer updated" for host in approved_wave if host not in current_wave)
+    yield from (f"the update of {host} was not approved" for host in current_wave if host not in approved_wave)
 
 
-def _strangers(then: Collection[str], now: Collection[str]) -> Iterable[str]:
-    gone, new = [host for host in then if host not in now], [host for host in now if host not in then]
-    return [
-        *(f"{host} is no longer updated" for host in gone),
-        *(f"the update of {host} was not approved" for host in new),
-    ]
-
-
-def _waves(plan: Plan) -> dict[str, int]:
+def _wave_of_hosts(plan: Plan) -> dict[str, int]:
     return {host: number for number, wave in enumerate(plan["waves"]) for host in wave}
 
 
-def _ends(approved: Plan, current: Plan) -> dict[str, list[str]]:
-    """Return cluster or availability group -> what is elsewhere at the end than approved, in words."""
+def _describe_final_place_changes(approved: Plan, current: Plan) -> dict[str, list[str]]:
+    """Return cluster or DAG -> what is elsewhere at the end than approved, in words."""
     changes: dict[str, list[str]] = {}
-    for then, now in zip(_final_places(approved), _final_places(current), strict=True):
-        for group in dict.fromkeys([*then, *now]):
-            before, after = then.get(group, {}), now.get(group, {})
-            lines = [f"{name} of {group} no longer exists" for name in before if name not in after]
-            lines += [f"{name} of {group} is new" for name in after if name not in before]
+    for approved_places, current_places in zip(_final_places(approved), _final_places(current), strict=True):
+        for unit in dict.fromkeys([*approved_places, *current_places]):
+            approved_server = approved_places.get(unit, {})
+            current_server = current_places.get(unit, {})
+            lines = [f"{name} of {unit} no longer exists" for name in approved_server if name not in current_server]
+            lines += [f"{name} of {unit} is new" for name in current_server if name not in approved_server]
             lines += [
-                f"{name} of {group} ends on {end} instead of the approved {before[name]}"
-                for name, end in after.items()
-                if before.get(name, end) != end
+                f"{name} of {unit} ends on {server} instead of the approved {approved_server[name]}"
+                for name, server in current_server.items()
+                if approved_server.get(name, server) != server
             ]
             if lines:
-                changes[group] = lines
+                changes[unit] = lines
     return changes
 
 
 def _final_places(plan: Plan) -> Iterator[dict[str, dict[str, str | None]]]:
     """Yield where the databases of each DAG end, and then where the groups of each cluster do."""
     final = plan["final"]
-    yield {dag: {name: end["active"] for name, end in ends.items()} for dag, ends in final.get("dags", {}).items()}
-    yield {cluster: {name: end["owner"] for name, end in ends.items()} for cluster, ends in final["clusters"].items()}
+    yield {
+        dag: {name: place["active"] for name, place in places.items()} for dag, places in final.get("dags", {}).items()
+    }
+    yield {
+        cluster: {name: place["owner"] for name, place in places.items()}
+        for cluster, places in final["clusters"].items()
+    }

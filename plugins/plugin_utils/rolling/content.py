@@ -4,7 +4,7 @@
 
 """The content of a plan: the packages, command lines and custom tasks that its steps run, and what has changed in it.
 
-``digest.cover`` adds it to the digests. Only names and hashes are kept, so that a plan shows no secret.
+``digest.cover_content`` adds it to the digests. Only names and hashes are kept, so that a plan shows no secret.
 """
 
 from __future__ import annotations
@@ -13,16 +13,16 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from .data_format import ContentRow, Plan
-from .digest import COMMANDS, HALF, PACKAGES, changed_kinds, digests_of_steps, same_steps, seal
+from .digest import COMMANDS, HALF_DIGEST, PACKAGES, changed_kinds, digests_of_steps, same_steps, seal
 
 Item = tuple[str, str, str]
 """One of ``digest.KINDS``, a name, and a SHA-256."""
-_OF_UPDATE = {PACKAGES: "The package of ", COMMANDS: "The command line of "}
-NOT_COVERED = (
+_ROW_NAME_PREFIXES = {PACKAGES: "The package of ", COMMANDS: "The command line of "}
+NOT_COVERED_NOTICE = (
     "The approved digest covers only the steps, like all digests before version 1.2.0. Packages, command lines and"
     " custom tasks may have changed since the approval. The digest of a new plan covers them."
 )
-PARTLY_COVERED = (
+PARTLY_COVERED_NOTICE = (
     "The approved digest is one of version 1.2.0. Of a role it covers only the folders that Ansible loads, of"
     " installation media only Setup.exe, and of a command line nothing that looks like a password. The digest of a new"
     " plan covers all of them."
@@ -38,21 +38,21 @@ class Comparison(NamedTuple):
     notices: list[str]
 
 
-def rows(items: Mapping[str, Iterable[Item]]) -> list[ContentRow]:
-    """Return the key ``content`` of a plan. ``items``: those of each server."""
-    hosts: dict[Item, set[str]] = {}
-    for host, own in items.items():
-        for item in own:
-            hosts.setdefault(item, set()).add(host)
+def content_rows(items_by_host: Mapping[str, Iterable[Item]]) -> list[ContentRow]:
+    """Return the key ``content`` of a plan: each item once, with the servers that have it."""
+    hosts_by_item: dict[Item, set[str]] = {}
+    for host, items in items_by_host.items():
+        for item in items:
+            hosts_by_item.setdefault(item, set()).add(host)
     return [
-        {"kind": kind, "name": name, "sha256": digest, "hosts": sorted(hosts[kind, name, digest])}
-        for kind, name, digest in sorted(hosts)
+        {"kind": kind, "name": name, "sha256": digest, "hosts": sorted(hosts)}
+        for (kind, name, digest), hosts in sorted(hosts_by_item.items())
     ]
 
 
-def name_of(kind: str, update: str) -> str:
+def row_name(kind: str, update: str) -> str:
     """Return the name of the row with the package of an update, or with its command line. The digests cover it."""
-    return _OF_UPDATE[kind] + update
+    return _ROW_NAME_PREFIXES[kind] + update
 
 
 def used_content(plan: Plan) -> list[ContentRow]:
@@ -60,14 +60,18 @@ def used_content(plan: Plan) -> list[ContentRow]:
 
     The digests cover every update that the run could choose, so that they stay the same while servers get theirs.
     """
-    users: dict[str, set[str]] = {}
+    if not plan["changes"]:
+        return []
+    hosts_by_row_name: dict[str, set[str]] = {}
     for step in plan["steps"]:
-        for kind in _OF_UPDATE:
-            users.setdefault(name_of(kind, str(step["object"])), set()).add(step["host"])
+        for kind in _ROW_NAME_PREFIXES:
+            hosts_by_row_name.setdefault(row_name(kind, str(step["object"])), set()).add(step["host"])
     used: list[ContentRow] = []
-    for row in plan.get("content", []) if plan["changes"] else []:
-        of_update = row["name"].startswith(tuple(_OF_UPDATE.values()))
-        if hosts := [host for host in row["hosts"] if not of_update or host in users.get(row["name"], ())]:
+    for row in plan.get("content", []):
+        hosts = list(row["hosts"])
+        if row["name"].startswith(tuple(_ROW_NAME_PREFIXES.values())):
+            hosts = [host for host in hosts if host in hosts_by_row_name.get(row["name"], ())]
+        if hosts:
             used.append({**row, "hosts": hosts})
     return used
 
@@ -75,19 +79,20 @@ def used_content(plan: Plan) -> list[ContentRow]:
 def compare_content(
     digest: str, approved: Plan | None, plan: Plan, content: list[ContentRow], earlier: list[ContentRow]
 ) -> Comparison:
-    """Compare the content of a signed plan with the approval. ``digest``, ``approved``: see ``_differences``.
+    """Compare the content of a signed plan with the approved digest and plan, which are empty and None if unknown.
 
     ``earlier``: the same content as version 1.2.0 has hashed it. A hash that covers more today always differs from that
     one, so no approval of a later version matches it.
     """
-    now = _differences(digest, approved, {**plan, "content": content})
-    if not now:
-        return Comparison(content, [], [NOT_COVERED] if now is None else [])
-    then = _differences(digest, approved, {**plan, "content": earlier})
-    if then == []:
-        return Comparison(earlier, [], [PARTLY_COVERED])
+    differences = _differences(digest, approved, {**plan, "content": content})
+    if not differences:
+        return Comparison(content, [], [NOT_COVERED_NOTICE] if differences is None else [])
+    differences_in_old_form = _differences(digest, approved, {**plan, "content": earlier})
+    if differences_in_old_form == []:
+        return Comparison(earlier, [], [PARTLY_COVERED_NOTICE])
     # The comparison in the wrong form also lists what has not changed.
-    return Comparison(content, min(now, then or now, key=lambda lines: len("".join(lines))), [])
+    shorter_list = min(differences, differences_in_old_form or differences, key=lambda lines: len("".join(lines)))
+    return Comparison(content, shorter_list, [])
 
 
 def _differences(digest: str, approved: Plan | None, current: Plan) -> list[str] | None:
@@ -95,33 +100,45 @@ def _differences(digest: str, approved: Plan | None, current: Plan) -> list[str]
 
     ``digest``: the approved one. ``approved``: its plan. They are empty and None if unknown.
     """
-    own, earlier = digests_of_steps(current), digests_of_steps(approved) if approved else set()
-    if digest in own | earlier:
+    step_digests = digests_of_steps(current)
+    if approved:
+        step_digests |= digests_of_steps(approved)
+    if digest in step_digests:
         return None
-    if digest[HALF:] == seal(current["content"]):
+    if digest[HALF_DIGEST:] == seal(current["content"]):
         return []
-    if approved and "content" in approved and digest[HALF:] in ("", seal(approved["content"])):
-        return _compare(approved, current)
-    if any(same_steps(digest, each) for each in own | earlier):
+    if approved and "content" in approved and digest[HALF_DIGEST:] in ("", seal(approved["content"])):
+        return _compare_rows(approved, current)
+    if any(same_steps(digest, step_digest) for step_digest in step_digests):
         return [f"The {' and the '.join(changed_kinds(digest, current['content']))} are not the approved ones"]
     return None if approved else []
 
 
-def _compare(approved: Plan, current: Plan) -> list[str]:
+def _compare_rows(approved: Plan, current: Plan) -> list[str]:
     """Return the differences on the servers that are in both plans."""
-    hosts = sorted(approved["proof"]["scope"]["hosts"].keys() & current["proof"]["scope"]["hosts"].keys())
-    then, now = _by_host(approved), _by_host(current)
-    changes: dict[str, list[str]] = {}
-    for name in sorted(then.keys() | now.keys()):
-        for host in hosts:
-            before, after = (each.get(name, {}).get(host) for each in (then, now))
+    common_hosts = sorted(approved["proof"]["scope"]["hosts"].keys() & current["proof"]["scope"]["hosts"].keys())
+    approved_hashes = _hashes_by_name_and_host(approved)
+    current_hashes = _hashes_by_name_and_host(current)
+    hosts_by_change: dict[str, list[str]] = {}
+    for name in sorted(approved_hashes.keys() | current_hashes.keys()):
+        for host in common_hosts:
+            before = approved_hashes.get(name, {}).get(host)
+            after = current_hashes.get(name, {}).get(host)
             if before != after:
-                word = "has changed" if before and after else "was removed" if before else "was not approved"
-                changes.setdefault(f"{name} {word}", []).append(host)
-    return [words if where == hosts else f"{words} for {', '.join(where)}" for words, where in changes.items()]
+                hosts_by_change.setdefault(f"{name} {_describe_change(before, after)}", []).append(host)
+    return [
+        change if hosts == common_hosts else f"{change} for {', '.join(hosts)}"
+        for change, hosts in hosts_by_change.items()
+    ]
 
 
-def _by_host(plan: Plan) -> dict[str, dict[str, list[str]]]:
+def _describe_change(approved_hashes: list[str] | None, current_hashes: list[str] | None) -> str:
+    if not approved_hashes:
+        return "was not approved"
+    return "has changed" if current_hashes else "was removed"
+
+
+def _hashes_by_name_and_host(plan: Plan) -> dict[str, dict[str, list[str]]]:
     """Return name -> server -> hashes. Files in several folders may have the same name."""
     hashes: dict[str, dict[str, list[str]]] = {}
     for row in plan["content"]:

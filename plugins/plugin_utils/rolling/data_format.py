@@ -338,7 +338,7 @@ class DagScope(TypedDict):
 
 
 class Scope(TypedDict):
-    """The content of ``scope_digest``. Each list is a row with fixed columns: see ``digest._scope``."""
+    """The content of ``scope_digest``. Each list is a row with fixed columns: see ``digest._make_scope``."""
 
     updates: list[Any]
     options: dict[str, Any]
@@ -361,7 +361,7 @@ class Additions(TypedDict, total=False):
 
     # A saved plan without these cannot be verified, so nothing stands in for them.
     planner: int
-    """See ``plan.PLANNER``."""
+    """See ``plan.PLANNER_VERSION``."""
     digest: str
     """Of exactly this plan."""
     scope_digest: str
@@ -405,14 +405,22 @@ class Plan(Order, Summary, RoleInputs, Additions):
     """Host -> its site of Active Directory, if the directory shows it."""
 
 
-_NO_STEP = {"index": -1, **dict.fromkeys(("host", "step", "object", "phase", "reason"), "")}
-_NO_TURN = {"role": "", "reason": "", "wave": 0, "install": False, "canary": False}
-_NO_PLAN = {"front_waves": 0, "changes": False, "resumes": False, "update": "", "kind": "", "title": "", "not_back": ""}
+_STEP_DEFAULTS = {"index": -1, **dict.fromkeys(("host", "step", "object", "phase", "reason"), "")}
+_TURN_DEFAULTS = {"role": "", "reason": "", "wave": 0, "install": False, "canary": False}
+_PLAN_DEFAULTS = {
+    "front_waves": 0,
+    "changes": False,
+    "resumes": False,
+    "update": "",
+    "kind": "",
+    "title": "",
+    "not_back": "",
+}
 
 
 def read_step(value: object, where: str) -> Step:
     """Return the step of a task, which may give only some keys. Raises WrongForm."""
-    return read_as(Step, _over(_NO_STEP, value), where)
+    return read_as(Step, _with_defaults(_STEP_DEFAULTS, value), where)
 
 
 def no_step() -> Step:
@@ -422,12 +430,12 @@ def no_step() -> Step:
 
 def read_turn(value: object, where: str) -> Turn:
     """Return a turn that a role passes. That of a failback has only its host and its steps. Raises WrongForm."""
-    return read_as(Turn, _over(_NO_TURN, value), where)
+    return read_as(Turn, _with_defaults(_TURN_DEFAULTS, value), where)
 
 
 def read_plan(value: object, where: str) -> Plan:
     """Return a plan from a file, an option or a result, with empty values for the keys it lacks. Raises WrongForm."""
-    return read_as(Plan, _over(_NO_PLAN, value), where)
+    return read_as(Plan, _with_defaults(_PLAN_DEFAULTS, value), where)
 
 
 def no_plan() -> Plan:
@@ -435,5 +443,8 @@ def no_plan() -> Plan:
     return read_plan({}, "plan")
 
 
-def _over(defaults: Mapping[str, object], value: object) -> object:
-    return {**defaults, **value} if isinstance(value, Mapping) else value or defaults
+def _with_defaults(defaults: Mapping[str, object], value: object) -> object:
+    """Return a mapping with the defaults for its missing keys. A value of another type is left for the check."""
+    if isinstance(value, Mapping):
+        return {**defaults, **value}
+    return value or defaults

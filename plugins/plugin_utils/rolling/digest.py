@@ -16,21 +16,25 @@ from collections.abc import Iterable
 from itertools import pairwise
 from typing import Any
 
-from .dags.database_summary import scope
+from .dags.database_summary import dag_scopes
 from .data_format import ContentRow, FinalEstate, Plan, Scope, Step
 from .model import Model
 
 STEP_KEYS = ("host", "cluster", "step", "object", "phase", "node", "nodes", "unpredictable")
 """Keys of a step that are approved. Reasons are only text, and it does not matter whether a package is already
 copied."""
-HALF = 32
-PACKAGES, COMMANDS, TASKS = KINDS = ("packages", "command lines", "custom tasks")
-_HINT = 2
+HALF_DIGEST = 32
+"""The number of digits in each half of a digest."""
+PACKAGES = "packages"
+COMMANDS = "command lines"
+TASKS = "custom tasks"
+KINDS = (PACKAGES, COMMANDS, TASKS)
+"""The kinds of content."""
+_HINT_DIGITS = 2
 """Digits at the end of a seal for each of ``KINDS``. They only tell what has changed; the others prove it."""
-_FINISH = "finish"
+_FAILBACK_PHASE = "finish"
 _UNNAMED_PLANNER = 2
-"""Version of the planner (``plan.PLANNER``) that digests leave out, because its first plans were approved without
-it."""
+"""The version of the planner that digests leave out, because its first plans were approved without it."""
 
 
 def canonical(value: Any) -> str:
@@ -50,43 +54,49 @@ def sign(initial: Model, plan: Plan) -> None:
     checked.
     """
     plan["proof"] = {
-        "scope": _scope(initial, plan),
+        "scope": _make_scope(initial, plan),
         "levels": {name: host.level.words for name, host in initial.hosts.items()},
     }
     plan["scope_digest"] = sha256(plan["proof"]["scope"])
-    plan["digest"] = _digest(plan)
+    plan["digest"] = _plan_digest(plan)
 
 
-def cover(plan: Plan, content: list[ContentRow]) -> None:
-    """Let the digests of a signed plan cover its content, too. ``content``: see ``content.rows``."""
+def cover_content(plan: Plan, content: list[ContentRow]) -> None:
+    """Let the digests of a signed plan cover its content, too. ``content``: see ``content.content_rows``."""
     plan |= {"content": content, "steps_digest": plan["digest"]}
     for key in ("digest", "scope_digest"):
-        plan[key] = plan[key][:HALF] + seal(content)
+        plan[key] = plan[key][:HALF_DIGEST] + seal(content)
 
 
 def seal(content: list[ContentRow]) -> str:
     """Return the second half of the digests of a plan with this content."""
-    hints = "".join(sha256([row for row in content if row["kind"] == kind])[:_HINT] for kind in KINDS)
-    return sha256(content)[: HALF - len(hints)] + hints
+    hints = "".join(sha256([row for row in content if row["kind"] == kind])[:_HINT_DIGITS] for kind in KINDS)
+    return sha256(content)[: HALF_DIGEST - len(hints)] + hints
 
 
 def changed_kinds(digest: str, content: list[ContentRow]) -> list[str]:
     """Return the kinds in which a content differs from the one that a digest covers, as far as its hints tell."""
-    then, now = (each[-_HINT * len(KINDS) :] for each in (digest, seal(content)))
-    hints = (slice(at, at + _HINT) for at in range(0, len(now), _HINT))
-    changed = [kind for kind, hint in zip(KINDS, hints, strict=True) if then[hint] != now[hint]]
+    approved_hints = _hints_by_kind(digest)
+    current_hints = _hints_by_kind(seal(content))
+    changed = [kind for kind in KINDS if approved_hints[kind] != current_hints[kind]]
     return changed or [f"{PACKAGES}, {COMMANDS} or {TASKS}"]
+
+
+def _hints_by_kind(digest: str) -> dict[str, str]:
+    """Return the digits at the end of a digest or a seal that stand for each kind of content."""
+    hints = digest[-_HINT_DIGITS * len(KINDS) :]
+    return {kind: hints[index * _HINT_DIGITS : (index + 1) * _HINT_DIGITS] for index, kind in enumerate(KINDS)}
 
 
 def same_steps(one: Any, other: Any) -> bool:
     """Return whether two digests stand for the same steps or scope, whatever content they cover."""
-    return len(str(one)) == len(str(other)) and str(one)[:HALF] == str(other)[:HALF]
+    return len(str(one)) == len(str(other)) and str(one)[:HALF_DIGEST] == str(other)[:HALF_DIGEST]
 
 
 def digests_of_steps(plan: Plan) -> set[str]:
     """Return the digests that a plan has without its content. Empty if it lacks something to calculate them from."""
     try:
-        return {sha256(plan["proof"]["scope"]), _digest(plan)}
+        return {sha256(plan["proof"]["scope"]), _plan_digest(plan)}
     except (KeyError, TypeError, AttributeError, IndexError):
         return set()
 
@@ -98,38 +108,43 @@ def verified_digests(plan: Plan) -> set[str]:
     all the content of their digests, so theirs cannot be verified.
     """
     try:
-        content = plan["proof"]["scope"]
-        told = [[plan["updates"], plan["kind"]], plan["options"], *_finals(plan["final"])]
-        made_of = [content["updates"], content["options"], *_finals_of_scope(content)]
-        # The digest covers the ends in ``finish``, but plans are compared by their ``steps``. So both have to agree.
-        told.append(_by_group(step for step in plan["steps"] if step["phase"] == _FINISH))
-        made_of.append(_by_group(_ends(plan)))
-        of_steps = digests_of_steps(plan)
-        calculated = {each[:HALF] + seal(plan["content"]) for each in of_steps} if "content" in plan else of_steps
+        signed_scope = plan["proof"]["scope"]
+        shown_values = [[plan["updates"], plan["kind"]], plan["options"], *_final_places(plan["final"])]
+        signed_values = [signed_scope["updates"], signed_scope["options"], *_final_places_in_scope(signed_scope)]
+        # The digest covers the failbacks in ``finish``, but plans are compared by their ``steps``. Both have to agree.
+        shown_values.append(_approved_parts_by_unit(step for step in plan["steps"] if step["phase"] == _FAILBACK_PHASE))
+        signed_values.append(_approved_parts_by_unit(_failback_steps(plan)))
+        step_digests = digests_of_steps(plan)
+        calculated = step_digests
+        if "content" in plan:
+            calculated = {digest[:HALF_DIGEST] + seal(plan["content"]) for digest in step_digests}
         stated = {plan["scope_digest"], plan["digest"]}
     except (KeyError, TypeError, AttributeError, IndexError):
         return set()
-    return calculated | of_steps if calculated == stated and canonical(told) == canonical(made_of) else set()
+    if calculated != stated or canonical(shown_values) != canonical(signed_values):
+        return set()
+    return calculated | step_digests
 
 
-def _finals(final: FinalEstate) -> list[Any]:
+def _final_places(final: FinalEstate) -> list[Any]:
     """Return the final places of groups and databases from a plan, as far as they are in its scope."""
     clusters = {
-        name: {group: end["owner"] for group, end in groups.items()} for name, groups in final["clusters"].items()
+        name: {group: final_group["owner"] for group, final_group in groups.items()}
+        for name, groups in final["clusters"].items()
     }
     return [clusters, final.get("dags") or {}]
 
 
-def _finals_of_scope(content: Scope) -> list[Any]:
-    """Return the same from the scope itself."""
+def _final_places_in_scope(signed_scope: Scope) -> list[Any]:
+    """Return the final places of groups and databases from the scope. The owner is the first column of a group."""
     clusters = {
-        name: {group: each[0] for group, each in groups.items()} for name, groups in content["clusters"].items()
+        name: {group: row[0] for group, row in groups.items()} for name, groups in signed_scope["clusters"].items()
     }
-    return [clusters, {name: dag["databases"] for name, dag in content.get("dags", {}).items()}]
+    return [clusters, {name: dag["databases"] for name, dag in signed_scope.get("dags", {}).items()}]
 
 
-def _digest(plan: Plan) -> str:
-    # It decides how strictly two plans are compared.
+def _plan_digest(plan: Plan) -> str:
+    # The planner's version decides how strictly two plans are compared.
     planner = {} if plan["planner"] == _UNNAMED_PLANNER else {"planner": plan["planner"]}
     return sha256(
         {
@@ -146,11 +161,11 @@ def _digest(plan: Plan) -> str:
 def approved_steps(plan: Plan) -> list[dict[str, object]]:
     """Return the approved part of the steps.
 
-    The ends of the groups come last, because their place among the steps follows from the waves. In plans of earlier
+    The failbacks come last, because their place among the steps follows from the waves. In plans of earlier
     versions they are always last, so the digests of these stay valid.
     """
-    steps = [step for step in plan["steps"] if step["step"] != "stage_package" and step["phase"] != _FINISH]
-    return [_approved_part(step) for step in in_approved_order(steps) + _ends(plan)]
+    steps = [step for step in plan["steps"] if step["step"] != "stage_package" and step["phase"] != _FAILBACK_PHASE]
+    return [_approved_part(step) for step in in_approved_order(steps) + _failback_steps(plan)]
 
 
 def in_approved_order(steps: Iterable[Step]) -> list[Step]:
@@ -160,9 +175,11 @@ def in_approved_order(steps: Iterable[Step]) -> list[Step]:
     orders count as that one, so that the approvals of these releases stay valid.
     """
     ordered = list(steps)
-    for at, (one, following) in enumerate(pairwise(tuple(ordered))):
-        if (one["step"], following["step"], following["host"]) == ("start_services", "end_maintenance", one["host"]):
-            ordered[at : at + 2] = following, one
+    for index, (step, next_step) in enumerate(pairwise(tuple(ordered))):
+        starts_services_first = step["step"] == "start_services" and next_step["step"] == "end_maintenance"
+        if starts_services_first and step["host"] == next_step["host"]:
+            ordered[index] = next_step
+            ordered[index + 1] = step
     return ordered
 
 
@@ -170,16 +187,16 @@ def _approved_part(step: Step) -> dict[str, object]:
     return {key: step.get(key) for key in STEP_KEYS}
 
 
-def _ends(plan: Plan) -> list[Step]:
-    return [step for group in plan["finish"].values() for step in group["steps"]]
+def _failback_steps(plan: Plan) -> list[Step]:
+    return [step for failback in plan["finish"].values() for step in failback["steps"]]
 
 
-def _by_group(steps: Iterable[Step]) -> list[dict[str, object]]:
-    """Return the approved part of the ends, sorted by group. The order of the groups follows from the waves."""
+def _approved_parts_by_unit(steps: Iterable[Step]) -> list[dict[str, object]]:
+    """Return the approved part of failback steps, sorted by cluster or DAG, whose order follows from the waves."""
     return sorted(map(_approved_part, steps), key=lambda step: str(step["cluster"]))
 
 
-def _scope(initial: Model, plan: Plan) -> Scope:
+def _make_scope(initial: Model, plan: Plan) -> Scope:
     """Return the scope of an update: the same for its first run and for all runs that continue it.
 
     It has the servers, the clusters with their groups and final places, the updates and the options. The original
@@ -190,7 +207,7 @@ def _scope(initial: Model, plan: Plan) -> Scope:
         "updates": [plan["updates"], plan["kind"]],
         "options": plan["options"],
         "hosts": {
-            name: [host.within, host.node, host.front_end, host.balanced] for name, host in initial.hosts.items()
+            name: [host.cluster_or_dag, host.node, host.front_end, host.pool] for name, host in initial.hosts.items()
         },
         "clusters": {
             cluster.name: {
@@ -198,36 +215,42 @@ def _scope(initial: Model, plan: Plan) -> Scope:
                     final[cluster.name][group.name]["owner"],
                     group.virtual_server,
                     group.quorum,
-                    sorted(group.possible),
-                    list(group.preferred),
+                    sorted(group.possible_owners),
+                    list(group.preferred_owners),
                 ]
                 for group in cluster.groups.values()
             }
             for cluster in initial.clusters.values()
         },
     }
-    return {**content, "dags": scope(initial, plan["final"]["dags"])} if initial.dags else content
+    if initial.dags:
+        content["dags"] = dag_scopes(initial, plan["final"]["dags"])
+    return content
 
 
-def difference(approved: Plan, current: Plan) -> list[str]:
+def describe_differences(approved: Plan, current: Plan) -> list[str]:
     """Return how two plans differ, in words and in the order of the steps. Empty if they do not."""
     lines = []
     for key in ("updates", "options", "waves"):
         if approved.get(key) != current.get(key):
             lines.append(f"{key}: approved {canonical(approved.get(key))}, now {canonical(current.get(key))}")
-    then, now = (
-        {_key(step): step.get("words") or _key(step) for step in plan["steps"] if step["step"] != "stage_package"}
-        for plan in (approved, current)
-    )
-    lines += [f"no longer planned: {words}" for key, words in then.items() if key not in now]
-    lines += [f"not approved: {words}" for key, words in now.items() if key not in then]
+    approved_texts = _step_texts(approved)
+    current_texts = _step_texts(current)
+    lines += [f"no longer planned: {text}" for key, text in approved_texts.items() if key not in current_texts]
+    lines += [f"not approved: {text}" for key, text in current_texts.items() if key not in approved_texts]
     if not lines and not same_steps(approved.get("digest"), current.get("digest")):
         lines.append("the steps are the same, but the servers' levels, their order or the owners found are not")
     return lines
 
 
-def _key(step: Step) -> str:
+def _step_texts(plan: Plan) -> dict[str, str]:
+    """Return the approved part of each step -> its text for people."""
+    steps = (step for step in plan["steps"] if step["step"] != "stage_package")
+    return {_describe_approved_part(step): step.get("words") or _describe_approved_part(step) for step in steps}
+
+
+def _describe_approved_part(step: Step) -> str:
     """Return the approved part of a step in words, for plans of earlier versions, which have no others."""
-    goal = step.get("node") or ", ".join(step.get("nodes") or [])
-    target = f" to {goal}" if goal else ""
+    target_nodes = step.get("node") or ", ".join(step.get("nodes") or [])
+    target = f" to {target_nodes}" if target_nodes else ""
     return f"{step['step']} {step['object']}{target} on {step['host']} ({step['phase']})"

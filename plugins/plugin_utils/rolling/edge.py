@@ -22,7 +22,7 @@ from .model import Host, Model
 from .waves import assign_wave
 
 
-def apart(
+def split_turns(
     model: Model, turns: Sequence[Turn], directory: Mapping[str, DirectoryServer]
 ) -> tuple[list[Turn], list[list[Turn]]]:
     """Return the turns of other servers, and those of Edge Transport servers in rows that can run in parallel.
@@ -31,71 +31,73 @@ def apart(
     an earlier run has left in maintenance comes first, because it takes no mail. directory: includes servers outside of
     the run.
     """
-    sites = _sites(model, directory)
-    of_run = [host.site for host in model.hosts.values() if host.edge]
+    site_of_server = _sites_of_edge_servers(model, directory)
+    all_sites_known = all(host.site for host in model.hosts.values() if host.edge)
     rows: dict[str, list[Turn]] = {}
-    for turn in sorted(turns, key=lambda turn: not model.hosts[turn["host"]].own_unfinished):
+    for turn in sorted(turns, key=lambda turn: not model.hosts[turn["host"]].has_unfinished_state):
         host = model.hosts[turn["host"]]
         if host.edge:
-            several = all(of_run) and list(sites.values()).count(host.site) > 1
-            rows.setdefault(str(host.site) if several else "", []).append(turn)
-    return [turn for turn in turns if not model.hosts[turn["host"]].edge], [rows[site] for site in sorted(rows)]
+            site_has_several = all_sites_known and list(site_of_server.values()).count(host.site) > 1
+            rows.setdefault(str(host.site) if site_has_several else "", []).append(turn)
+    other_turns = [turn for turn in turns if not model.hosts[turn["host"]].edge]
+    return other_turns, [rows[site] for site in sorted(rows)]
 
 
-def _sites(model: Model, directory: Mapping[str, DirectoryServer]) -> dict[str, str | None]:
+def _sites_of_edge_servers(model: Model, directory: Mapping[str, DirectoryServer]) -> dict[str, str | None]:
     """Return every known Edge Transport server with its site, including those outside of the run."""
     sites = {host.computer: host.site for host in model.hosts.values() if host.edge}
     return sites | {name: entry["site"] for name, entry in directory.items() if entry["role"] == "edge"}
 
 
-def place(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *, canary: bool) -> None:
+def assign_side_waves(rows: Sequence[Sequence[Turn]], others: Sequence[Turn], begin: int, *, canary: bool) -> None:
     """Set the wave of each turn, in parallel with other servers and without taking one of their lanes.
 
     others: turns that have their wave. begin: the first wave after the front-ends. A canary has its wave for itself. If
     there is no other server, the first Edge Transport server is the canary.
     """
-    alone = [turn["wave"] for turn in others if turn["canary"]]
-    first = max([begin, *(wave + 1 for wave in alone)])
-    for number, row in enumerate(rows):
-        for place_in_row, turn in enumerate(row):
-            turn["canary"] = canary and not others and number == place_in_row == 0 and turn["install"]
-            assign_wave(
-                turn, first + place_in_row, "one-away" if place_in_row else "canary" if first > begin else "front-ends"
-            )
-        if canary and not others and number == 0:
+    canary_waves = [turn["wave"] for turn in others if turn["canary"]]
+    first_wave = max([begin, *(wave + 1 for wave in canary_waves)])
+    for row_index, row in enumerate(rows):
+        has_canary = canary and not others and row_index == 0
+        for position, turn in enumerate(row):
+            turn["canary"] = has_canary and position == 0 and turn["install"]
+            if position > 0:
+                assign_wave(turn, first_wave + position, "one-away")
+            else:
+                assign_wave(turn, first_wave, "canary" if first_wave > begin else "front-ends")
+        if has_canary:
             # The other sites wait for the result of the canary.
-            first += 1
+            first_wave += 1
 
 
-def mention_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
+def add_notices(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
     """Add a notice if no other server takes incoming mail while one is updated."""
-    known = _sites(draft.model, directory)
-    for host in (host for host in draft.model.hosts.values() if host.edge):
-        if host.name not in turns or not turns[host.name]["install"]:
+    site_of_server = _sites_of_edge_servers(draft.model, directory)
+    for host in draft.model.hosts.values():
+        if not host.edge or host.name not in turns or not turns[host.name]["install"]:
             continue
-        own, others = known[host.computer], [name for name in known if name != host.computer]
-        if any(known[name] == own or not (known[name] and own) for name in others):
+        site = site_of_server[host.computer]
+        other_servers = [name for name in site_of_server if name != host.computer]
+        # A server whose site is unknown may be in the same site.
+        if any(site_of_server[name] == site or not (site_of_server[name] and site) for name in other_servers):
             continue
-        waits = "inbound mail queues at the senders, who retry for several days."
-        if others:
-            waits = f"{' and '.join(sorted(others))} must accept its mail (MX records); otherwise {waits}"
+        impact = "inbound mail queues at the senders, who retry for several days."
+        if other_servers:
+            impact = f"{' and '.join(sorted(other_servers))} must accept its mail (MX records); otherwise {impact}"
+        for_site = f" for the site {host.site}" if host.site else ""
         draft.notices.append(
-            f"{host.name} is the only known Edge Transport server{_of_site(host)}: while it is updated, {waits}"
+            f"{host.name} is the only known Edge Transport server{for_site}: while it is updated, {impact}"
         )
 
 
-def due(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
     """Return what an operator has to do after a cumulative update.
 
     The organisation shows the version that the server had when it was subscribed [V, Microsoft's support pages].
     """
-    if not host.edge or not any(kind_of(draft.updates.by_id[key]).whole for key in host.chain):
+    if not host.edge or not any(kind_of(draft.updates.by_id[key]).whole for key in host.missing_updates):
         return []
     return [
         f"{host.name}: renew the Edge subscription (New-EdgeSubscription). Until then the organization shows the "
         "server's previous version."
     ]
-
-
-def _of_site(host: Host) -> str:
-    return f" for the site {host.site}" if host.site else ""

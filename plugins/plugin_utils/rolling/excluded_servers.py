@@ -24,17 +24,17 @@ def servers_to_read(estate: Estate, *, before_window: bool) -> list[str]:
     if before_window:
         return [host for host in servers_to_lock(estate["hosts"], estate) if host not in estate["hosts"]]
     members = {name: member for dag in estate["dags"].values() for name, member in dag["members"].items()}
-    away = {name for name, member in members.items() if member.get("held") or member.get("policy") == BLOCKED}
-    return [host for host in estate["absent"] if short(host) in away]
+    in_maintenance = {name for name, member in members.items() if member.get("held") or member.get("policy") == BLOCKED}
+    return [host for host in estate["absent"] if short(host) in in_maintenance]
 
 
 def mark_members(dags: Mapping[str, DagFacts], excluded: Mapping[str, HostFacts]) -> dict[str, DagFacts]:
     """Return the DAGs with a mark on the members that a run holds, so that no remedy has their manual commands."""
-    held = {short(host) for host, facts in excluded.items() if is_in_maintenance(facts)}
+    held_by_run = {short(host) for host, facts in excluded.items() if is_in_maintenance(facts)}
     marked: dict[str, DagFacts] = {}
     for name, dag in dags.items():
         members = dict(dag["members"])
-        for member in held & members.keys():
+        for member in held_by_run & members.keys():
             members[member] = {**members[member], "held_by_run": True}
         marked[name] = {**dag, "members": members}
     return marked
@@ -42,7 +42,11 @@ def mark_members(dags: Mapping[str, DagFacts], excluded: Mapping[str, HostFacts]
 
 def last_servers_of_site(host: str, directory: Mapping[str, DirectoryServer], updated: Iterable[str]) -> list[str]:
     """Return those of the ``updated`` hosts without which the site of a Mailbox server that is out has none left."""
-    sites = {name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox" and entry["site"]}
-    site = sites.pop(short(host), None)
-    others = [name for name in sites if sites[name] == site]
-    return [name for name in updated if [short(name)] == others]
+    site_of_server = {
+        name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox" and entry["site"]
+    }
+    site = site_of_server.pop(short(host), None)
+    others_in_site = [name for name in site_of_server if site_of_server[name] == site]
+    if len(others_in_site) != 1:
+        return []
+    return [name for name in updated if short(name) == others_in_site[0]]

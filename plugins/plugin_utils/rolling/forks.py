@@ -11,13 +11,16 @@ from .data_format import Plan
 def too_few_forks(plan: Plan, forks: int) -> str:
     """Return the problem if some servers would wait for others while they are out of service, or an empty text."""
     for name, pool in plan["sets"].items():
-        if pool["wave"] is not None and (size := len(pool["hosts"])) > forks:
+        size = len(pool["hosts"])
+        if pool["wave"] is not None and size > forks:
             return (
                 f"The {size} members of the pool {name} are updated at the same time, but Ansible works on {forks}"
                 f" hosts at a time. Add --forks {size} or more."
             )
-    at_once = plan["options"].get("sites_at_once", 1) != 1 or any("at_once" in turn for turn in plan["turns"].values())
-    if at_once and (size := max(map(len, plan["waves"]), default=0)) > forks:
+    several_sites_at_once = plan["options"].get("sites_at_once", 1) != 1
+    several_members_at_once = any("at_once" in turn for turn in plan["turns"].values())
+    size = max(map(len, plan["waves"]), default=0)
+    if (several_sites_at_once or several_members_at_once) and size > forks:
         return (
             f"{size} servers are updated at the same time, but Ansible works on {forks} hosts at a time, so some would"
             f" wait in maintenance mode. Add --forks {size} or more, or update fewer at once"

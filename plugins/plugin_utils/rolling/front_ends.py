@@ -17,8 +17,8 @@ from ..updates.procedures import PROCEDURES
 from ..updates.updates import Updates
 from .model import Host, Model
 
-RULE = "every front-end is updated before any back-end"
-ROTATIONS = frozenset({"in", "out", "draining", "unknown"})
+_ORDER_RULE = "every front-end is updated before any back-end"
+_POOL_STATES = frozenset({"in", "out", "draining", "unknown"})
 
 
 def short_name(name: str) -> str:
@@ -26,34 +26,38 @@ def short_name(name: str) -> str:
     return name.split(".")[0].upper()
 
 
-def is_front_end(facts: HostFacts, entry: DirectoryServer | None, *, clustered: bool) -> bool:
-    """Return whether a server is a front-end: by the operator's setting, else by the directory, else by its set."""
+def is_front_end(facts: HostFacts, directory_entry: DirectoryServer | None, *, clustered: bool) -> bool:
+    """Return whether a server is a front-end: by the operator's setting, else by the directory, else by its pool."""
     if clustered:
         return False
-    told = facts.get("front_end")
-    if told is None:
-        told = entry["front_end"] if entry else bool(facts["rotation"])
-    return bool(told)
+    if facts.get("front_end") is not None:
+        return bool(facts["front_end"])
+    if directory_entry:
+        return bool(directory_entry["front_end"])
+    return bool(facts["rotation"])
 
 
 def read_rotation(name: str, facts: HostFacts, front_end: bool, problems: Problems) -> tuple[str | None, str | None]:
-    """Return the load-balanced set of a host, and its state there. Both may be None; see ``Host.rotation``."""
-    seen = facts["rotation"] or {}
-    if not seen.get("set"):
+    """Return the load-balanced pool of a host, and its state there. Both may be None; see ``Host.rotation``."""
+    rotation = facts["rotation"] or {}
+    if not rotation.get("set"):
         return None, None
-    group, method, state = str(seen["set"]), str(seen.get("method") or "none"), str(seen.get("state") or "unknown")
+    pool = str(rotation["set"])
+    method = str(rotation.get("method") or "none")
+    state = str(rotation.get("state") or "unknown")
     if not front_end:
         problems.add(
             name,
-            f"The host belongs to the load-balanced pool {group}, but is not a front-end server.",
+            f"The host belongs to the load-balanced pool {pool}, but is not a front-end server.",
             "Remove mailops_exchange_load_balanced from the host, or set mailops_exchange_front_end: true if it is "
             "one.",
         )
-    if state not in ROTATIONS:
+    if state not in _POOL_STATES:
         problems.add(
-            name, f"The host is in the unknown state {state!r} in the pool {group}.", "Check the load balancer."
+            name, f"The host is in the unknown state {state!r} in the pool {pool}.", "Check the load balancer."
         )
-    return group, None if method == "none" else state
+    is_controlled_by_run = method != "none"
+    return pool, state if is_controlled_by_run else None
 
 
 def check_front_ends(
@@ -61,64 +65,84 @@ def check_front_ends(
     estate: Estate,
     updates: Updates,
     directory: Mapping[str, DirectoryServer],
-    done: Iterable[str],
+    exempt: Iterable[str],
     problems: Problems,
 ) -> None:
     """Refuse to update a back-end while a front-end outside of the run may lack the update.
 
     If the directory shows the organisation of the back-ends, only its front-ends count. For a front-end that could not
-    be read, the directory shows only the service pack, so the operator has to confirm a hotfix. done: front-ends for
-    which the operator has done so (option ``front_ends_done``), or that never come back (``dead_members``).
+    be read, the directory shows only the service pack, so the operator has to confirm a hotfix. ``exempt``: front-ends
+    for which the operator has done so (option ``front_ends_done``), or that never come back (``dead_members``).
     """
-    products = {name for name, procedure in PROCEDURES.items() if procedure.front_end}
-    back = [host for host in model.hosts.values() if not host.front_end and _exchange(host.chain, updates)]
-    back = [host for host in back if host.product in products]
-    wanting = {host.product for host in back}
-    if not wanting:
+    products_with_front_ends = {name for name, procedure in PROCEDURES.items() if procedure.front_end}
+    back_ends = [
+        host
+        for host in model.hosts.values()
+        if not host.front_end and _has_exchange_update(host.missing_updates, updates)
+    ]
+    back_ends = [host for host in back_ends if host.product in products_with_front_ends]
+    updated_products = {host.product for host in back_ends}
+    if not updated_products:
         return
-    places = [_organization(model, host, directory) for host in back]
-    here = {host.computer for host in model.hosts.values()} | {short_name(name) for name in estate["hosts"]}
-    told = {short_name(name) for name in done}
+    organizations = [_organization(model, host, directory) for host in back_ends]
+    computers_in_run = {host.computer for host in model.hosts.values()} | {short_name(name) for name in estate["hosts"]}
+    exempt_computers = {short_name(name) for name in exempt}
     inventory = estate["inventory"]
-    absent = {short_name(name): name for name, row in sorted(inventory.items()) if row["front_end"]}
-    called = {short_name(name): name for name in sorted(inventory)}
-    for name, listed in sorted(directory.items()):
-        if listed["front_end"] and listed["product"] in wanting:
-            absent.setdefault(short_name(name), called.get(short_name(name), name))
-    for computer, name in sorted(absent.items()):
+    for computer, name in sorted(_known_front_ends(inventory, directory, updated_products).items()):
         entry = directory.get(computer)
-        elsewhere = None not in places and entry and entry["organization"] not in (None, *places)
-        if computer in here or elsewhere:
+        in_other_organization = (
+            None not in organizations and entry and entry["organization"] not in (None, *organizations)
+        )
+        if computer in computers_in_run or in_other_organization:
             continue
-        read = inventory[name]["exchange"] if name in inventory else None
-        if read:
-            _check_read(name, read, wanting, updates, problems)
-        if read or computer in told:
-            continue
-        for product in sorted(wanting & {(entry and entry["product"]) or product for product in wanting}):
-            _check_absent(name, entry, product, updates, problems)
-    if not all(_names(model, host) & set(directory) for host in back):
+        exchange = inventory[name]["exchange"] if name in inventory else None
+        if exchange:
+            _check_read_front_end(name, exchange, updated_products, updates, problems)
+        elif computer not in exempt_computers:
+            # If the directory does not show its product, it may have any of them.
+            possible_products = (
+                updated_products & {entry["product"]} if entry and entry["product"] else updated_products
+            )
+            for product in sorted(possible_products):
+                _check_unread_front_end(name, entry, product, updates, problems)
+    if not all(_names_in_directory(model, host) & set(directory) for host in back_ends):
         # The directory was not read, belongs to another forest, or shows this account nothing. So it may not show
         # front-ends, either.
-        _check_unknown([name for name in sorted(inventory) if short_name(name) not in here | told], inventory, problems)
+        unchecked_hosts = [
+            name for name in sorted(inventory) if short_name(name) not in computers_in_run | exempt_computers
+        ]
+        _check_possible_front_ends(unchecked_hosts, inventory, problems)
 
 
-def check_sets(
+def _known_front_ends(
+    inventory: Mapping[str, AbsentHost], directory: Mapping[str, DirectoryServer], products: Collection[str]
+) -> dict[str, str]:
+    """Return computer name -> name for messages, of the inventory's front-ends and the directory's with a product."""
+    front_ends = {short_name(name): name for name, host in sorted(inventory.items()) if host["front_end"]}
+    inventory_names = {short_name(name): name for name in sorted(inventory)}
+    for name, entry in sorted(directory.items()):
+        if entry["front_end"] and entry["product"] in products:
+            computer = short_name(name)
+            front_ends.setdefault(computer, inventory_names.get(computer, name))
+    return front_ends
+
+
+def check_pools(
     model: Model,
     estate: Estate,
     updates: Updates,
     directory: Mapping[str, DirectoryServer],
-    done: Iterable[str],
+    exempt: Iterable[str],
     problems: Problems,
 ) -> None:
-    """Refuse to update only a part of a load-balanced set whose members are updated together (KB 328839: A3).
+    """Refuse to update only a part of a load-balanced pool whose members are updated together (KB 328839: A3).
 
-    Otherwise its users would meet two versions. Sets of different products are refused, too. If the run does not
-    control the set, they do so anyway, as its operator has chosen. ``check_front_ends`` explains what is known of
-    members outside of the run.
+    Otherwise its users would meet two versions. Pools of different products are refused, too. If the run does not
+    control the set, they do so anyway, as its operator has chosen. ``exempt``: members outside of the run that have the
+    update or never come back, as the operator has confirmed.
     """
-    going: dict[str, list[Host]] = {}
-    for name, names in set_members(model.hosts.values()).items():
+    members_to_update: dict[str, list[Host]] = {}
+    for name, names in pool_members_in_run(model.hosts.values()).items():
         products = sorted({model.hosts[member].product for member in names})
         if len(products) > 1 and not all(PROCEDURES[product].balanced for product in products):
             problems.add(
@@ -128,32 +152,39 @@ def check_sets(
                 "Give the front-ends of each version their own pool (mailops_exchange_load_balanced).",
             )
     for host in sorted(model.hosts.values(), key=lambda host: host.name):
-        begins = _exchange(host.chain, updates) or host.rotation in ("out", "draining")
-        if host.balanced and host.rotation and begins and PROCEDURES[host.product].sets_together:
-            going.setdefault(host.balanced, []).append(host)
-    told = {short_name(name) for name in done}
-    for name, row in sorted(estate["inventory"].items()):
-        members = going.get(row["set"] or "", [])
-        read, entry = row["exchange"], directory.get(short_name(name))
+        has_work = _has_exchange_update(host.missing_updates, updates) or host.rotation in ("out", "draining")
+        if host.pool and host.rotation and has_work and PROCEDURES[host.product].sets_together:
+            members_to_update.setdefault(host.pool, []).append(host)
+    exempt_computers = {short_name(name) for name in exempt}
+    for name, excluded_host in sorted(estate["inventory"].items()):
+        members = members_to_update.get(excluded_host["set"] or "", [])
+        exchange = excluded_host["exchange"]
+        entry = directory.get(short_name(name))
         for product in sorted({host.product for host in members}):
-            shown = read or entry
-            other = shown is not None and (shown["product"] or product) != product
-            there = short_name(name) in told or _has_all(entry, product, updates)
-            if other or (not _needs(read, updates) if read else there):
+            known_data = exchange or entry
+            if known_data and known_data["product"] and known_data["product"] != product:
                 continue
-            here = ", ".join(host.name for host in members)
-            into = f"Add {name} to the run (--limit may be excluding it), or exclude the whole pool"
+            if exchange:
+                is_updated = not _missing_exchange_updates(exchange, updates)
+            else:
+                is_updated = short_name(name) in exempt_computers or _directory_shows_all_updates(
+                    entry, product, updates
+                )
+            if is_updated:
+                continue
+            member_names = ", ".join(host.name for host in members)
+            remedy = f"Add {name} to the run (--limit may be excluding it), or exclude the whole pool"
             problems.add(
                 name,
-                f"{name} is in the load-balanced pool {row['set']} with {here}, but is not part of this run: "
-                "the members of a pool are updated together, so that no user sees two versions.",
+                f"{name} is in the load-balanced pool {excluded_host['set']} with {member_names}, but is not part "
+                "of this run: the members of a pool are updated together, so that no user sees two versions.",
                 # A server that was read shows its version itself, and is not dead. So these settings would not help.
-                f"{into}." if read else f"{into}{_unless_told(name)}",
+                f"{remedy}." if exchange else f"{remedy}{_exemption_remedy(name)}",
                 "whole-set",
             )
 
 
-def _unless_told(name: str) -> str:
+def _exemption_remedy(name: str) -> str:
     """Return the end of a remedy: the settings for a front-end outside of the run that does not respond."""
     return (
         f"; if it has the update, set mailops_exchange_front_ends_done: [{name}], and if it is permanently down, "
@@ -161,7 +192,7 @@ def _unless_told(name: str) -> str:
     )
 
 
-def _needs(exchange: Exchange, updates: Updates) -> list[str]:
+def _missing_exchange_updates(exchange: Exchange, updates: Updates) -> list[str]:
     """Return the updates of Exchange that a server lacks, by what was read from it."""
     level = updates.level_of(exchange)
     return [
@@ -171,18 +202,17 @@ def _needs(exchange: Exchange, updates: Updates) -> list[str]:
     ]
 
 
-def _has_all(entry: DirectoryServer | None, product: str, updates: Updates) -> bool:
+def _directory_shows_all_updates(entry: DirectoryServer | None, product: str, updates: Updates) -> bool:
     """Return whether the directory shows that a server has every update of this run for its product."""
-    pack = updates.service_pack(product)
-    has = (
-        pack is not None
-        and entry is not None
-        and int(entry["service_pack"] or 0) >= int(pack["result"]["service_pack"])
-    )
-    return has and not updates.hotfixes(product)
+    service_pack = updates.service_pack(product)
+    if service_pack is None or entry is None:
+        return False
+    has_service_pack = int(entry["service_pack"] or 0) >= int(service_pack["result"]["service_pack"])
+    # The directory does not show hotfixes.
+    return has_service_pack and not updates.hotfixes(product)
 
 
-def _names(model: Model, host: Host) -> set[str]:
+def _names_in_directory(model: Model, host: Host) -> set[str]:
     """Return the names of a server in the directory. For a node these are the virtual servers of its cluster."""
     if host.cluster is None:
         return {host.computer}
@@ -192,67 +222,78 @@ def _names(model: Model, host: Host) -> set[str]:
 
 def _organization(model: Model, host: Host, directory: Mapping[str, DirectoryServer]) -> str | None:
     """Return the organisation of a server, or None if the directory does not show it."""
-    organizations = {directory[name]["organization"] if name in directory else None for name in _names(model, host)}
+    organizations = {
+        directory[name]["organization"] if name in directory else None for name in _names_in_directory(model, host)
+    }
     return organizations.pop() if len(organizations) == 1 else None
 
 
-def _exchange(chain: Sequence[str], updates: Updates) -> bool:
-    return any(kind_of(updates.by_id[key]).of_exchange for key in chain)
+def _has_exchange_update(keys: Sequence[str], updates: Updates) -> bool:
+    return any(kind_of(updates.by_id[key]).of_exchange for key in keys)
 
 
-def _check_read(name: str, exchange: Exchange, wanting: Collection[str], updates: Updates, problems: Problems) -> None:
+def _check_read_front_end(
+    name: str, exchange: Exchange, updated_products: Collection[str], updates: Updates, problems: Problems
+) -> None:
     """Refuse a front-end outside of the run that lacks updates, by what was read from it."""
-    if exchange["product"] not in wanting:
+    if exchange["product"] not in updated_products:
         return
-    needs = _needs(exchange, updates)
-    if needs:
+    missing_updates = _missing_exchange_updates(exchange, updates)
+    if missing_updates:
         problems.add(
             name,
-            f"The front-end server {name} does not have {', '.join(needs)} and is not part of this run; {RULE}.",
+            f"The front-end server {name} does not have {', '.join(missing_updates)} and is not part of this run; "
+            f"{_ORDER_RULE}.",
             f"Update {name} first, or add it to the run (--limit may be excluding it).",
             "front-ends",
         )
 
 
-def _check_absent(name: str, entry: DirectoryServer | None, product: str, updates: Updates, problems: Problems) -> None:
+def _check_unread_front_end(
+    name: str, entry: DirectoryServer | None, product: str, updates: Updates, problems: Problems
+) -> None:
     """Refuse a front-end outside of the run that is not known to have the updates of a product."""
-    pack, hotfixes = updates.service_pack(product), updates.hotfixes(product)
-    into = f"Update {name} first, or add it to the run (--limit may be excluding it)"
-    if pack and not entry:
+    service_pack = updates.service_pack(product)
+    hotfixes = updates.hotfixes(product)
+    remedy = f"Update {name} first, or add it to the run (--limit may be excluding it)"
+    if service_pack and not entry:
         problems.add(
             name,
             f"The front-end server {name} is not part of this run and was not found in the directory: it is unknown "
-            f"whether it has {pack['id']}, and {RULE}.",
-            f"{into}{_unless_told(name)}",
+            f"whether it has {service_pack['id']}, and {_ORDER_RULE}.",
+            f"{remedy}{_exemption_remedy(name)}",
             "front-ends",
         )
-    elif pack and entry and int(entry["service_pack"] or 0) < int(pack["result"]["service_pack"]):
+    elif service_pack and entry and int(entry["service_pack"] or 0) < int(service_pack["result"]["service_pack"]):
         problems.add(
             name,
-            f"The front-end server {name} has {levels.words_of(entry['service_pack'])} and is not part of this "
-            f"run; {RULE}.",
-            f"{into}; if it is permanently down, set mailops_exchange_dead_members: [{name}].",
+            f"The front-end server {name} has {levels.words_of(entry['service_pack'])} and is not part of "
+            f"this run; {_ORDER_RULE}.",
+            f"{remedy}; if it is permanently down, set mailops_exchange_dead_members: [{name}].",
             "front-ends",
         )
     elif hotfixes:
         problems.add(
             name,
             f"The front-end server {name} is not part of this run, and the directory does not show whether it has "
-            f"{', '.join(hotfixes)}; {RULE}.",
-            f"{into}{_unless_told(name)}",
+            f"{', '.join(hotfixes)}; {_ORDER_RULE}.",
+            f"{remedy}{_exemption_remedy(name)}",
             "front-ends",
         )
 
 
-def _check_unknown(names: Sequence[str], inventory: Mapping[str, AbsentHost], problems: Problems) -> None:
+def _check_possible_front_ends(names: Sequence[str], inventory: Mapping[str, AbsentHost], problems: Problems) -> None:
     """Refuse hosts that --limit leaves out if they may be front-ends."""
     unknown = [name for name in names if inventory[name].get("limited_out") and inventory[name]["front_end"] is None]
     if unknown:
+        shown_names = ", ".join(unknown[:5])
+        if len(unknown) > 5:
+            shown_names += " and others"
         problems.add(
             "",
             "It is unknown which of the servers excluded by --limit "
-            f"({', '.join(unknown[:5])}{' and others' if len(unknown) > 5 else ''}) are front-ends, because the "
-            f"directory was not read, or does not list the servers of this run; {RULE}.",
+            f"({shown_names}) are front-ends, because the "
+            f"directory was not read, or does not list the servers of this run; {_ORDER_RULE}.",
             "Specify a domain controller (mailops_exchange_directory), or set mailops_exchange_front_end on these "
             "hosts.",
             "front-ends",
@@ -264,29 +305,31 @@ def without_dead(inventory: Mapping[str, AbsentHost], dead: Iterable[str]) -> di
 
     dead: servers that the operator calls dead. One that responds all the same counts like the others.
     """
-    gone = {short_name(name) for name in dead}
-    return {name: row for name, row in inventory.items() if short_name(name) not in gone or row["exchange"]}
+    dead_computers = {short_name(name) for name in dead}
+    return {
+        name: host for name, host in inventory.items() if short_name(name) not in dead_computers or host["exchange"]
+    }
 
 
-def sets_apart(hosts: Iterable[Host]) -> set[str]:
-    """Return the load-balanced sets whose members are updated one after the other."""
-    return {host.balanced for host in hosts if host.balanced and not PROCEDURES[host.product].sets_together}
+def pools_updated_one_by_one(hosts: Iterable[Host]) -> set[str]:
+    """Return the load-balanced pools whose members are updated one after the other."""
+    return {host.pool for host in hosts if host.pool and not PROCEDURES[host.product].sets_together}
 
 
-def set_members(hosts: Iterable[Host]) -> dict[str, list[str]]:
-    """Return load-balanced set -> its members in the run, sorted."""
+def pool_members_in_run(hosts: Iterable[Host]) -> dict[str, list[str]]:
+    """Return load-balanced pool -> its members in the run, sorted."""
     members: dict[str, list[str]] = {}
     for host in sorted(hosts, key=lambda host: host.name):
-        if host.balanced:
-            members.setdefault(host.balanced, []).append(host.name)
+        if host.pool:
+            members.setdefault(host.pool, []).append(host.name)
     return members
 
 
-def members_anywhere(model: Model, estate: Estate) -> dict[str, list[str]]:
-    """Return load-balanced set -> its members in the run and in the rest of the inventory, sorted."""
-    members = set_members(model.hosts.values())
-    for name, row in sorted(estate["inventory"].items()):
-        group = row["set"]
-        if group and group in members and name not in members[group]:
-            members[group].append(name)
-    return {group: sorted(names) for group, names in members.items()}
+def pool_members_in_inventory(model: Model, estate: Estate) -> dict[str, list[str]]:
+    """Return load-balanced pool -> its members in the run and in the rest of the inventory, sorted."""
+    members = pool_members_in_run(model.hosts.values())
+    for name, host in sorted(estate["inventory"].items()):
+        pool = host["set"]
+        if pool and pool in members and name not in members[pool]:
+            members[pool].append(name)
+    return {pool: sorted(names) for pool, names in members.items()}

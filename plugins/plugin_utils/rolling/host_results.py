@@ -19,5 +19,6 @@ def read_host_results(hostvars: Any) -> Mapping[str, Mapping[str, Any]]:
 
     If ansible-core stores them elsewhere, the result is empty. Then use ``hostvars``, which has the same values.
     """
-    facts = getattr(getattr(hostvars, "_variable_manager", None), "_nonpersistent_fact_cache", None)
+    variable_manager = getattr(hostvars, "_variable_manager", None)
+    facts = getattr(variable_manager, "_nonpersistent_fact_cache", None)
     return defaultdict(dict, facts) if isinstance(facts, Mapping) and facts else {}

@@ -7,34 +7,34 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, Unpack
 
 from ..updates import levels, security
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES
-from .data_format import InTurn, Step, StepDetails, Turn
+from .data_format import Step, StepDetails, Turn
 from .draft import Draft
 from .model import Cluster, Host
 from .planners import planner_of
 from .steps import seconds
 
-_WAITS = "A restart is pending."
+_RESTART_PENDING_REASON = "A restart is pending."
 
 
 def needs_turn(host: Host, cluster: Cluster | None = None) -> bool:
     """Return whether the host needs an update or a restart, or is a node that is out of its cluster."""
-    return bool(host.chain or host.restart_pending or (cluster and host.node not in cluster.up))
+    return bool(host.missing_updates or host.restart_pending or (cluster and host.node not in cluster.up))
 
 
-def has_left(draft: Draft, host: Host) -> bool:
+def has_leftover_work(draft: Draft, host: Host) -> bool:
     """Return whether an earlier run has left work on the host besides the update itself."""
     return (
         host.saved_services is not None
-        or _connector(draft, host)
+        or _upgrades_connector(draft, host)
         or host.backup_due is not None
         or host.rotation in ("out", "draining")
-        or host.own_unfinished
-        or planner_of(host.product).has_left(draft, host)
+        or host.has_unfinished_state
+        or planner_of(host.product).has_leftover_work(draft, host)
     )
 
 
@@ -42,26 +42,34 @@ def server_turn(draft: Draft, name: str) -> Turn | None:
     """Return the turn of a server, or None if there is nothing to do. Older clusters have turns of their own."""
     host = draft.model.hosts[name]
     if not needs_turn(host):
-        return leftover_turn(draft, name) if has_left(draft, host) else None
-    install = any(not kind_of(draft.updates.by_id[key]).only_restarts for key in host.chain)
-    minutes = draft.updates.database_minutes(host.chain)
-    own = planner_of(host.product)
-    steps = leave_rotation(draft, name) + own.conclude(draft, name) + stop_services(draft, name)
-    steps += [*install_chain(draft, name), *own.after_install(draft, name), verify_host(draft, name, minutes)]
-    steps += [*own.complete(draft, name), *upgrade_connector(draft, name)]
-    reason = "The server needs the update." if install else "The installer has requested a restart."
-    reason = _WAITS if host.chain and not install else reason
-    return {**make_turn(draft, name, install, steps, reason), "after": after(draft, name)}
+        return leftover_turn(draft, name) if has_leftover_work(draft, host) else None
+    install = any(not kind_of(draft.updates.by_id[key]).only_restarts for key in host.missing_updates)
+    database_minutes = draft.updates.database_minutes(host.missing_updates)
+    planner = planner_of(host.product)
+    steps = leave_rotation(draft, name) + planner.begin_turn(draft, name) + stop_services(draft, name)
+    steps += [
+        *install_missing_updates(draft, name),
+        *planner.after_install(draft, name),
+        verify_host(draft, name, database_minutes),
+    ]
+    steps += [*planner.end_turn(draft, name), *upgrade_connector(draft, name)]
+    if install:
+        reason = "The server needs the update."
+    elif host.missing_updates:
+        reason = _RESTART_PENDING_REASON
+    else:
+        reason = "The installer has requested a restart."
+    return {**make_turn(draft, name, install, steps, reason), "after": closing_steps(draft, name)}
 
 
 def leftover_turn(draft: Draft, name: str) -> Turn:
     """Return the turn of an updated host on which an interrupted run has left something to do."""
     host = draft.model.hosts[name]
     reason = "The server is updated; not everything that an earlier run has changed is restored."
-    if not has_left(draft, replace(host, connector=None)):
+    if not has_leftover_work(draft, replace(host, connector=None)):
         reason = "The server is updated; its Active Directory Connector is not."
-    steps = planner_of(host.product).left_over(draft, name) + upgrade_connector(draft, name)
-    return {**make_turn(draft, name, False, steps, reason), "after": after(draft, name)}
+    steps = planner_of(host.product).leftover_steps(draft, name) + upgrade_connector(draft, name)
+    return {**make_turn(draft, name, install=False, steps=steps, reason=reason), "after": closing_steps(draft, name)}
 
 
 def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason: str) -> Turn:
@@ -72,10 +80,10 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
     )
     turn: Turn = {
         "host": name,
-        "cluster": host.within,
+        "cluster": host.cluster_or_dag,
         "node": host.node,
         "role": role,
-        "set": host.balanced,
+        "set": host.pool,
         "wave": 0,
         "canary": False,
         "install": install,
@@ -85,32 +93,36 @@ def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason:
         "after": [],
         "left": [],
     }
-    return {**turn, "at_once": list(host.at_once)} if host.at_once else turn
+    if host.at_once:
+        turn["at_once"] = list(host.at_once)
+    return turn
 
 
 def leave_rotation(draft: Draft, name: str) -> list[Step]:
-    """Take a server out of its load-balanced set, if the run controls that set and the server is not out already."""
+    """Take a server out of its load-balanced pool, if the run controls that pool and the server is not out already."""
     host = draft.model.hosts[name]
     if host.rotation in (None, "out"):
         return []
-    others = "the members of a pool are updated together"
+    about_other_members = "the members of a pool are updated together"
     if not PROCEDURES[host.product].sets_together:
-        others = f"the other members of {host.balanced} stay in service, and are updated later"
-    reason = f"No users are sent to it while it is updated; {others}."
-    before, after = {"rotation": host.rotation}, {"rotation": "out"}
-    return [draft.on_host("leave_rotation", name, "leave", reason, before, after, host.balanced, turn=name)]
+        about_other_members = f"the other members of {host.pool} stay in service, and are updated later"
+    reason = f"No users are sent to it while it is updated; {about_other_members}."
+    before = {"rotation": host.rotation}
+    after = {"rotation": "out"}
+    return [draft.add_host_step("leave_rotation", name, "leave", reason, before, after, host.pool, turn=name)]
 
 
 def stop_services(draft: Draft, name: str) -> list[Step]:
     """Stop services that would prevent an installation, unless the installer is already running."""
     host = draft.model.hosts[name]
     # Task files may need the agent of a patch tool, which is among these services.
-    installers = [key for key in host.chain if kind_of(draft.updates.by_id[key]).has_package]
-    if not host.interfering or not [key for key in installers if host.phases.get(key) != "running"]:
+    installers = [key for key in host.missing_updates if kind_of(draft.updates.by_id[key]).has_package]
+    if not host.interfering_services or all(host.installation_phases.get(key) == "running" for key in installers):
         return []
     reason = "They lock files or restart services that the installer has to replace."
-    before, after = ({"services": dict.fromkeys(host.interfering, state)} for state in ("running", "stopped"))
-    return [draft.on_host("stop_services", name, "free", reason, before, after, turn=name)]
+    before = {"services": dict.fromkeys(host.interfering_services, "running")}
+    after = {"services": dict.fromkeys(host.interfering_services, "stopped")}
+    return [draft.add_host_step("stop_services", name, "free", reason, before, after, turn=name)]
 
 
 def start_services(draft: Draft, name: str) -> list[Step]:
@@ -119,131 +131,155 @@ def start_services(draft: Draft, name: str) -> list[Step]:
     if saved is None:
         return []
     reason = "Their original start types are restored, and those that ran are started."
-    before, after = {"services": dict.fromkeys(saved, "stopped")}, {"services": dict(saved)}
-    return [draft.on_host("start_services", name, "after", reason, before, after, turn=name)]
+    before = {"services": dict.fromkeys(saved, "stopped")}
+    after = {"services": dict(saved)}
+    return [draft.add_host_step("start_services", name, "after", reason, before, after, turn=name)]
 
 
-def install_chain(draft: Draft, name: str) -> list[Step]:
+def install_missing_updates(draft: Draft, name: str) -> list[Step]:
     """Add the installations and their restarts. An installation that has already begun is continued.
 
     A restart starts the Cluster service of a node. Therefore this service is stopped again before the next
     installation. If the product needs only one restart for all updates, it follows the last installation.
     """
-    own = planner_of(draft.model.hosts[name].product)
-    steps = own.before_install(draft, name)
+    planner = planner_of(draft.model.hosts[name].product)
+    steps = planner.before_install(draft, name)
     host = draft.model.hosts[name]
-    restarted = ""
-    asking: list[str] = []
-    first = kind_of(draft.updates.by_id[host.chain[0]] if host.chain else {})
-    due: StepDetails = {}
-    if host.restart_pending and first.by_tasks:
+    last_restart: Step | None = None
+    # The value ``restart`` of each update that was installed since the last restart.
+    restart_needs: list[str] = []
+    first_install_details: StepDetails = {}
+    first_kind = kind_of(draft.updates.by_id[host.missing_updates[0]] if host.missing_updates else {})
+    if host.restart_pending and first_kind.by_tasks:
         # What interrupted tasks have started may still be at work, and they are followed by a restart anyway.
-        asking, due = ["always"], {"restart_due": True}
-    elif host.restart_pending or first.only_restarts:
-        before, after = {"restart_pending": True}, {"restart_pending": False}
-        why = "The installer has requested it." if host.restart_pending else _WAITS
-        steps.append(draft.on_host("restart_host", name, "update", why, before, after, turn=name))
-        restarted, host = "certain", draft.model.hosts[name]
-    for key in host.chain:
-        entry = draft.updates.by_id[key]
-        if restarted and host.cluster:
-            sure: InTurn = {} if restarted == "certain" else {"unpredictable": True}
-            why = "The restart has started it." if sure == {} else "A restart, if there is one, starts it."
-            steps.append(draft.service("stop_cluster_service", name, why, update=key, **sure))
-        steps.append(install_update(draft, name, key, **due))
-        due = {}
-        steps += own.after_install(draft, name, between=True)
-        asking.append(str(entry["restart"]))
-        rest = host.chain[host.chain.index(key) + 1 :]
-        if own.one_restart and rest and not _must_take_effect(draft, key, rest[0]):
+        restart_needs.append("always")
+        first_install_details = {"restart_due": True}
+    elif host.restart_pending or first_kind.only_restarts:
+        reason = "The installer has requested it." if host.restart_pending else _RESTART_PENDING_REASON
+        last_restart = _certain_restart(draft, name, reason)
+        steps.append(last_restart)
+        host = draft.model.hosts[name]
+    for index, key in enumerate(host.missing_updates):
+        if last_restart and host.cluster:
+            steps.append(_stop_cluster_service_again(draft, name, key, last_restart))
+        details = first_install_details if index == 0 else {}
+        steps.append(install_update(draft, name, key, **details))
+        steps += planner.after_install(draft, name, between=True)
+        restart_needs.append(str(draft.updates.by_id[key]["restart"]))
+        later_updates = host.missing_updates[index + 1 :]
+        if planner.one_restart and later_updates and not _must_take_effect(draft, key, later_updates[0]):
             # Windows Update also installs everything that is due, and restarts once.
             continue
-        asked, asking = asking, []
-        if set(asked) == {"never"}:
-            continue
-        if "always" in asked:
-            before, after = {"restart_pending": True}, {"restart_pending": False}
-            why = "This update needs" if len(asked) == 1 else "These updates need"
-            why, restarted = f"{why} a restart.", "certain"
-            steps.append(draft.on_host("restart_host", name, "update", why, before, after, turn=name, update=key))
-        else:
-            why, restarted = "Only if the installer requests it.", "perhaps"
-            if kind_of(entry).by_tasks:
-                why = "Unless its tasks need no restart, or have had theirs."
-            by_seat = kind_of(entry).as_product and PROCEDURES[host.product].session_restart
-            if by_seat and not host.cluster and by_hand(draft, key):
-                why = "Only if Setup requests it, or did not run in the console session (KB 328839)."
-            steps.append(
-                draft.on_host("restart_host", name, "update", why, {}, {}, turn=name, update=key, unpredictable=True)
-            )
+        if set(restart_needs) != {"never"}:
+            last_restart = _restart_after_update(draft, host, key, restart_needs)
+            steps.append(last_restart)
+        restart_needs = []
     return steps
 
 
-def _must_take_effect(draft: Draft, key: str, later: str) -> bool:
+def _certain_restart(draft: Draft, name: str, reason: str, **extra: Unpack[StepDetails]) -> Step:
+    before = {"restart_pending": True}
+    after = {"restart_pending": False}
+    details: StepDetails = {"turn": name, **extra}
+    return draft.add_host_step("restart_host", name, "update", reason, before, after, **details)
+
+
+def _restart_after_update(draft: Draft, host: Host, key: str, restart_needs: list[str]) -> Step:
+    """Add the restart after an update. ``restart_needs``: the value ``restart`` of each update that shares it."""
+    if "always" in restart_needs:
+        reason = "This update needs a restart." if len(restart_needs) == 1 else "These updates need a restart."
+        return _certain_restart(draft, host.name, reason, update=key)
+    kind = kind_of(draft.updates.by_id[key])
+    depends_on_session = kind.as_product and PROCEDURES[host.product].session_restart
+    if depends_on_session and not host.cluster and is_installed_manually(draft, key):
+        reason = "Only if Setup requests it, or did not run in the console session (KB 328839)."
+    elif kind.by_tasks:
+        reason = "Unless its tasks need no restart, or have had theirs."
+    else:
+        reason = "Only if the installer requests it."
+    details: StepDetails = {"turn": host.name, "update": key, "unpredictable": True}
+    return draft.add_host_step("restart_host", host.name, "update", reason, {}, {}, **details)
+
+
+def _stop_cluster_service_again(draft: Draft, name: str, key: str, restart: Step) -> Step:
+    """Add the stop of the Cluster service that a restart has started, before the update ``key`` is installed."""
+    if restart.get("unpredictable"):
+        reason = "A restart, if there is one, starts it."
+        return draft.add_cluster_service_step("stop_cluster_service", name, reason, update=key, unpredictable=True)
+    return draft.add_cluster_service_step("stop_cluster_service", name, "The restart has started it.", update=key)
+
+
+def _must_take_effect(draft: Draft, key: str, next_key: str) -> bool:
     """Return whether an update has to be in effect before the next one is installed.
 
     This is so if the next one requires it, or if one of the two needs a restart before and after itself.
     """
-    if any(kind_of(draft.updates.by_id[each]).restarts_around for each in (key, later)):
+    if any(kind_of(draft.updates.by_id[update_key]).restarts_around for update_key in (key, next_key)):
         return True
-    return any(str(need["update"]) == key for need in draft.updates.by_id[later]["requires"])
+    return any(str(requirement["update"]) == key for requirement in draft.updates.by_id[next_key]["requires"])
 
 
 def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
     """Add the installation of an update. extra: further keys of the step."""
-    host, entry = draft.model.hosts[name], draft.updates.by_id[key]
+    host = draft.model.hosts[name]
+    entry = draft.updates.by_id[key]
     reason = {
         "running": "The installer is already running; the run waits for it to finish.",
         "armed": "An earlier run has prepared the installation.",
         "finished": "An earlier run started the installation, but the server does not have the update.",
-    }.get(host.phases.get(key, ""), "")
-    if host.phases.get(key) == "finished" and levels.has(entry, host.level):
+    }.get(host.installation_phases.get(key, ""), "")
+    if host.installation_phases.get(key) == "finished" and levels.has(entry, host.level):
         reason = "The server has the update; the hook after_installation has not finished."
     if not reason and entry.get("prerequisite"):
         reason = "It is a prerequisite of another update in this run."
     if key in host.articles:
-        begun = host.phases.get(key) == "finished"
-        reason = (
-            "An earlier run has begun its tasks; they run again." if begun else "Its tasks run in maintenance mode."
-        )
+        if host.installation_phases.get(key) == "finished":
+            reason = "An earlier run has begun its tasks; they run again."
+        else:
+            reason = "Its tasks run in maintenance mode."
         extra |= {"tasks": True, "articles": list(host.articles[key]), "changed": True}
-    after = draft.updates.level_after(key, host.level).words
-    return draft.on_host(
+    level_after = draft.updates.level_after(key, host.level).words
+    return draft.add_host_step(
         "install_update",
         name,
         "update",
         reason or f"The server has {host.level.description}.",
         dict(host.level.words),
-        dict(after),
+        dict(level_after),
         key,
         turn=name,
-        by_hand=by_hand(draft, key),
+        by_hand=is_installed_manually(draft, key),
         **extra,
     )
 
 
-def by_hand(draft: Draft, key: str) -> bool:
+def is_installed_manually(draft: Draft, key: str) -> bool:
     """Return whether an operator runs the setup of an update."""
-    method, entry = draft.options.setup_method, draft.updates.by_id[key]
-    return kind_of(entry).has_package and (method == "operator" or (method == "auto" and not entry["command"]))
+    method = draft.options.setup_method
+    entry = draft.updates.by_id[key]
+    if not kind_of(entry).has_package:
+        return False
+    return method == "operator" or (method == "auto" and not entry["command"])
 
 
-def verify_host(draft: Draft, name: str, minutes: int | None = None) -> Step:
+def verify_host(draft: Draft, name: str, database_minutes: int | None = None) -> Step:
     """Add the check that the host has the level that the updates promise.
 
-    minutes: how long the store may upgrade its databases before that, or None if it does not.
+    ``database_minutes``: how long the store may upgrade its databases before that, or None if it does not.
     """
-    reached = draft.model.hosts[name].level
-    level = dict((draft.updates.with_named_hotfixes(reached) if security.parts(reached.build) else reached).words)
+    level = draft.model.hosts[name].level
+    if security.parts(level.build):
+        level = draft.updates.with_named_hotfixes(level)
+    state = dict(level.words)
     reason = "The server has to report the new build."
-    if minutes is None:
-        return draft.on_host("verify_host", name, "update", reason, level, level, turn=name)
-    reason = f"{reason} Before that, the run waits until the store has upgraded its databases."
-    wait = seconds("verify_host") + 60 * minutes
-    return draft.on_host("verify_host", name, "update", reason, level, level, turn=name, seconds=wait)
+    details: StepDetails = {"turn": name}
+    if database_minutes is not None:
+        reason += " Before that, the run waits until the store has upgraded its databases."
+        details["seconds"] = seconds("verify_host") + 60 * database_minutes
+    return draft.add_host_step("verify_host", name, "update", reason, state, state, **details)
 
 
-def _connector(draft: Draft, host: Host) -> bool:
+def _upgrades_connector(draft: Draft, host: Host) -> bool:
     return host.connector is not None and draft.options.connector == "upgrade"
 
 
@@ -252,42 +288,49 @@ def further_packages(draft: Draft, host: Host) -> list[str]:
 
     The setup of the Active Directory Connector is a part of the service pack's package.
     """
-    pack = draft.updates.service_pack(host.product)
-    return [str(pack["id"])] if _connector(draft, host) and pack and pack["id"] not in host.chain else []
+    service_pack = draft.updates.service_pack(host.product)
+    if _upgrades_connector(draft, host) and service_pack and service_pack["id"] not in host.missing_updates:
+        return [str(service_pack["id"])]
+    return []
 
 
 def export_schema_maps(draft: Draft, name: str) -> list[Step]:
     """Save the connector's schema maps before its setup runs, unless an earlier run has begun the upgrade."""
     host = draft.model.hosts[name]
-    if not _connector(draft, host) or host.connector == "begun":
+    if not _upgrades_connector(draft, host) or host.connector == "begun":
         return []
     reason = "The setup of the Active Directory Connector may overwrite them. They can be restored from the file."
-    return [draft.on_host("export_schema_maps", name, "prepare", reason, {"exported": False}, {"exported": True})]
+    return [draft.add_host_step("export_schema_maps", name, "prepare", reason, {"exported": False}, {"exported": True})]
 
 
 def upgrade_connector(draft: Draft, name: str) -> list[Step]:
     """Upgrade the Active Directory Connector, which no service pack of Exchange does (KB 328839: G6 to G8)."""
-    if not _connector(draft, draft.model.hosts[name]):
+    if not _upgrades_connector(draft, draft.model.hosts[name]):
         return []
     reason = "It has its own setup. The service pack does not upgrade it, even on the same server."
-    steps = [draft.on_host("upgrade_connector", name, "update", reason, {"due": True}, {"due": False}, turn=name)]
+    steps = [draft.add_host_step("upgrade_connector", name, "update", reason, {"due": True}, {"due": False}, turn=name)]
     reason = "The run shows what its setup has changed in the schema maps, and how to undo that."
-    before, after = {"compared": False}, {"compared": True}
-    return [*steps, draft.on_host("compare_schema_maps", name, "update", reason, before, after, turn=name)]
+    before = {"compared": False}
+    after = {"compared": True}
+    return [*steps, draft.add_host_step("compare_schema_maps", name, "update", reason, before, after, turn=name)]
 
 
-def after(draft: Draft, name: str) -> list[Step]:
-    """Add the end of a turn: start stopped services, save a due backup, return the server to its load-balanced
-    set."""
+def closing_steps(draft: Draft, name: str) -> list[Step]:
+    """Add the end of a turn: start stopped services, save that a backup is due, and return the server to its pool."""
     steps = start_services(draft, name)
     host = draft.model.hosts[name]
     if host.backup_due:
-        lost = "can no longer be restored" if PROCEDURES[host.product].backups_lost else "may no longer be usable"
-        reason = f"Backups from before the service pack {lost}."
+        consequence = (
+            "can no longer be restored" if PROCEDURES[host.product].backups_lost else "may no longer be usable"
+        )
+        reason = f"Backups from before the service pack {consequence}."
         due = {"backup_due": host.backup_due}
-        steps.append(draft.on_host("note_backup_due", name, "after", reason, {"backup_due": None}, due, turn=name))
+        steps.append(
+            draft.add_host_step("note_backup_due", name, "after", reason, {"backup_due": None}, due, turn=name)
+        )
     if host.rotation not in (None, "in", "unknown"):
-        reason = f"{name} is updated, and can take connections from {host.balanced} again."
-        before, joined = {"rotation": host.rotation}, {"rotation": "in"}
-        steps.append(draft.on_host("join_rotation", name, "join", reason, before, joined, host.balanced, turn=name))
+        reason = f"{name} is updated, and can take connections from {host.pool} again."
+        before = {"rotation": host.rotation}
+        joined = {"rotation": "in"}
+        steps.append(draft.add_host_step("join_rotation", name, "join", reason, before, joined, host.pool, turn=name))
     return steps

@@ -21,6 +21,7 @@ from .data_format import Plan
 from .front_ends import short_name
 
 Place = tuple[str, str]
+"""Where servers stand in for each other: a kind, such as ``dag``, ``cluster``, ``set`` or ``site``, and a name."""
 
 
 def affected_hosts(plan: Plan) -> list[str]:
@@ -32,47 +33,56 @@ def servers_to_lock(working: Iterable[str], estate: Estate, waves: Collection[It
     """Return these hosts and those that stand in for them, in an order that is the same for every run.
 
     estate: the input of the planner (``hosts``, ``dags``, ``directory``), with ``absent`` and ``absent_sets``: hosts of
-    the inventory outside of the run, and their load-balanced sets. waves: hosts that are updated at the same time.
+    the inventory outside of the run, and their load-balanced pools. waves: hosts that are updated at the same time.
     """
     hosts = estate["hosts"]
-    names = {host: _computer(host, hosts) for host in [*hosts, *estate["absent"]]}
-    places = {host: _places(host, name, estate) for host, name in names.items()}
-    taken = {host for host in working if host in names}
-    touched = {place for host in taken for place in places[host] | _witnessed_groups(names[host], estate)}
-    touched -= _always_served(places, waves)
-    return sorted(taken | {host for host in names if places[host] & touched}, key=lambda host: (names[host], host))
+    computer_of = {host: _computer_name(host, hosts) for host in [*hosts, *estate["absent"]]}
+    places_of = {host: _places_of(host, name, estate) for host, name in computer_of.items()}
+    updated_hosts = {host for host in working if host in computer_of}
+    affected_places: set[Place] = set()
+    for host in updated_hosts:
+        affected_places |= places_of[host] | _witnessed_dags(computer_of[host], estate)
+    affected_places -= _always_served_sites(places_of, waves)
+    stand_ins = {host for host in computer_of if places_of[host] & affected_places}
+    return sorted(updated_hosts | stand_ins, key=lambda host: (computer_of[host], host))
 
 
-def _computer(host: str, hosts: Mapping[str, HostFacts]) -> str:
-    return short_name(str(_exchange(host, hosts)["computer_name"] or host))
+def _computer_name(host: str, hosts: Mapping[str, HostFacts]) -> str:
+    return short_name(str(_exchange_of(host, hosts)["computer_name"] or host))
 
 
-def _exchange(host: str, hosts: Mapping[str, HostFacts]) -> Exchange:
+def _exchange_of(host: str, hosts: Mapping[str, HostFacts]) -> Exchange:
     return hosts[host]["exchange"] if host in hosts and "exchange" in hosts[host] else no_exchange()
 
 
-def _places(host: str, name: str, estate: Estate) -> set[Place]:
-    """Return the groups, clusters, sets and sites in which other servers take over from a server."""
-    seen = estate["hosts"].get(host) or no_facts()
-    entry = directory_servers(estate).get(name) or read_as(DirectoryServer, {}, name)
-    balanced = (seen["rotation"] or {}).get("set") or estate["absent_sets"].get(host)
-    exchange = _exchange(host, estate["hosts"])
-    role, dags = exchange["role"] or entry["role"], estate["dags"]
-    member: MemberFacts = next((dag["members"][name] for dag in dags.values() if name in dag["members"]), MemberFacts())
-    own = {group for group, dag in dags.items() if name in dag["members"]} | {*filter(None, [entry["dag"]])}
-    places = {("dag", str(group)) for group in own}
-    places |= {("cluster", cluster) for cluster, nodes in _clusters(estate).items() if name in nodes}
-    if balanced:
-        places.add(("set", str(balanced)))
+def _places_of(host: str, computer: str, estate: Estate) -> set[Place]:
+    """Return the DAGs, clusters, pools and sites in which other servers take over from a server."""
+    facts = estate["hosts"].get(host) or no_facts()
+    entry = directory_servers(estate).get(computer) or read_as(DirectoryServer, {}, computer)
+    pool = (facts["rotation"] or {}).get("set") or estate["absent_sets"].get(host)
+    exchange = _exchange_of(host, estate["hosts"])
+    role = exchange["role"] or entry["role"]
+    dags = estate["dags"]
+    member: MemberFacts = next(
+        (dag["members"][computer] for dag in dags.values() if computer in dag["members"]), MemberFacts()
+    )
+    own_dags = {dag_name for dag_name, dag in dags.items() if computer in dag["members"]}
+    if entry["dag"]:
+        own_dags.add(entry["dag"])
+    places = {("dag", str(dag_name)) for dag_name in own_dags}
+    places |= {("cluster", cluster) for cluster, nodes in _nodes_by_cluster(estate).items() if computer in nodes}
+    if pool:
+        places.add(("set", str(pool)))
     if role == "client_access":
         places.add((role, str(entry["site"] or "")))
     elif role == "edge":
         # Only a subscription shows the site. If each site has only one server, all of them stand in for each other.
         places.add((role, ""))
-    elif own or (role == "mailbox" and PROCEDURES[str(exchange["product"] or entry["product"])].member):
-        # Servers without a group, or alone in theirs, are updated one after the other across all sites.
-        alone = [group for group in own if group in dags and len(dags[group]["members"]) == 1]
-        places |= {("alone", "")} if alone or not own else set()
+    elif own_dags or (role == "mailbox" and PROCEDURES[str(exchange["product"] or entry["product"])].member):
+        # Servers without a DAG, or alone in theirs, are updated one after the other across all sites.
+        is_only_member = any(len(dags[dag_name]["members"]) == 1 for dag_name in own_dags if dag_name in dags)
+        if is_only_member or not own_dags:
+            places.add(("alone", ""))
         site = member.get("site") or entry["site"]
         # A dead member does not serve its site.
         if site and not (member.get("dead") and member.get("node") == "down"):
@@ -80,33 +90,43 @@ def _places(host: str, name: str, estate: Estate) -> set[Place]:
     return places
 
 
-def _always_served(places: Mapping[str, set[Place]], waves: Collection[Iterable[str]]) -> set[Place]:
+def _always_served_sites(places: Mapping[str, set[Place]], waves: Collection[Iterable[str]]) -> set[Place]:
     """Return the sites where a Mailbox server serves whatever other runs do, so that no run has to wait there.
 
-    Such a site has several servers of the same group, or several without one. Only one run at a time has these, and
+    Such a site has several servers of the same DAG, or several without one. Only one run at a time has these, and
     updates them one after the other. If this run takes all of them in the same wave, the other servers of the site have
     to stay in service.
     """
-    several: dict[tuple[Place, Place], set[str]] = {}
-    for host, own in places.items():
-        for site, unit in product(own, own):
-            if site[0] == "site" and unit[0] in ("dag", "alone"):
-                several.setdefault((site, unit), set()).add(host)
-    several = {key: hosts for key, hosts in several.items() if len(hosts) > 1}
-    emptied = {site for (site, unused), hosts in several.items() if any(hosts <= {*wave} for wave in waves)}
-    return {site for site, unused in several} - emptied
+    hosts_by_site_and_unit: dict[tuple[Place, Place], set[str]] = {}
+    for host, host_places in places.items():
+        sites = [(kind, name) for kind, name in host_places if kind == "site"]
+        units = [(kind, name) for kind, name in host_places if kind in ("dag", "alone")]
+        for site_and_unit in product(sites, units):
+            hosts_by_site_and_unit.setdefault(site_and_unit, set()).add(host)
+    redundant_sites = set()
+    emptied_sites = set()
+    for (site, unused), hosts in hosts_by_site_and_unit.items():
+        if len(hosts) > 1:
+            redundant_sites.add(site)
+            if any(hosts <= set(wave) for wave in waves):
+                emptied_sites.add(site)
+    return redundant_sites - emptied_sites
 
 
-def _witnessed_groups(name: str, estate: Estate) -> set[Place]:
-    """Return the groups whose witness server this is. It must not be away together with a member."""
-    return {("dag", group) for group, dag in estate["dags"].items() if short_name(str(dag["witness"] or "")) == name}
+def _witnessed_dags(computer: str, estate: Estate) -> set[Place]:
+    """Return the DAGs whose witness server this is. It must not be unavailable together with a member."""
+    return {
+        ("dag", dag_name)
+        for dag_name, dag in estate["dags"].items()
+        if short_name(str(dag["witness"] or "")) == computer
+    }
 
 
-def _clusters(estate: Estate) -> dict[str, set[str]]:
+def _nodes_by_cluster(estate: Estate) -> dict[str, set[str]]:
     """Return the nodes of each cluster of Exchange 2003 and earlier, by their computer names."""
     clusters: dict[str, set[str]] = {}
-    for seen in estate["hosts"].values():
-        cluster = seen["cluster"]
+    for facts in estate["hosts"].values():
+        cluster = facts["cluster"]
         if cluster and cluster["name"]:
             clusters.setdefault(str(cluster["name"]), set()).update(str(node).upper() for node in cluster["nodes"])
     return clusters

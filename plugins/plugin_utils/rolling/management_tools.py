@@ -21,51 +21,56 @@ from .model import Host, Model
 from .waves import assign_wave
 
 
-def apart(
+def split_turns(
     model: Model, turns: Sequence[Turn], directory: Mapping[str, DirectoryServer]
 ) -> tuple[list[Turn], list[list[Turn]]]:
     """Return the turns of servers, and a row with those of the other computers, which are marked with ``tools``."""
-    alone: list[Turn] = [{**turn, "tools": True} for turn in turns if model.hosts[turn["host"]].tools]
-    return [turn for turn in turns if not model.hosts[turn["host"]].tools], [alone]
+    server_turns = [turn for turn in turns if not model.hosts[turn["host"]].tools_only]
+    tools_turns: list[Turn] = [{**turn, "tools": True} for turn in turns if model.hosts[turn["host"]].tools_only]
+    return server_turns, [tools_turns]
 
 
-def place(rows: Sequence[Sequence[Turn]], servers: Sequence[Turn], begin: int, *, canary: bool) -> None:
+def assign_side_waves(rows: Sequence[Sequence[Turn]], servers: Sequence[Turn], begin: int, *, canary: bool) -> None:
     """Put the turns into the wave of the last servers, without taking one of their lanes.
 
     servers: turns that have their wave. begin: the first wave after the front-ends. A canary has its wave for itself.
     If there is no server, the first of these computers is the canary.
     """
     turns = [turn for row in rows for turn in row]
-    last = max([begin, *(turn["wave"] for turn in servers)])
-    if any(turn["canary"] and turn["wave"] == last for turn in servers):
-        last += 1
-    first = next((turn for turn in turns if turn["install"]), None) if canary and not servers else None
+    last_wave = max([begin, *(turn["wave"] for turn in servers)])
+    if any(turn["canary"] and turn["wave"] == last_wave for turn in servers):
+        last_wave += 1
+    canary_turn = None
+    if canary and not servers:
+        canary_turn = next((turn for turn in turns if turn["install"]), None)
     for turn in turns:
-        turn["canary"] = turn is first
-        alone = turn is first or first is None
-        assign_wave(turn, last if alone else last + 1, "mailbox-first" if alone else "canary")
+        turn["canary"] = turn is canary_turn
+        if canary_turn is None or turn is canary_turn:
+            assign_wave(turn, last_wave, "mailbox-first")
+        else:
+            assign_wave(turn, last_wave + 1, "canary")
 
 
-def mention_alone(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
+def add_notices(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str, DirectoryServer]) -> None:
     """Add a notice that names the computers that are updated although they are no servers."""
     names = [name for name, turn in sorted(turns.items()) if turn.get("tools") and turn["install"]]
     if names:
-        has, they = ("has", "it gets") if len(names) == 1 else ("have", "they get")
+        has, they_get = ("has", "it gets") if len(names) == 1 else ("have", "they get")
         draft.notices.append(
-            f"{', '.join(names)} {has} only the Exchange management tools: {they} the update, too, without any "
+            f"{', '.join(names)} {has} only the Exchange management tools: {they_get} the update, too, without any "
             "user impact."
         )
 
 
-def due(draft: Draft, host: Host) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host) -> list[str]:
     """Return what an operator has to do after a cumulative update if no Exchange server is left.
 
     The preparation of Active Directory restores some objects that Microsoft's script has removed [V, Microsoft's page
     on managing recipients with the management tools].
     """
-    alone = all(each.tools for each in draft.model.hosts.values())
-    prepared = any(kind_of(draft.updates.by_id[key]).prepares_directory for key in host.chain)
-    if not (host.tools and alone and prepared):
+    no_server_left = all(computer.tools_only for computer in draft.model.hosts.values())
+    prepares_directory = any(kind_of(draft.updates.by_id[key]).prepares_directory for key in host.missing_updates)
+    if not (host.tools_only and no_server_left and prepares_directory):
         return []
     return [
         f"{host.name}: repeat CleanupActiveDirectoryEMT.ps1 if you ran it after removing the last Exchange "

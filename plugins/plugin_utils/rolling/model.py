@@ -25,7 +25,7 @@ MIXED = "mixed"
 """These three resources are online, and some of those of Exchange, but not all."""
 OFFLINE = "offline"
 
-CLUSTER_WORDS = {ONLINE: "online", PARKED: "partially_online", MIXED: "partially_online", OFFLINE: "offline"}
+REPORTED_STATES = {ONLINE: "online", PARKED: "partially_online", MIXED: "partially_online", OFFLINE: "offline"}
 """State of a virtual server here -> state that the cluster reports for its group."""
 
 
@@ -33,7 +33,7 @@ class PlannerError(Exception):
     """A mistake in the planner: a step would break an invariant. The estate is never the cause."""
 
 
-class OwnState(Protocol):
+class ProductState(Protocol):
     """State of a host that only hosts with its product have."""
 
     @property
@@ -49,40 +49,39 @@ class Host:
     computer: str
     product: str
     level: Level
-    chain: tuple[str, ...] = ()
+    missing_updates: tuple[str, ...] = ()
     """Keys of the updates that the host still needs, in their order."""
-    old: bool = False
-    """True if the chain has an update to which virtual servers are upgraded. An upgraded one cannot come online here
-    yet."""
-    stores: frozenset[str] = frozenset()
-    """Updates of the chain that bring a new store, which upgrades the databases."""
-    phases: Mapping[str, str] = field(default_factory=dict)
+    lacks_virtual_server_update: bool = False
+    """True if it lacks an update to which virtual servers are upgraded. An upgraded one cannot come online here yet."""
+    missing_store_updates: frozenset[str] = frozenset()
+    """Missing updates that bring a new store, which upgrades the databases."""
+    installation_phases: Mapping[str, str] = field(default_factory=dict)
     """Update -> state of its installation: armed, running, finished or interrupted."""
     articles: Mapping[str, Sequence[Article]] = field(default_factory=dict)
     """Update that is a task file -> the KB articles that its check has found."""
     restart_pending: bool = False
     begun: bool = False
-    """True if an earlier run has begun with the host, or with its cluster or availability group."""
-    unstaged: frozenset[str] = frozenset()
+    """True if an earlier run has begun with the host, or with its cluster or DAG."""
+    unstaged_updates: frozenset[str] = frozenset()
     """Updates whose package still has to be copied to the host."""
-    in_place: frozenset[str] = frozenset()
+    in_place_updates: frozenset[str] = frozenset()
     """Updates whose setup runs directly from its medium, on a share or on a disk of the server."""
     state_file: Mapping[str, Any] | None = None
     """State file of the first run on the host. For a cluster node it has the original ``owners``, ``possible_owners``
-    and ``offline`` resources, for a member of an availability group the original ``databases`` and
+    and ``offline`` resources, for a member of a DAG the original ``databases`` and
     ``moves_home_every``."""
     front_end: bool = False
     cluster: str | None = None
     node: str | None = None
     dag: str | None = None
-    """Availability group that the server is a member of."""
+    """DAG that the server is a member of."""
     at_once: tuple[str, ...] = ()
-    """Other members of the availability group that are updated at the same time, as the operator allows."""
-    balanced: str | None = None
-    """Load-balanced set that the server belongs to."""
+    """Other members of the DAG that are updated at the same time, as the operator allows."""
+    pool: str | None = None
+    """Load-balanced pool that the server belongs to."""
     rotation: str | None = None
-    """State of the server in its set: in, out, draining, unknown, or None if the run does not control the set."""
-    interfering: tuple[str, ...] = ()
+    """State of the server in its pool: in, out, draining, unknown, or None if the run does not control the pool."""
+    interfering_services: tuple[str, ...] = ()
     """Running services that would prevent the installation of an update."""
     saved_services: Mapping[str, str] | None = None
     """Services that an earlier run has stopped -> their original state."""
@@ -90,48 +89,50 @@ class Host:
     """State of the Active Directory Connector: due, begun (an earlier run has started the upgrade), or None."""
     backup_due: str | None = None
     """Service pack that has been installed, but for which no state file on the host says yet that a backup is due."""
-    outer: bool = False
+    internet_facing: bool = False
     """True if clients reach the site from the internet. Its servers pass requests on only to servers that are not newer
     [V]."""
     edge: bool = False
     """True for an Edge Transport server, which belongs to no domain."""
-    tools: bool = False
+    tools_only: bool = False
     """True for a computer that has only the management tools, and therefore no users."""
     site: str | None = None
     """Site of Active Directory, or None if the directory does not show it."""
     client_access: bool = False
     """True for a Client Access server of Exchange 2013 without databases."""
-    own: OwnState | None = None
+    product_state: ProductState | None = None
     """State that only hosts with this product have. Only the planner of the product reads it."""
 
     @property
-    def within(self) -> str | None:
-        """Cluster or availability group of the host. Its steps have it as their ``cluster``."""
+    def cluster_or_dag(self) -> str | None:
+        """Cluster or DAG of the host. Its steps have it as their ``cluster``."""
         return self.cluster or self.dag
 
     @property
-    def own_unfinished(self) -> bool:
-        """True if an earlier run has left a part of ``own`` unfinished, such as maintenance that has not ended."""
-        return self.own is not None and self.own.unfinished
+    def has_unfinished_state(self) -> bool:
+        """True if an earlier run has left ``product_state`` unfinished, for example in maintenance mode."""
+        return self.product_state is not None and self.product_state.unfinished
 
     @property
     def is_updated(self) -> bool:
         """True if the host needs no more updates."""
-        return not self.chain
+        return not self.missing_updates
 
-    def opens_less(self, other: Host) -> bool:
+    def has_older_store_than(self, other: Host) -> bool:
         """Return whether ``other`` has a newer store. This host cannot open databases that it has upgraded."""
-        return not self.stores <= other.stores
+        return not self.missing_store_updates <= other.missing_store_updates
 
     @property
     def is_installer_running(self) -> bool:
         """True if the installer of one of the updates is running."""
-        return "running" in self.phases.values()
+        return "running" in self.installation_phases.values()
 
     @property
     def is_installing(self) -> bool:
         """True if an installation has begun and is not complete."""
-        return self.is_installer_running or any(self.phases.get(key) in ("armed", "finished") for key in self.chain)
+        return self.is_installer_running or any(
+            self.installation_phases.get(key) in ("armed", "finished") for key in self.missing_updates
+        )
 
 
 @dataclass(frozen=True)
@@ -144,22 +145,22 @@ class Group:
     virtual_server: bool = False
     quorum: bool = False
     network_name: str | None = None
-    preferred: tuple[str, ...] = ()
-    possible: tuple[str, ...] = ()
+    preferred_owners: tuple[str, ...] = ()
+    possible_owners: tuple[str, ...] = ()
     """Nodes that may own the group, as the first run found them."""
     resource: str | None = None
     """System Attendant resource. Its possible owners keep the virtual server on updated nodes."""
-    hold: tuple[str, ...] = ()
+    resource_owners: tuple[str, ...] = ()
     """Nodes that may own this resource now."""
-    hold_found: tuple[str, ...] = ()
+    original_resource_owners: tuple[str, ...] = ()
     """Nodes that could own this resource when the first run began."""
     service_pack: int = 0
     build: int | str | None = None
-    known: bool = False
+    version_known: bool = False
     """True if the service pack of the virtual server is known, and is that of the node on which it is online."""
     upgraded: bool = True
     """True if the virtual server does not need an upgrade in this run, or no longer."""
-    unproven: bool = False
+    upgrade_unproven: bool = False
     """True if the virtual server counts as upgraded only because it is online on an updated node. The directory does
     not show the upgrade."""
     left_offline: tuple[str, ...] = ()
@@ -172,14 +173,16 @@ class Group:
         return {"service_pack": self.service_pack, "build": self.build}
 
     @property
-    def word(self) -> str:
+    def reported_state(self) -> str:
         """State of the group, as the cluster reports it."""
-        return CLUSTER_WORDS.get(self.state, self.state)
+        return REPORTED_STATES.get(self.state, self.state)
 
     @property
     def allowed_nodes(self) -> tuple[str, ...]:
         """Nodes that the cluster allows to own the group now."""
-        return self.possible if self.resource is None else tuple(node for node in self.possible if node in self.hold)
+        if self.resource is None:
+            return self.possible_owners
+        return tuple(node for node in self.possible_owners if node in self.resource_owners)
 
 
 @dataclass(frozen=True)
@@ -188,13 +191,15 @@ class Cluster:
 
     name: str
     hosts: Mapping[str, str]
+    """Node -> its host in the inventory."""
     up: frozenset[str]
+    """Nodes whose Cluster service runs."""
     groups: Mapping[str, Group]
-    found: Mapping[str, str]
+    original_owners: Mapping[str, str]
     """Group -> node that owned it when the first run began."""
-    saved: bool = False
-    """True if ``found`` comes from a state file of an earlier run."""
-    one_each: bool = False
+    has_saved_owners: bool = False
+    """True if ``original_owners`` comes from a state file of an earlier run."""
+    one_virtual_server_per_node: bool = False
     """True if a node may have only one virtual server. In clusters of more than two nodes, Exchange 2003 brings no
     second one online on a node [V, TechNet aa998107: "Configuration Settings for a Four-Node Cluster"]. Those of
     Exchange 2000 should be active/passive, too [V, KB 815180, which names KB 329208 for the limits]. The plan keeps to
@@ -220,7 +225,7 @@ class Cluster:
         """Return the virtual servers that ``node`` owns."""
         return [group for group in self.virtual_servers if group.owner == node]
 
-    def load(self, node: str, but: str = "") -> int:
+    def count_virtual_servers(self, node: str, but: str = "") -> int:
         """Return how many virtual servers ``node`` owns, not counting ``but``."""
         return sum(
             1 for group in self.groups.values() if group.virtual_server and group.owner == node and group.name != but
@@ -234,20 +239,20 @@ class Model:
     hosts: dict[str, Host]
     clusters: dict[str, Cluster]
     dags: dict[str, Dag] = field(default_factory=dict)
-    """Availability groups by name."""
+    """DAGs by name."""
     original_places: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
-    """Availability group -> its original state: where its ``databases`` were active, and ``moves_home_every``."""
+    """DAG -> its original state: where its ``databases`` were active, and ``moves_home_every``."""
     sites: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """Site -> hosts that are its Mailbox servers; see ``sites.read_sites``."""
-    alternates: Sequence[frozenset[str]] = ()
-    """Mailbox servers of which one always serves, if there are several: those of each site; see also
-    ``sites.read_routes``."""
-    waiting: set[str] = field(default_factory=set)
+    """Site -> hosts that are its Mailbox servers, for sites that no server outside of the run serves."""
+    redundant_servers: Sequence[frozenset[str]] = ()
+    """Sets of Mailbox servers of which one stays in service, if there are several: those of each site, and those that
+    mail routing depends on."""
+    outdated_front_ends: set[str] = field(default_factory=set)
     """Front-ends that are not updated yet."""
 
     def __post_init__(self) -> None:
         """Find the front-ends that are not updated yet."""
-        self.waiting = {host.name for host in self.hosts.values() if host.front_end and not host.is_updated}
+        self.outdated_front_ends = {host.name for host in self.hosts.values() if host.front_end and not host.is_updated}
 
     def copy(self) -> Model:
         """Return a snapshot of the model."""
@@ -261,7 +266,10 @@ class Model:
         """Change fields of a host."""
         host = self.hosts[name] = replace(self.hosts[name], **changes)
         if host.front_end:
-            (self.waiting.discard if host.is_updated else self.waiting.add)(name)
+            if host.is_updated:
+                self.outdated_front_ends.discard(name)
+            else:
+                self.outdated_front_ends.add(name)
 
     def change_cluster(self, name: str, **changes: Any) -> None:
         """Change fields of a cluster."""
@@ -273,15 +281,19 @@ class Model:
         self.change_cluster(cluster, groups={**groups, name: replace(groups[name], **changes)})
 
 
-def fits(group: Group, source: Host, goal: Host) -> bool:
+def can_move_without_upgrade(group: Group, source: Host, goal: Host) -> bool:
     """Return whether a virtual server can move from ``source`` to ``goal`` without an upgrade.
 
     An upgraded virtual server comes online only on hosts with the update for it, any other only on hosts without it.
     Once it has been online on an updated host, a virtual server moves only to updated ones (KB 328839: A10). Its
     databases never move to a store that is older than the one that has opened them.
     """
-    if group.upgraded == goal.old or (group.known and goal.level.service_pack != group.service_pack):
+    goal_has_update = not goal.lacks_virtual_server_update
+    if group.upgraded != goal_has_update:
         return False
-    if group.state == ONLINE and goal.opens_less(source):
+    if group.version_known and goal.level.service_pack != group.service_pack:
         return False
-    return goal.is_updated or not (source.is_updated and group.upgraded and group.state == ONLINE)
+    if group.state == ONLINE and goal.has_older_store_than(source):
+        return False
+    was_online_on_updated_host = source.is_updated and group.upgraded and group.state == ONLINE
+    return goal.is_updated or not was_online_on_updated_host

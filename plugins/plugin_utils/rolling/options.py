@@ -17,7 +17,7 @@ from ..updates.procedures import ADDONS
 from ..updates.task_updates import WINDOWS_UPDATES
 from .draft import Options
 
-OPTIONS: dict[str, tuple[str, ...]] = {
+CHOICE_OPTIONS: dict[str, tuple[str, ...]] = {
     "home": ("preferred", "as_found", "stay"),
     "failover_test": ("all", "one", "none"),
     "upgrade_method": ("operator", "command"),
@@ -30,13 +30,13 @@ OPTIONS: dict[str, tuple[str, ...]] = {
     "directory_preparation": METHODS,
 }
 """Options with a closed list of values. The first value is the default."""
-OF_WINDOWS = ("windows_categories", "windows_accept", "windows_reject")
+WINDOWS_UPDATE_OPTIONS = ("windows_categories", "windows_accept", "windows_reject")
 """Options that choose among the updates of Windows Update. Only plans for these show them.
 
 So a digest approves this choice, and not the KB articles that it leads to, which may change at any moment.
 """
-OTHERS = (
-    *OF_WINDOWS,
+OTHER_OPTIONS = (
+    *WINDOWS_UPDATE_OPTIONS,
     "max_virtual_servers",
     "front_ends_done",
     "dead_members",
@@ -56,10 +56,10 @@ OTHERS = (
 * ``addon_commands``: add-ons of Exchange 5.5 with a custom command line for their setup, which need no operator.
 * ``lanes``: how many clusters and single servers are updated in parallel; 0 for all.
 * ``canary``: whether the first turn of each kind has a wave of its own.
-* ``copies_left``: how many copies that can serve each database of an availability group keeps during a turn; None for
+* ``copies_left``: how many copies that can serve each database of a DAG keeps during a turn; None for
   the default of ``dag/maintenance_checks.py``.
 * ``standby_copies``: whether a database with no other target may use a standby copy; see ``dag/standby.py``.
-* ``members_at_once``: how many members of an availability group may be out of service at once; ``most`` for as many as
+* ``members_at_once``: how many members of a DAG may be out of service at once; ``most`` for as many as
   the group can spare.
 * ``sites_at_once``: in how many sites a single Mailbox server may be out of service at once; ``most`` for all."""
 MOST = "most"
@@ -67,7 +67,7 @@ _SHOWN_WITH_DEFAULT = frozenset(
     {
         *("home", "failover_test", "upgrade_method", "setup_method", "connector", "set_failure", "addons"),
         *("addon_commands", "passive_cluster_service", "max_virtual_servers", "front_ends_done", "lanes", "canary"),
-        *("databases_home", "copies_left", "directory_preparation", *OF_WINDOWS),
+        *("databases_home", "copies_left", "directory_preparation", *WINDOWS_UPDATE_OPTIONS),
     }
 )
 """Options whose default is part of digests that operators have approved. This list never changes."""
@@ -79,61 +79,67 @@ def shown_options(updates: Mapping[str, Update], dags: Collection[str], options:
     An option is left out while it has its default, so a new one changes no digest. It is also left out if it cannot
     matter for this plan.
     """
-    prepared = any(kind_of(update).prepares_directory for update in updates.values())
+    prepares_directory = any(kind_of(update).prepares_directory for update in updates.values())
     matters = {
         # It changes no step. A notice names these servers.
         "dead_members": False,
-        "directory_preparation": prepared,
+        "directory_preparation": prepares_directory,
         **dict.fromkeys(("databases_home", "copies_left", "standby_copies", "members_at_once"), bool(dags)),
-        **dict.fromkeys(OF_WINDOWS, WINDOWS_UPDATES in updates),
+        **dict.fromkeys(WINDOWS_UPDATE_OPTIONS, WINDOWS_UPDATES in updates),
     }
-    defaults = vars(type(options)())
-    return {
-        name: list(value) if isinstance(value, tuple) else value
-        for name, value in vars(options).items()
-        if matters.get(name, True) and (name in _SHOWN_WITH_DEFAULT or value != defaults[name])
-    }
+    defaults = vars(Options())
+    shown = {}
+    for name, value in vars(options).items():
+        if matters.get(name, True) and (name in _SHOWN_WITH_DEFAULT or value != defaults[name]):
+            shown[name] = list(value) if isinstance(value, tuple) else value
+    return shown
 
 
 def read_options(options: Mapping[str, Any], problems: Problems) -> Options:
     """Return the options with their defaults. Unknown names and values are reported as problems."""
-    names = (*OPTIONS, *OTHERS)
+    names = (*CHOICE_OPTIONS, *OTHER_OPTIONS)
     for name in sorted(set(options) - set(names)):
         problems.add("", f"The option {name!r} is not known.", f"The options are {', '.join(names)}.")
     chosen = {}
-    for name, words in OPTIONS.items():
-        chosen[name] = str(options.get(name) or words[0])
-        if chosen[name] not in words:
-            problems.add("", f"{name} cannot be {chosen[name]!r}.", f"Choose one of {', '.join(words)}.")
-    most, lanes = (_whole(options, name, problems) for name in ("max_virtual_servers", "lanes"))
-    left = None if options.get("copies_left") is None else _whole(options, "copies_left", problems)
-    members, sites = (_at_once(options, name, problems) for name in ("members_at_once", "sites_at_once"))
-    canary = _flag(options, "canary", problems)
-    done, dead = (_names(options, name, problems) for name in ("front_ends_done", "dead_members"))
-    categories, accept, reject = (tuple(map(str, options.get(name) or ())) for name in OF_WINDOWS)
-    commands = options.get("addon_commands") or []
-    if isinstance(commands, str) or not set(commands) <= set(ADDONS):
-        problems.add("", f"addon_commands cannot be {commands!r}.", f"Specify a list of {', '.join(ADDONS)}.")
-        commands = []
+    for name, choices in CHOICE_OPTIONS.items():
+        chosen[name] = str(options.get(name) or choices[0])
+        if chosen[name] not in choices:
+            problems.add("", f"{name} cannot be {chosen[name]!r}.", f"Choose one of {', '.join(choices)}.")
+    max_virtual_servers = _read_whole_number(options, "max_virtual_servers", problems)
+    lanes = _read_whole_number(options, "lanes", problems)
+    copies_left = None if options.get("copies_left") is None else _read_whole_number(options, "copies_left", problems)
+    members_at_once = _read_count_at_once(options, "members_at_once", problems)
+    sites_at_once = _read_count_at_once(options, "sites_at_once", problems)
+    canary = _read_flag(options, "canary", problems)
+    front_ends_done = _read_server_names(options, "front_ends_done", problems)
+    dead_members = _read_server_names(options, "dead_members", problems)
+    addon_commands = options.get("addon_commands") or []
+    if isinstance(addon_commands, str) or not set(addon_commands) <= set(ADDONS):
+        problems.add("", f"addon_commands cannot be {addon_commands!r}.", f"Specify a list of {', '.join(ADDONS)}.")
+        addon_commands = []
     return Options(
         **chosen,
-        max_virtual_servers=most,
-        front_ends_done=done,
-        dead_members=dead,
-        addon_commands=tuple(commands),
+        max_virtual_servers=max_virtual_servers,
+        front_ends_done=front_ends_done,
+        dead_members=dead_members,
+        addon_commands=tuple(addon_commands),
         lanes=lanes,
         canary=canary,
-        standby_copies=_flag(options, "standby_copies", problems),
-        copies_left=left,
-        members_at_once=members,
-        sites_at_once=sites,
-        windows_categories=categories,
-        windows_accept=accept,
-        windows_reject=reject,
+        standby_copies=_read_flag(options, "standby_copies", problems),
+        copies_left=copies_left,
+        members_at_once=members_at_once,
+        sites_at_once=sites_at_once,
+        windows_categories=_read_texts(options, "windows_categories"),
+        windows_accept=_read_texts(options, "windows_accept"),
+        windows_reject=_read_texts(options, "windows_reject"),
     )
 
 
-def _flag(options: Mapping[str, Any], name: str, problems: Problems) -> bool:
+def _read_texts(options: Mapping[str, Any], name: str) -> tuple[str, ...]:
+    return tuple(str(item) for item in options.get(name) or ())
+
+
+def _read_flag(options: Mapping[str, Any], name: str, problems: Problems) -> bool:
     """Return an option that is true or false, and report any other value as a problem."""
     value = options.get(name) or False
     if not isinstance(value, bool):
@@ -141,7 +147,7 @@ def _flag(options: Mapping[str, Any], name: str, problems: Problems) -> bool:
     return value is True
 
 
-def _at_once(options: Mapping[str, Any], name: str, problems: Problems) -> int | str:
+def _read_count_at_once(options: Mapping[str, Any], name: str, problems: Problems) -> int | str:
     """Return an option that is a number from 1 or ``most``, and report any other value as a problem."""
     value = options.get(name) or 1
     if value == MOST:
@@ -152,16 +158,16 @@ def _at_once(options: Mapping[str, Any], name: str, problems: Problems) -> int |
     return 1
 
 
-def _names(options: Mapping[str, Any], name: str, problems: Problems) -> tuple[str, ...]:
+def _read_server_names(options: Mapping[str, Any], name: str, problems: Problems) -> tuple[str, ...]:
     """Return an option that is a list of servers, and report any other value as a problem."""
     value = options.get(name) or []
-    if not isinstance(value, str) and all(isinstance(each, str) for each in value):
+    if not isinstance(value, str) and all(isinstance(item, str) for item in value):
         return tuple(value)
     problems.add("", f"{name} cannot be {value!r}.", "Specify a list of server names.")
     return ()
 
 
-def _whole(options: Mapping[str, Any], name: str, problems: Problems) -> int:
+def _read_whole_number(options: Mapping[str, Any], name: str, problems: Problems) -> int:
     """Return an option that is a whole number, and report any other value as a problem."""
     value = options.get(name) or 0
     if isinstance(value, int) and not isinstance(value, bool) and value >= 0:

@@ -11,12 +11,25 @@ from typing import NamedTuple
 
 from .data_format import Plan
 
-HOOK, STEP, BALANCER, UPDATE = "hook", "step", "balancer", "update"
-_STEPS = {"prepare": {"stage_package"}, "tasks": {"install_update"}, "client": {"stage_package", "install_update"}}
-_STEPS |= {"leave": {"leave_rotation"}, "join": {"join_rotation"}, "state": {"leave_rotation", "join_rotation"}}
-_STEPS |= dict.fromkeys(("before_installation", "after_installation"), _STEPS["tasks"])
+# The kinds of places.
+HOOK = "hook"
+STEP = "step"
+BALANCER = "balancer"
+UPDATE = "update"
+
+_STEPS_OF_PLACE = {
+    "prepare": {"stage_package"},
+    "tasks": {"install_update"},
+    "client": {"stage_package", "install_update"},
+    "leave": {"leave_rotation"},
+    "join": {"join_rotation"},
+    "state": {"leave_rotation", "join_rotation"},
+    "before_installation": {"install_update"},
+    "after_installation": {"install_update"},
+}
 """Places -> the steps of a plan in which they run."""
-_OF_CHECK, _OF_BALANCER = "check of the update ", "load balancer, "
+_CHECK_LABEL_PREFIX = "check of the update "
+_BALANCER_LABEL_PREFIX = "load balancer, "
 
 
 class Strategy(Enum):
@@ -28,7 +41,10 @@ class Strategy(Enum):
     """Linear, after the last server. A task that ends this play leaves no server out of service."""
 
 
-_OF_RUN = {"before_run": Strategy.LINEAR, **dict.fromkeys(("after_wave", "after_run", "always"), Strategy.LAST)}
+_STRATEGY_OF_RUN_HOOKS = {
+    "before_run": Strategy.LINEAR,
+    **dict.fromkeys(("after_wave", "after_run", "always"), Strategy.LAST),
+}
 
 
 class Place(NamedTuple):
@@ -56,19 +72,19 @@ class Place(NamedTuple):
     @property
     def reads(self) -> bool:
         """True if it runs while the servers are read, before there is a plan."""
-        return self[:2] in ((BALANCER, "state"), (UPDATE, "check"), (UPDATE, "client"))
+        return (self.kind, self.name) in ((BALANCER, "state"), (UPDATE, "check"), (UPDATE, "client"))
 
 
 def places_of(label: str) -> list[Place]:
     """Return the places that the roles mean by a value of ``exchange_roll_place``."""
-    words, _blank, name = label.partition(" ")
-    if words in (HOOK, STEP):
-        return [Place(words, name)]
-    if words == UPDATE:
+    kind, _blank, name = label.partition(" ")
+    if kind in (HOOK, STEP):
+        return [Place(kind, name)]
+    if kind == UPDATE:
         return [Place(UPDATE, "prepare", name), Place(UPDATE, "tasks", name)]
-    if label.startswith(_OF_CHECK):
-        return [Place(UPDATE, "check", label.removeprefix(_OF_CHECK))]
-    return [Place(BALANCER, label.removeprefix(_OF_BALANCER))]
+    if label.startswith(_CHECK_LABEL_PREFIX):
+        return [Place(UPDATE, "check", label.removeprefix(_CHECK_LABEL_PREFIX))]
+    return [Place(BALANCER, label.removeprefix(_BALANCER_LABEL_PREFIX))]
 
 
 def last_hooks(hooks: Collection[str]) -> tuple[str, str]:
@@ -76,7 +92,8 @@ def last_hooks(hooks: Collection[str]) -> tuple[str, str]:
 
     ``hooks``: those that have custom tasks.
     """
-    return "after_run" if "after_run" in hooks else "after_wave", "always"
+    last_before_always = "after_run" if "after_run" in hooks else "after_wave"
+    return last_before_always, "always"
 
 
 def strategy_of(place: Place, host: str, plan: Plan) -> Strategy | None:
@@ -84,34 +101,35 @@ def strategy_of(place: Place, host: str, plan: Plan) -> Strategy | None:
 
     Only the waves after those of the front-ends of Exchange 2000 and 2003, and the failbacks, have strategy free.
     """
-    later = plan["waves"][plan["front_waves"] :]
-    free = any(host in wave for wave in later)
-    if place.kind == HOOK and place.name not in _STEPS:
-        of_hook = {**_OF_RUN, "before_wave": _strategy(free=bool(later))}
+    free_waves = plan["waves"][plan["front_waves"] :]
+    host_runs_free = any(host in wave for wave in free_waves)
+    if place.kind == HOOK and place.name not in _STEPS_OF_PLACE:
+        strategy_of_hook = {**_STRATEGY_OF_RUN_HOOKS, "before_wave": _strategy(free=bool(free_waves))}
         # A wave's hook after_wave runs when the next wave begins, and that of the last one at the end of the run.
-        of_hook |= {"after_wave": of_hook["before_wave"]} if len(plan["waves"]) > 1 else {}
-        if place.name in of_hook:
-            return of_hook[place.name] if plan["changes"] else None
-        return _strategy(free=free) if host in plan["turns"] else None
-    words = {place.name} if place.kind == STEP else _STEPS.get(place.name, set())
-    steps = (step for step in plan["steps"] if step["host"] == host and step["step"] in words)
+        if len(plan["waves"]) > 1:
+            strategy_of_hook["after_wave"] = strategy_of_hook["before_wave"]
+        if place.name in strategy_of_hook:
+            return strategy_of_hook[place.name] if plan["changes"] else None
+        return _strategy(free=host_runs_free) if host in plan["turns"] else None
+    step_names = {place.name} if place.kind == STEP else _STEPS_OF_PLACE.get(place.name, set())
+    steps = (step for step in plan["steps"] if step["host"] == host and step["step"] in step_names)
     phases = {step["phase"] for step in steps if place.update in ("", step["object"])}
     if not phases:
         return Strategy.LINEAR if place.reads else None
-    return _strategy(free="finish" in phases or (free and phases != {"prepare"}))
+    return _strategy(free="finish" in phases or (host_runs_free and phases != {"prepare"}))
 
 
 def likely_strategy(place: Place) -> Strategy | None:
-    """Return the same for any plan that updates a server with Exchange 2013 or later. None if that depends on it."""
+    """Return the kind of play in which a place runs for Exchange 2013 or later. None if that depends on the plan."""
     if place.kind == STEP:
         return None
-    return _OF_RUN.get(place.name) or _strategy(free=place.name not in ("check", "prepare"))
+    return _STRATEGY_OF_RUN_HOOKS.get(place.name) or _strategy(free=place.name not in ("check", "prepare"))
 
 
 def strategy_in_maintenance(place: Place) -> Strategy | None:
-    """Return the same for the playbook ``maintenance``."""
-    if place.kind == BALANCER or (place.kind == HOOK and place.name not in {*_STEPS, "attention"}):
-        return _OF_RUN.get(place.name, Strategy.LINEAR)
+    """Return the kind of play in which the playbook ``maintenance`` runs a place, or None if it does not."""
+    if place.kind == BALANCER or (place.kind == HOOK and place.name not in {*_STEPS_OF_PLACE, "attention"}):
+        return _STRATEGY_OF_RUN_HOOKS.get(place.name, Strategy.LINEAR)
     return None
 
 

@@ -20,11 +20,14 @@ from .data_format import Plan
 
 def pack(plan: Plan) -> str:
     """Return a plan as a text."""
-    return b64encode(zlib.compress(json.dumps(_native(plan)).encode("ascii"), 9)).decode("ascii")
+    as_json = json.dumps(_native(plan)).encode("ascii")
+    return b64encode(zlib.compress(as_json, level=9)).decode("ascii")
 
 
 def _native(value: Any) -> Any:
     """Return a value with Python's own dicts and lists. Those of Ansible evaluate their content only on access."""
     if isinstance(value, Mapping):
-        return {key: _native(each) for key, each in value.items()}
-    return [_native(each) for each in value] if isinstance(value, list | tuple) else value
+        return {key: _native(item) for key, item in value.items()}
+    if isinstance(value, list | tuple):
+        return [_native(item) for item in value]
+    return value

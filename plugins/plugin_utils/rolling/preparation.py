@@ -7,7 +7,13 @@
 from __future__ import annotations
 
 from ..formats.estate import Estate
-from ..updates.directory_requirements import Due, find_due, fitting, newest, why_no_server
+from ..updates.directory_requirements import (
+    Due,
+    find_due,
+    fitting,
+    newest,
+    why_no_server,
+)
 from ..updates.kinds import kind_of
 from .data_format import Step
 from .draft import Draft
@@ -22,43 +28,45 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     preparation = estate["directory"]["preparation"] if estate["directory"] else None
     entries = draft.updates.by_id
     # Edge Transport servers belong to no domain.
-    inner = [host for host in draft.model.hosts.values() if not host.edge]
-    hosts = [host for host in inner if any(kind_of(entries[key]).prepares_directory for key in host.chain)]
-    update = newest(entries[key] for host in hosts for key in host.chain)
-    due = find_due(update, preparation) if update and preparation else None
-    if due is None or preparation is None:
+    domain_members = [host for host in draft.model.hosts.values() if not host.edge]
+    hosts = [
+        host for host in domain_members if any(kind_of(entries[key]).prepares_directory for key in host.missing_updates)
+    ]
+    update = newest(entries[key] for host in hosts for key in host.missing_updates)
+    pending = find_due(update, preparation) if update and preparation else None
+    if pending is None or preparation is None:
         return {}
     servers = {host.name: estate["hosts"][host.name]["exchange"] for host in hosts}
-    places = fitting(due, servers, preparation.get("sites", {}))
-    person = draft.options.directory_preparation == "person"
-    if not places and due.parts and not person:
+    able_hosts = fitting(pending, servers, preparation.get("sites", {}))
+    by_operator = draft.options.directory_preparation == "person"
+    if not able_hosts and pending.parts and not by_operator:
         draft.notices.append(
-            f"Active Directory is not prepared for {due.update['title']}, and"
-            f" {why_no_server(due, servers, preparation)}."
-            f" That needs {due.place}. Prepare it there first: {' and '.join(due.commands())}, as a member of"
-            f" {due.rights}."
+            f"Active Directory is not prepared for {pending.update['title']}, and"
+            f" {why_no_server(pending, servers, preparation)}."
+            f" That needs {pending.place}. Prepare it there first: {' and '.join(pending.commands())}, as a member of"
+            f" {pending.rights}."
         )
         return {}
-    host = [*places, *sorted(servers)][0]
-    step = draft.on_host(
+    host = [*able_hosts, *sorted(servers)][0]
+    step = draft.add_host_step(
         "prepare_directory",
         host,
         "prepare",
-        _reason(due, person=person),
-        dict(due.found),
-        due.required_numbers,
-        str(due.update["id"]),
-        by_hand=bool(person and due.parts),
-        rights=due.rights,
+        _reason(pending, by_operator=by_operator),
+        dict(pending.found),
+        pending.required_numbers,
+        str(pending.update["id"]),
+        by_hand=bool(by_operator and pending.parts),
+        rights=pending.rights,
     )
     return {host: [step]}
 
 
-def _reason(due: Due, *, person: bool) -> str:
-    if not due.parts:
-        return f"It is prepared, but {', '.join(due.behind)} does not show it yet; the run waits for replication."
-    who = "You do it manually" if person else "The setup account does it"
+def _reason(pending: Due, *, by_operator: bool) -> str:
+    if not pending.parts:
+        return f"It is prepared, but {', '.join(pending.behind)} does not show it yet; the run waits for replication."
+    who = "You do it manually" if by_operator else "The setup account does it"
     return (
-        f"{who}, as a member of {due.rights}, on {due.place}. No server is updated until that has replicated to all"
-        " relevant domain controllers."
+        f"{who}, as a member of {pending.rights}, on {pending.place}. No server is updated until that has"
+        " replicated to all relevant domain controllers."
     )

@@ -26,7 +26,7 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
     full_names = {
         name: _full_name(hosts[name]["exchange"])
         for name, host in model.hosts.items()
-        if planner_of(host.product).one_at_a_time and not host.edge and not host.tools
+        if planner_of(host.product).one_at_a_time and not host.edge and not host.tools_only
     }
     mailbox_servers = [name for name in full_names if not model.hosts[name].client_access]
     for name, turn in plan["turns"].items():
@@ -59,7 +59,7 @@ def derive_role_inputs(plan: Order, initial: Model, end: Model, in_directory: Co
         "clusters": {host: cluster.name for cluster in clusters for host in cluster.hosts.values()},
         "members": {host.name: host.dag for host in initial.hosts.values() if host.dag in plan["finish"]},
         "first_owners": {
-            cluster.name: {group.name: cluster.found[group.name] for group in cluster.virtual_servers}
+            cluster.name: {group.name: cluster.original_owners[group.name] for group in cluster.virtual_servers}
             for cluster in clusters
         },
         "in_directory": {

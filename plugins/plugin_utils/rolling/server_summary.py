@@ -19,7 +19,7 @@ class Summary(TypedDict):
     modern: bool
     """It has Exchange 2013 or later."""
     state: str
-    """See ``ServerState``."""
+    """Its value of ``ServerState``: in service, held by an operator, being updated, and so on."""
     without_mail: bool
     """An interrupted run has left it out of service."""
     must_return: bool
@@ -37,7 +37,7 @@ class Summary(TypedDict):
     busy: bool
     """An installer is running, or is about to start."""
     restart_pending: bool
-    """See ``SavedProgress``."""
+    """An installer has asked for a restart that has not happened yet."""
     saved_health: Mapping[str, Any]
     """The health check that an interrupted run has saved."""
     database_files: list[str]
@@ -50,10 +50,10 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
     """Return the answers. ``listed``: the servers of the directory. ``host``: the server's name in the inventory."""
     exchange = facts.get("exchange") or no_exchange()
     state = server_state(host, facts)
-    # Exchange does not work until a cumulative update that has broken off is complete.
-    phases = ("running", "interrupted", "finished") if exchange.get("unfinished_setup") else ("running",)
     jobs = {key: job for key, job in facts["installations"].items() if job}
-    entry = (listed or {}).get(str(exchange["computer_name"]).upper())
+    directory_entry = (listed or {}).get(str(exchange["computer_name"]).upper())
+    saved_health = facts["unwell"].get("before") if facts["unwell"] else None
+    databases = directory_entry.get("databases") if directory_entry else None
     return {
         "modern": is_modern(exchange),
         "state": state.value,
@@ -62,14 +62,25 @@ def summarise(facts: HostFacts, listed: Mapping[str, DirectoryServer] | None = N
         "must_finish": state.is_left_by_run and not is_modern(exchange),
         "cannot_wait": _why_not_wait(state, facts),
         "stopped_services": stopped_services(facts),
-        "to_finish": [key for key, job in jobs.items() if job["phase"] in (("running",) if "state" in job else phases)],
+        "to_finish": [key for key, job in jobs.items() if _has_to_be_finished(job, exchange)],
         "installing": any(job["phase"] == "running" for job in jobs.values()),
         "busy": any(job["phase"] in ("armed", "running") for job in jobs.values()),
         "restart_pending": saved_progress(facts).restart_pending,
-        "saved_health": (facts["unwell"].get("before") if facts["unwell"] else None) or {},
-        "database_files": [each["file"] for each in entry.get("databases") or ()] if entry else [],
+        "saved_health": saved_health or {},
+        "database_files": [database["file"] for database in databases or ()],
         "backup_open": bool((facts["backup_due"] or {}).get("noted") or facts["optimizer_by_hand"]),
     }
+
+
+def _has_to_be_finished(job: Mapping[str, Any], exchange: Exchange) -> bool:
+    """Return whether the installer of an update is running, or has to be resumed before Exchange works again."""
+    if job["phase"] == "running":
+        return True
+    # Only an update that consists of task files has the key state.
+    if "state" in job:
+        return False
+    # Exchange does not work until a cumulative update that has broken off is complete.
+    return bool(exchange.get("unfinished_setup")) and job["phase"] in ("interrupted", "finished")
 
 
 def must_return(host: str, facts: HostFacts) -> bool:
@@ -97,4 +108,6 @@ def is_modern(exchange: Exchange) -> bool:
 def stopped_services(facts: HostFacts) -> list[str]:
     """Return the automatic services of Exchange that did not run when the server was read."""
     services = facts["exchange"]["services"] if "exchange" in facts else {}
-    return [name for name, each in services.items() if each["start_type"] == "auto" and each["state"] != "running"]
+    return [
+        name for name, service in services.items() if service["start_type"] == "auto" and service["state"] != "running"
+    ]

@@ -15,24 +15,24 @@ from ..formats.host import no_exchange
 from ..updates.saved_progress import SETUP_AT_WORK
 
 
-def set_aside(estate: Estate) -> tuple[Estate, list[str]]:
-    """Return the estate without these servers and the members of their groups, and a sentence about each of them."""
+def without_busy_servers(estate: Estate) -> tuple[Estate, list[str]]:
+    """Return the estate without these servers and the members of their DAGs, and a sentence about each of them."""
     hosts = dict(estate["hosts"])
-    busy = {name: facts[SETUP_AT_WORK] for name, facts in hosts.items() if facts.get(SETUP_AT_WORK)}
-    if not busy:
+    running_installers = {name: facts[SETUP_AT_WORK] for name, facts in hosts.items() if facts.get(SETUP_AT_WORK)}
+    if not running_installers:
         return {**estate, "hosts": hosts}, []
-    words = [f"{name}: {each['words']}" for name, each in sorted(busy.items())]
-    computers = {str(each["computer"]).upper() for each in busy.values()}
-    groups = [
-        members
-        for name, facts in estate["dags"].items()
-        if computers & (members := {member.upper() for member in Dag.read(name, facts).members})
-    ]
+    sentences = [f"{name}: {installer['words']}" for name, installer in sorted(running_installers.items())]
+    busy_computers = {str(installer["computer"]).upper() for installer in running_installers.values()}
+    members_of_busy_dags: set[str] = set()
+    for name, dag_facts in estate["dags"].items():
+        members = {member.upper() for member in Dag.read(name, dag_facts).members}
+        if busy_computers & members:
+            members_of_busy_dags |= members
     for name, facts in sorted(hosts.items()):
         computer = str((facts.get("exchange") or no_exchange())["computer_name"] or name).upper()
-        if name in busy:
+        if name in running_installers:
             del hosts[name]
-        elif any(computer in members for members in groups):
-            words.append(f"{name}: nothing is planned for it until then, because it is in the same DAG.")
+        elif computer in members_of_busy_dags:
+            sentences.append(f"{name}: nothing is planned for it until then, because it is in the same DAG.")
             del hosts[name]
-    return {**estate, "hosts": hosts}, words
+    return {**estate, "hosts": hosts}, sentences

@@ -27,13 +27,16 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
     """
     cluster = model.clusters.get(step["cluster"] or "")
     group = cluster.groups.get(step.get("group", "")) if cluster else None
-    place, node = step["host"], step.get("node") or ""
+    place = step["host"]
+    node = step.get("node") or ""
     if cluster and group:
         node = step.get("node") or group.owner
         if "nodes" not in step:
             place = cluster.hosts[node]
-    before, after = step["before"], step["after"]
-    then, now = (state.get("possible_owners") or [] for state in (before, after))
+    before = step["before"]
+    after = step["after"]
+    owners_before = before.get("possible_owners") or []
+    owners_after = after.get("possible_owners") or []
     values = {
         "host": step["host"],
         "object": step["object"],
@@ -42,21 +45,26 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
         "update": titles.get(step["object"], step["object"]),
         "addon": ADDONS.get(step["object"], step["object"]),
         "services": ", ".join(after.get("services") or {}),
-        "nodes": ", ".join(now),
-        "others": _differing(then, now),
+        "nodes": ", ".join(owners_after),
+        "others": _added_or_removed_nodes(owners_before, owners_after),
     }
-    says = step_words()[step["step"]]["in_place" if step.get("in_place") else "says"]
+    definition = step_words()[step["step"]]
+    template = definition["in_place"] if step.get("in_place") else definition["says"]
     if step.get("tasks"):
-        says = step_words()[step["step"]].get("tasks", says)
-    words = says.format_map(values) + _upgrade_text(step)
+        template = definition.get("tasks", template)
+    text = template.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
-        words += f": {', '.join(names(step['articles']))}"
-    return {**step, "words": f"{words}, if needed" if step.get("unpredictable") else words, "place": place}
+        text += f": {', '.join(names(step['articles']))}"
+    if step.get("unpredictable"):
+        text += ", if needed"
+    return {**step, "words": text, "place": place}
 
 
-def _differing(then: Collection[str], now: Collection[str]) -> str:
+def _added_or_removed_nodes(owners_before: Collection[str], owners_after: Collection[str]) -> str:
     """Return the nodes that are in only one of the two lists."""
-    return ", ".join(node for node in (*then, *now) if (node in then) != (node in now))
+    return ", ".join(
+        node for node in (*owners_before, *owners_after) if (node in owners_before) != (node in owners_after)
+    )
 
 
 def _upgrade_text(step: Step) -> str:

@@ -40,7 +40,7 @@ class StepWord(TypedDict):
 
 @cache
 def step_words() -> dict[str, StepWord]:
-    """Return the closed list: step word -> its fields, which the head of the file explains."""
+    """Return the closed list: name of a step -> its fields, which the head of the file explains."""
     loaded: dict[str, StepWord] = yaml.load(
         (Path(__file__).parent / "data" / "steps.yml").read_text(encoding="utf-8"),
         Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader),
@@ -48,19 +48,19 @@ def step_words() -> dict[str, StepWord]:
     return loaded
 
 
-def title(word: str) -> str:
-    """Return the title of a step word, or the word itself if it is unknown."""
-    return step_words()[word]["title"] if word in step_words() else word
+def title(step_name: str) -> str:
+    """Return the title of a step, or its name if it is unknown."""
+    return step_words()[step_name]["title"] if step_name in step_words() else step_name
 
 
-def task_of(word: str) -> str:
-    """Return the name under which a role has the task for a step. Raises KeyError for an unknown word."""
-    return str(step_words()[word].get("task", word))
+def task_of(step_name: str) -> str:
+    """Return the name under which a role has the task for a step. Raises KeyError for an unknown step."""
+    return str(step_words()[step_name].get("task", step_name))
 
 
-def seconds(word: str) -> int:
-    """Return the typical duration of a step in seconds. Raises KeyError for an unknown word."""
-    return int(step_words()[word]["seconds"])
+def seconds(step_name: str) -> int:
+    """Return the typical duration of a step in seconds. Raises KeyError for an unknown step."""
+    return int(step_words()[step_name]["seconds"])
 
 
 def duration(step: Step) -> int:
@@ -69,9 +69,9 @@ def duration(step: Step) -> int:
 
 
 def make_step(
-    word: str,
+    step_name: str,
     host: str,
-    obj: str,
+    step_object: str,
     phase: str,
     reason: str,
     before: dict[str, Any],
@@ -82,16 +82,16 @@ def make_step(
 ) -> Step:
     """Return a step without its index. It counts as a change if ``before`` and ``after`` differ.
 
-    Raises ValueError for a word or a phase that is not in the closed lists, which is a mistake in the planner.
+    Raises ValueError for a step or a phase that is not in the closed lists, which is a mistake in the planner.
     """
-    if word not in step_words() or phase not in PHASES:
-        raise ValueError(f"no such step or phase: {word}, {phase}")
+    if step_name not in step_words() or phase not in PHASES:
+        raise ValueError(f"no such step or phase: {step_name}, {phase}")
     return {
         "index": -1,
         "host": host,
         "cluster": cluster,
-        "step": word,
-        "object": obj,
+        "step": step_name,
+        "object": step_object,
         "phase": phase,
         "reason": reason,
         "changed": before != after,

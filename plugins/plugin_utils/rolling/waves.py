@@ -4,7 +4,7 @@
 
 """Puts turns into waves: first front-ends, then clusters and single servers in parallel lanes, with one node per wave.
 
-Client Access servers of Exchange 2013 come last. Members of an availability group share a wave if the operator allows
+Client Access servers of Exchange 2013 come last. Members of a DAG share a wave if the operator allows
 several of them to be updated at once.
 """
 
@@ -15,140 +15,165 @@ from collections.abc import Collection, Mapping, Sequence
 from ..formats.rules import Name
 from .data_format import Turn
 
-Apart = Mapping[str, Mapping[str, Name]]
+Conflicts = Mapping[str, Mapping[str, Name]]
 """Host -> hosts of other units that must not be in the same wave, each with the rule that forbids it."""
 
 
 def assign_waves(
-    front: Sequence[Turn],
+    front_ends: Sequence[Turn],
     units: Sequence[Sequence[Turn]],
     *,
     lanes: int,
     canary: bool,
-    apart: Collection[str] = frozenset(),
-    not_beside: Apart | None = None,
-    outer: Collection[str] = frozenset(),
-    last: Sequence[Sequence[Turn]] = (),
+    serial_pools: Collection[str] = frozenset(),
+    conflicts: Conflicts | None = None,
+    internet_facing: Collection[str] = frozenset(),
+    last_units: Sequence[Sequence[Turn]] = (),
 ) -> int:
     """Set ``wave``, ``canary`` and ``waits`` of each turn, and return how many waves have front-ends.
 
-    * front: turns of front-ends. Those outside of load-balanced sets come first, in parallel. Then each set has a wave
-      of its own (KB 328839: A3).
+    * front_ends: turns of front-ends. Those outside of load-balanced pools come first, in parallel. Then each pool has
+      a wave of its own (KB 328839: A3).
     * units: turns of each cluster and of each single server, in their order.
-    * lanes: how many units, or front-ends outside of sets, are updated in parallel; 0 for all.
+    * lanes: how many units, or front-ends outside of pools, are updated in parallel; 0 for all.
     * canary: whether the first turn of each kind has a wave of its own.
-    * apart: sets whose members are updated one after the other, in the order of ``front``. Each member has a wave of
+    * serial_pools: pools whose members are updated one after the other, in the given order. Each member has a wave of
       its own, so that the others serve (KB 328839: B2).
-    * not_beside: hosts that must not share a wave.
-    * outer: hosts of sites that are reached from the internet. Units with such a host come before all others.
-    * last: units that come after ``units``, both among those with a host of ``outer`` and among the others.
+    * conflicts: hosts that must not share a wave.
+    * internet_facing: hosts of sites that are reached from the internet. Units with such a host come before all others.
+    * last_units: units that come after ``units``, both among the internet-facing ones and among the others.
 
     A turn with ``goes_on`` leaves a group offline until the next turn of its unit. Such units come last, so that they
     never wait for a slower one meanwhile. Units whose group is already offline when the run begins (``down``) come
     first.
     """
-    for turn in [*front, *(turn for unit in [*units, *last] for turn in unit)]:
+    for turn in [*front_ends, *(turn for unit in [*units, *last_units] for turn in unit)]:
         turn["canary"] = False
-    waves = wave = _front(front, lanes, canary, apart)
-    first = {"units": canary, "last": canary}
-    why: Name | None = "front-ends"
-    for outside in (True, False):
-        for which, every in (("units", units), ("last", last)):
-            now = [unit for unit in every if any(turn["host"] in outer for turn in unit) is outside]
-            if now:
-                wave = _back(now, wave, lanes, first[which], not_beside or {}, why)
-                first[which], why = False, "mailbox-first"
-        if wave > waves:
-            why = "internet-first"
-    return waves
+    front_end_waves = _assign_front_end_waves(front_ends, serial_pools, lanes=lanes, canary=canary)
+    wave = front_end_waves
+    needs_canary = {"units": canary, "last": canary}
+    rule: Name | None = "front-ends"
+    for takes_internet_facing in (True, False):
+        for tier, units_of_tier in (("units", units), ("last", last_units)):
+            batch = [unit for unit in units_of_tier if _has_host_among(unit, internet_facing) is takes_internet_facing]
+            if batch:
+                wave = _assign_unit_waves(batch, wave, conflicts or {}, rule, lanes=lanes, canary=needs_canary[tier])
+                needs_canary[tier] = False
+                rule = "mailbox-first"
+        if wave > front_end_waves:
+            rule = "internet-first"
+    return front_end_waves
 
 
-def assign_wave(turn: Turn, wave: int, why: Name | None) -> None:
-    """Set the wave of a turn. why: the rule that allows no earlier one."""
-    turn["wave"], turn["waits"] = wave, why if wave else None
+def assign_wave(turn: Turn, wave: int, rule: Name | None) -> None:
+    """Set the wave of a turn, and the rule that allows no earlier one."""
+    turn["wave"] = wave
+    turn["waits"] = rule if wave else None
 
 
-def _front(front: Sequence[Turn], lanes: int, canary: bool, apart: Collection[str]) -> int:
+def _assign_front_end_waves(
+    front_ends: Sequence[Turn], serial_pools: Collection[str], *, lanes: int, canary: bool
+) -> int:
     """Put the front-ends into waves, and return the number of these."""
-    alone = [turn for turn in front if not turn["set"]]
+    without_pool = [turn for turn in front_ends if not turn["set"]]
     wave = 0
-    for kind in dict.fromkeys(turn["role"] for turn in alone if canary):
-        first = next(turn for turn in alone if turn["role"] == kind)
-        alone.remove(first)
-        assign_wave(first, wave, "canary")
-        first["canary"] = True
+    roles_with_canary = list(dict.fromkeys(turn["role"] for turn in without_pool)) if canary else []
+    for role in roles_with_canary:
+        canary_turn = next(turn for turn in without_pool if turn["role"] == role)
+        without_pool.remove(canary_turn)
+        assign_wave(canary_turn, wave, "canary")
+        canary_turn["canary"] = True
         wave += 1
-    size = lanes or len(alone) or 1
-    for begin in range(0, len(alone), size):
-        for turn in alone[begin : begin + size]:
+    batch_size = lanes or len(without_pool) or 1
+    for begin in range(0, len(without_pool), batch_size):
+        for turn in without_pool[begin : begin + batch_size]:
             assign_wave(turn, wave, "lanes" if begin else "canary")
         wave += 1
-    for number, name in enumerate(sorted({turn["set"] for turn in front if turn["set"]} - set(apart))):
-        for turn in front:
-            if turn["set"] == name:
+    pools = {turn["set"] for turn in front_ends if turn["set"]}
+    for index, pool in enumerate(sorted(pools - set(serial_pools))):
+        for turn in front_ends:
+            if turn["set"] == pool:
                 assign_wave(turn, wave, "whole-set")
-                turn["canary"] = canary and number == 0
+                turn["canary"] = canary and index == 0
         wave += 1
-    one_by_one = [turn for name in sorted(apart) for turn in front if turn["set"] == name]
-    for number, turn in enumerate(one_by_one):
+    one_by_one = [turn for pool in sorted(serial_pools) for turn in front_ends if turn["set"] == pool]
+    for index, turn in enumerate(one_by_one):
         assign_wave(turn, wave, "one-away")
-        turn["canary"] = canary and number == 0
+        turn["canary"] = canary and index == 0
         wave += 1
     return wave
 
 
-def _back(
-    units: Sequence[Sequence[Turn]], wave: int, lanes: int, canary: bool, not_beside: Apart, why: Name | None
+def _assign_unit_waves(
+    units: Sequence[Sequence[Turn]], wave: int, conflicts: Conflicts, rule: Name | None, *, lanes: int, canary: bool
 ) -> int:
-    """Put clusters and single servers into waves from ``wave`` on, and return the first free wave.
+    """Put clusters, DAGs and standalone servers into waves from ``wave`` on, and return the first free wave.
 
-    why: the rule that allows no earlier start.
+    ``rule``: the one that allows no earlier start.
     """
-    if down := [unit for unit in units if any(turn.get("down") for turn in unit)]:
-        wave, why = _lanes(down, wave, 0, not_beside, why), "offline-alone"
-    left = [list(unit) for unit in units if unit and unit not in down]
+    units_found_down = [unit for unit in units if any(turn.get("down") for turn in unit)]
+    if units_found_down:
+        wave = _fill_lanes(units_found_down, wave, conflicts, rule, lanes=0)
+        rule = "offline-alone"
+    remaining = [list(unit) for unit in units if unit and unit not in units_found_down]
     if canary:
-        for kind in dict.fromkeys(unit[0]["role"] for unit in left):
-            first = next((unit for unit in left if _installs(unit) and unit[0]["role"] == kind), [])
+        for role in dict.fromkeys(unit[0]["role"] for unit in remaining):
+            canary_unit = next((unit for unit in remaining if _has_installation(unit) and unit[0]["role"] == role), [])
             # Turns that only restore what an earlier run has left come before the first installation in the cluster.
-            while first:
-                turn = first.pop(0)
-                assign_wave(turn, wave, why)
+            while canary_unit:
+                turn = canary_unit.pop(0)
+                assign_wave(turn, wave, rule)
                 turn["canary"] = turn["install"]
-                wave, why = wave + 1, "canary" if turn["install"] else "one-away"
+                wave += 1
+                rule = "canary" if turn["install"] else "one-away"
                 if turn["install"] and not turn.get("goes_on"):
                     break
-    offline = [unit for unit in left if any(turn.get("goes_on") for turn in unit)]
-    if others := [unit for unit in left if unit and unit not in offline]:
-        wave, why = _lanes(others, wave, lanes, not_beside, why), "offline-alone"
-    size = lanes or len(offline) or 1
-    for begin in range(0, len(offline), size):
-        wave, why = _lanes(offline[begin : begin + size], wave, lanes, not_beside, why), "lanes"
+    offline_units = [unit for unit in remaining if any(turn.get("goes_on") for turn in unit)]
+    online_units = [unit for unit in remaining if unit and unit not in offline_units]
+    if online_units:
+        wave = _fill_lanes(online_units, wave, conflicts, rule, lanes=lanes)
+        rule = "offline-alone"
+    batch_size = lanes or len(offline_units) or 1
+    for begin in range(0, len(offline_units), batch_size):
+        wave = _fill_lanes(offline_units[begin : begin + batch_size], wave, conflicts, rule, lanes=lanes)
+        rule = "lanes"
     return wave
 
 
-def _lanes(left: Sequence[Sequence[Turn]], wave: int, lanes: int, not_beside: Apart, why: Name | None) -> int:
-    """Put units into waves from ``wave`` on, each turn after the previous one, and return the first free wave."""
-    ends = [wave] * (lanes or len(left))
-    placed: dict[int, set[str]] = {}
-    for unit in left:
-        lane = ends.index(min(ends)) if ends else 0
-        rule = why if ends[lane] == wave else "lanes"
-        for turns in _rounds(unit):
-            hosts = {turn["host"] for turn in turns}
-            waves = []
+def _fill_lanes(
+    units: Sequence[Sequence[Turn]], first_wave: int, conflicts: Conflicts, first_rule: Name | None, *, lanes: int
+) -> int:
+    """Put units into waves, each turn after the previous one, and return the first free wave.
+
+    ``first_rule``: the one that allows no start before ``first_wave``.
+    """
+    free_wave_of_lane = [first_wave] * (lanes or len(units))
+    hosts_by_wave: dict[int, set[str]] = {}
+    for unit in units:
+        lane = free_wave_of_lane.index(min(free_wave_of_lane))
+        round_rule = first_rule if free_wave_of_lane[lane] == first_wave else "lanes"
+        for turns in _group_into_rounds(unit):
+            hosts_of_round = {turn["host"] for turn in turns}
             for turn in turns:
-                apart, at, held = not_beside.get(turn["host"], {}), ends[lane], rule
-                while others := placed.get(at, set()) & (apart.keys() - hosts):
-                    at, held = at + 1, apart[min(others)]
-                assign_wave(turn, at, held)
-                placed.setdefault(at, set()).add(turn["host"])
-                waves.append(at)
-            ends[lane], rule = max(waves) + 1, "one-away"
-    return max(ends, default=wave)
+                rule_of_conflict = conflicts.get(turn["host"], {})
+                conflicting_hosts = rule_of_conflict.keys() - hosts_of_round
+                wave = free_wave_of_lane[lane]
+                rule = round_rule
+                while blocking_hosts := hosts_by_wave.get(wave, set()) & conflicting_hosts:
+                    wave += 1
+                    rule = rule_of_conflict[min(blocking_hosts)]
+                assign_wave(turn, wave, rule)
+                hosts_by_wave.setdefault(wave, set()).add(turn["host"])
+            free_wave_of_lane[lane] = max(turn["wave"] for turn in turns) + 1
+            round_rule = "one-away"
+    return max(free_wave_of_lane, default=first_wave)
 
 
-def _rounds(unit: Sequence[Turn]) -> list[list[Turn]]:
+def _has_host_among(unit: Sequence[Turn], hosts: Collection[str]) -> bool:
+    return any(turn["host"] in hosts for turn in unit)
+
+
+def _group_into_rounds(unit: Sequence[Turn]) -> list[list[Turn]]:
     """Return the turns of a unit, with those in one list that are in the same wave because of ``at_once``."""
     rounds: list[list[Turn]] = []
     for turn in unit:
@@ -159,5 +184,5 @@ def _rounds(unit: Sequence[Turn]) -> list[list[Turn]]:
     return rounds
 
 
-def _installs(unit: Sequence[Turn]) -> bool:
+def _has_installation(unit: Sequence[Turn]) -> bool:
     return any(turn["install"] for turn in unit)

@@ -49,7 +49,7 @@ class Occasion(StrEnum):
 
 @dataclass(frozen=True)
 class _Needs:
-    """The needs of the server itself: see ``WayBack``."""
+    """The needs of the server itself, whatever the occasion is. The fields mean the same as in ``WayBack``."""
 
     stays: str = ""
     untouched: bool = False
@@ -61,7 +61,7 @@ class Attempt:
     """The last installation of this run on the server."""
 
     begun: bool = False
-    may_go_on: bool = False
+    may_still_run: bool = False
     """True if its task has failed after a change, and nothing shows that the installation is over."""
     needs_no_restart: bool = False
     """True if its task has failed before any change, and no installer before it waits for their shared restart."""
@@ -73,9 +73,14 @@ class Attempt:
         ``restart_due``: an earlier installer of this run has asked for the restart that follows this one.
         """
         begun = bool(result) and not result.get("skipped")
-        over = (result.get("details") or {}).get("over")
-        failed, changed = begun and bool(result.get("failed")), bool(result.get("changed", True))
-        return cls(begun, failed and changed and not over, failed and not changed and not restart_due)
+        installation_is_over = (result.get("details") or {}).get("over")
+        failed = begun and bool(result.get("failed"))
+        changed = bool(result.get("changed", True))
+        return cls(
+            begun=begun,
+            may_still_run=failed and changed and not installation_is_over,
+            needs_no_restart=failed and not changed and not restart_due,
+        )
 
 
 def way_back(occasion: Occasion, now: HostFacts, before: HostFacts, attempt: Attempt) -> WayBack:
@@ -104,18 +109,19 @@ def way_back(occasion: Occasion, now: HostFacts, before: HostFacts, attempt: Att
 
 def _needs_by_reading(now: HostFacts, attempt: Attempt) -> _Needs:
     work = now["unfinished_work"]
-    armed = [key for key, job in now["installations"].items() if job["phase"] == "armed"]
-    if attempt.begun and armed:
-        return _Needs(stays=f"the installer of {', '.join(armed)} may start at any moment.", untouched=True)
+    armed_updates = [key for key, job in now["installations"].items() if job["phase"] == "armed"]
+    if attempt.begun and armed_updates:
+        return _Needs(stays=f"the installer of {', '.join(armed_updates)} may start at any moment.", untouched=True)
     if why := why_it_stays(work):
         return _Needs(stays=why, untouched=bool(work["installing"]))
     # A computer with only the management tools has no maintenance mode, so only its installer's result counts.
-    installer_asked = attempt.begun and saved_progress(now).restart_pending
-    return _Needs(restarts=work["restart_pending"] or (installer_asked and not now["exchange"].get("unfinished_setup")))
+    installer_wants_restart = attempt.begun and saved_progress(now).restart_pending
+    restarts_for_installer = installer_wants_restart and not now["exchange"].get("unfinished_setup")
+    return _Needs(restarts=work["restart_pending"] or restarts_for_installer)
 
 
 def _needs_without_reading(before: HostFacts, attempt: Attempt) -> _Needs:
-    if attempt.may_go_on:
+    if attempt.may_still_run:
         return _Needs(stays="it cannot be read, and its installer may still be running.", untouched=True)
     # A reading that has failed is no proof that the restart has happened.
     progress = saved_progress(before)

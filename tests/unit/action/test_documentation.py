@@ -16,7 +16,7 @@ import yaml
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specification import read_documentation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import organization, server_health
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import WIDTH
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options import OPTIONS
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options import CHOICE_OPTIONS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory_requirements import METHODS
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -103,7 +103,7 @@ def test_choices_are_those_that_the_code_knows() -> None:
     def choices(name: str, option: str) -> tuple[list[Any], Any]:
         return documented_options(name)[option]["choices"], documented_options(name)[option].get("default")
 
-    for option, words in OPTIONS.items():
+    for option, words in CHOICE_OPTIONS.items():
         assert choices("rolling_plan", option) == (list(words), words[0]), option
     for name, option in (("preflight", "directory_preparation"), ("directory_preparation", "method")):
         assert choices(name, option) == (list(METHODS), METHODS[0])

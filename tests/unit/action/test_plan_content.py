@@ -16,7 +16,10 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import task_files
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.documents import render_plan_files
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.content import NOT_COVERED, PARTLY_COVERED
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.content import (
+    NOT_COVERED_NOTICE,
+    PARTLY_COVERED_NOTICE,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.digest import verified_digests
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan_text import pack
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
@@ -113,7 +116,7 @@ def test_the_digest_depends_on_no_path_or_line_end_and_shows_no_password(site: S
     (other.folder / "roles/patching/itself").symlink_to(".")
     catalogue(other, path=r"\\mirror\updates\sp2.exe")
     again = other.plan(approved_digest=first["digest"])
-    assert (again["failed"], again["digest"], NOT_COVERED in again["plan"]["notices"]) == (
+    assert (again["failed"], again["digest"], NOT_COVERED_NOTICE in again["plan"]["notices"]) == (
         False,
         first["digest"],
         False,
@@ -133,7 +136,9 @@ def test_the_rest_of_a_plan_is_approved_with_the_same_content_only(site: Site) -
     saved(site, first)
     site.world.server("mbx1", 2)
     rest = site.plan(approved_digest=first["digest"])
-    assert not rest["failed"] and rest["digest"] != first["digest"] and NOT_COVERED not in rest["plan"]["notices"]
+    assert (
+        not rest["failed"] and rest["digest"] != first["digest"] and NOT_COVERED_NOTICE not in rest["plan"]["notices"]
+    )
     site.write("hooks/inner.yml", OTHER)
     changed = site.plan(approved_digest=first["digest"])
     assert changed["differences"] == ["The file inner.yml in the hook after_turn has changed"]
@@ -158,12 +163,12 @@ def test_a_digest_of_an_earlier_release_stays_valid_with_a_note(site: Site) -> N
     old = make_plan(site.world.estate(), with_required(load(site.settings["catalogue"]), [UPDATE]))
     first = site.plan(approved_digest=old["digest"])
     assert (first["failed"], first["plan"]["steps_digest"]) == (False, old["digest"])
-    assert NOT_COVERED in first["plan"]["notices"]
+    assert NOT_COVERED_NOTICE in first["plan"]["notices"]
     site.write("hooks/inner.yml", OTHER)
     site.world.server("mbx1", 2)
     for plan in (old, first["plan"]):
         rest = site.plan(approved_digest=old["digest"], approved_packed=[pack(plan)])
-        assert not rest["failed"] and NOT_COVERED in rest["plan"]["notices"]
+        assert not rest["failed"] and NOT_COVERED_NOTICE in rest["plan"]["notices"]
     saved(site, rest, old)
     assert not site.plan(approved_digest=old["digest"])["failed"]
 
@@ -171,7 +176,9 @@ def test_a_digest_of_an_earlier_release_stays_valid_with_a_note(site: Site) -> N
 def test_a_digest_of_version_1_2_0_stays_valid_for_what_it_has_covered(site: Site) -> None:
     site.write("roles/patching/scripts/install.ps1", "Get-Date")
     first = site.plan(approved_digest=DIGEST_OF_1_2_0)
-    assert (first["failed"], first["digest"]) == (False, DIGEST_OF_1_2_0) and PARTLY_COVERED in first["plan"]["notices"]
+    assert (first["failed"], first["digest"]) == (False, DIGEST_OF_1_2_0) and PARTLY_COVERED_NOTICE in first["plan"][
+        "notices"
+    ]
     saved(site, first)
     site.world.server("mbx1", 2)
     assert not site.plan(approved_digest=DIGEST_OF_1_2_0)["failed"]

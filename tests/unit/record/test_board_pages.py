@@ -36,13 +36,13 @@ def test_the_plan_lists_a_package_only_with_the_servers_that_get_it() -> None:
     world.server("mbx1", 2)
     plan = make_plan(world.estate(), [SP2], {})
     items = [
-        (kind, content.name_of(kind, key), "ab" * 32)
+        (kind, content.row_name(kind, key), "ab" * 32)
         for kind in (digest.PACKAGES, digest.COMMANDS)
         for key in (SP2["id"], "exchange2013-cu23-kb5024296")
     ]
     items += [(digest.TASKS, "The file mute.yml in the hook before_run", "cd" * 32)]
     items += [(digest.COMMANDS, "mailops_exchange_upgrade_command", "ef" * 32)]
-    digest.cover(plan, content.rows(dict.fromkeys(world.hosts, items)))
+    digest.cover_content(plan, content.content_rows(dict.fromkeys(world.hosts, items)))
     made = render_plan_files(plan, make_schedule(plan, {}), [])
     assert re.findall(r"<li>(.*): SHA-256", made["plan.html"]) == [
         f"The command line of {SP2['id']}, for n1, n2",

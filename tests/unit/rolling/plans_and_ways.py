@@ -65,11 +65,22 @@ def way(case: Case, homes: tuple[int, ...]) -> tuple[int, int] | None:
         name, done = f"EVS{index}", owner < ready
         nodes_of = tuple(names[node] for node in range(nodes) if possible >> node & 1)
         pack = 2 if done else 1
-        groups[name] = Group(name, names[owner], "online", virtual_server=True, possible=nodes_of, service_pack=pack,
-                             known=True, upgraded=done)  # fmt: skip
+        groups[name] = Group(
+            name,
+            names[owner],
+            "online",
+            virtual_server=True,
+            possible_owners=nodes_of,
+            service_pack=pack,
+            version_known=True,
+            upgraded=done,
+        )
     found = {group.name: group.owner for group in groups.values()}
     hosts_of = dict(zip(names, names, strict=True))
-    model = Model(hosts, {"mail": Cluster("mail", hosts_of, frozenset(names), groups, found, one_each=alone(case))})
+    model = Model(
+        hosts,
+        {"mail": Cluster("mail", hosts_of, frozenset(names), groups, found, one_virtual_server_per_node=alone(case))},
+    )
     belongs = {f"EVS{index}": names[home] for index, home in enumerate(homes)}
     for limit in (1, 0) if alone(case) else (0,):
         try:

@@ -72,7 +72,7 @@ def test_a_plan_that_starts_the_scanner_after_maintenance_mode_still_approves() 
 def test_a_new_option_changes_a_digest_only_if_it_is_used(monkeypatch: pytest.MonkeyPatch) -> None:
     more = make_dataclass("More", [("greeting", str, "none")], bases=(Options,), frozen=True)
     monkeypatch.setattr(options, "Options", more)
-    monkeypatch.setitem(options.OPTIONS, "greeting", ("none", "loud"))
+    monkeypatch.setitem(options.CHOICE_OPTIONS, "greeting", ("none", "loud"))
     assert digests() == RELEASED
     usual, loud = (two_groups().plan(greeting=word) for word in ("none", "loud"))
     assert loud["options"] == {**usual["options"], "greeting": "loud"}
@@ -82,5 +82,5 @@ def test_a_new_option_changes_a_digest_only_if_it_is_used(monkeypatch: pytest.Mo
 def test_the_module_has_the_defaults_of_the_planner() -> None:
     """Otherwise a new option would count as used in every run. The categories of Windows are in digests anyway."""
     known = specification("rolling_plan")
-    given = {name: known[name].get("default") for name in (*options.OPTIONS, *options.OTHERS)}
+    given = {name: known[name].get("default") for name in (*options.CHOICE_OPTIONS, *options.OTHER_OPTIONS)}
     assert options.read_options(given | {"windows_categories": []}, Problems()) == Options()

@@ -82,7 +82,7 @@ def test_members_that_go_one_after_the_other(
     """Each member has its own wave, in the given order, after the sets that go together. The first one is a canary."""
     sets, lanes, canary = estate[0], estate[2], estate[3]
     front = [turn(f"fe{number}", "front", of_set) for number, of_set in enumerate(sets)]
-    front_waves = assign_waves(front, [], lanes=lanes, canary=canary, apart=apart)
+    front_waves = assign_waves(front, [], lanes=lanes, canary=canary, serial_pools=apart)
     assert {each["wave"] for each in front} == set(range(front_waves))
     one_by_one = [each for each in front if each["set"] in apart]
     others = [each["wave"] for each in front if each["set"] not in apart]
@@ -119,7 +119,15 @@ def test_each_turn_names_the_rule_because_of_which_it_waits() -> None:
     units = [[turn("n1", "cluster"), turn("n2", "cluster")], [turn("s1", "server")], [turn("s2", "server")]]
     last = [[turn("ca1", "server")]]
     every = [*front, *(each for unit in [*units, *last] for each in unit)]
-    assign_waves(front, units, lanes=0, canary=False, not_beside={"s1": {"n1": "witness"}}, outer={"s2"}, last=last)
+    assign_waves(
+        front,
+        units,
+        lanes=0,
+        canary=False,
+        conflicts={"s1": {"n1": "witness"}},
+        internet_facing={"s2"},
+        last_units=last,
+    )
     assert {each["host"]: (each["wave"], each["waits"]) for each in every} == {
         "fe1": (0, None),
         "fe2": (1, "whole-set"),

@@ -92,7 +92,7 @@ def planned(found: dict[str, Any], keys: list[str], known: dict[str, dict[str, A
     ).hosts.get("mbx1")
     # Only problems of the server count, not those of its cluster.
     about = [each for each in problems.found if "cluster" not in each["what"].lower()]
-    return [*(host.chain if host else ())], bool(about) or order
+    return [*(host.missing_updates if host else ())], bool(about) or order
 
 
 def gated(found: dict[str, Any], keys: list[str], known: dict[str, dict[str, Any]]) -> tuple[list[str], bool]:

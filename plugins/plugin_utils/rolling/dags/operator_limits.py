@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Restrictions that operators have set in availability groups, and how a run respects them.
+"""Restrictions that operators have set in DAGs, and how a run respects them.
 
 These are activation blocks, suspended copies, and limits for active databases.
 """
@@ -19,21 +19,21 @@ from .placement_rules import PlacementRules, Stage
 _SUSPENDED = ("Suspended", "FailedAndSuspended")
 
 
-def describe_operator_limits(initial: Model, working: Collection[str]) -> list[str]:
+def describe_operator_limits(initial: Model, units_with_work: Collection[str]) -> list[str]:
     """Return a sentence for each kind of restriction, with everything that has it.
 
-    initial: the estate when the run begins. working: groups that have work.
+    initial: the estate when the run begins. units_with_work: the clusters and DAGs that have work.
     """
-    own = {host.dag: set[str]() for host in initial.hosts.values() if host.dag}
+    in_maintenance_by_dag = {host.dag: set[str]() for host in initial.hosts.values() if host.dag}
     for host in initial.hosts.values():
-        if host.dag and host.node and host.own_unfinished:
-            own[host.dag].add(host.node)
-    lines: dict[str, list[str]] = {}
+        if host.dag and host.node and host.has_unfinished_state:
+            in_maintenance_by_dag[host.dag].add(host.node)
+    subjects_by_restriction: dict[str, list[str]] = {}
     for name, dag in sorted(initial.dags.items()):
-        if name in own and name in working:
-            for who, how in _of_group(dag, own[name]):
-                lines.setdefault(how, []).append(f"{who} of {name}")
-    return [f"{', '.join(who)}: {how}" for how, who in lines.items()]
+        if name in in_maintenance_by_dag and name in units_with_work:
+            for subject, restriction in _restrictions_in_dag(dag, in_maintenance_by_dag[name]):
+                subjects_by_restriction.setdefault(restriction, []).append(f"{subject} of {name}")
+    return [f"{', '.join(subjects)}: {restriction}" for restriction, subjects in subjects_by_restriction.items()]
 
 
 def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list[str]:
@@ -42,7 +42,8 @@ def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list
     if not dag.standby_copies:
         return []
     databases: dict[tuple[str, str], list[str]] = {}
-    for database, target in (move for stage in stages for move in stage.moves):
+    switchovers = [move for stage in stages for move in stage.moves]
+    for database, target in switchovers:
         why = activation_block_reason(dag, database, target, named=target == rules.found.get(database))
         if not why and is_at_database_limit(dag.change_member(target, exceeds_preferred=False), target):
             why = "that exceeds its MaximumPreferredActiveDatabases"
@@ -60,21 +61,24 @@ def describe_standby_use(rules: PlacementRules, stages: Sequence[Stage]) -> list
     return lines
 
 
-def _of_group(dag: Dag, own: set[str]) -> Iterator[tuple[str, str]]:
-    """Yield what has a restriction, and how the run respects it. own: members that a run has put into maintenance."""
+def _restrictions_in_dag(dag: Dag, in_maintenance: set[str]) -> Iterator[tuple[str, str]]:
+    """Yield what has a restriction, and how the run respects it. The members ``in_maintenance`` are left out."""
     for name, member in dag.members.items():
         # During maintenance some of these settings are those of the run.
-        if name not in own:
-            yield from ((name, how) for how in _of_member(member, standby=dag.standby_copies))
+        if name not in in_maintenance:
+            yield from (
+                (name, restriction) for restriction in _restrictions_of_member(member, standby=dag.standby_copies)
+            )
     for name, database in dag.databases_in_use.items():
-        for where, copy in database.copies.items():
-            if database.active != where:
+        for member_name, copy in database.copies.items():
+            if database.active != member_name:
                 yield from (
-                    (f"the copy of {name} on {where}", how) for how in _of_copy(copy, standby=dag.standby_copies)
+                    (f"the copy of {name} on {member_name}", restriction)
+                    for restriction in _restrictions_of_copy(copy, standby=dag.standby_copies)
                 )
 
 
-def _of_member(member: Member, *, standby: bool) -> Iterator[str]:
+def _restrictions_of_member(member: Member, *, standby: bool) -> Iterator[str]:
     if standby and member.policy != UNRESTRICTED:
         yield f"activation policy {member.policy}. It takes databases with no other target, and keeps the setting."
     elif member.policy == BLOCKED:
@@ -89,7 +93,7 @@ def _of_member(member: Member, *, standby: bool) -> Iterator[str]:
         yield f"limited to {member.most} active databases. The plan never exceeds that."
 
 
-def _of_copy(copy: Copy, *, standby: bool) -> Iterator[str]:
+def _restrictions_of_copy(copy: Copy, *, standby: bool) -> Iterator[str]:
     if copy.status in _SUSPENDED:
         yield "suspended. It is not used for a switchover, and stays suspended."
     elif copy.activation_suspended and standby and not copy.lag:

@@ -249,7 +249,7 @@ def draft_of(world: World55) -> Draft:
 
 
 def group_step(draft: Draft, word: str) -> None:
-    state = draft.cluster("mail").groups[GROUP].word
+    state = draft.cluster("mail").groups[GROUP].reported_state
     after = {"state": "online" if word == "bring_online" else "partially_online"}
     made = make_step(word, "n1", GROUP, "free", "", {"state": state}, after, cluster="mail", group=GROUP)
     draft.add(made)
@@ -259,9 +259,9 @@ def test_no_rule_is_broken() -> None:
     for world in (cluster55(), hotfix_world()):
         draft = draft_of(world)
         with pytest.raises(PlannerError, match="5: "):
-            draft.move("move_group", "n1", "mail", GROUP, "N2", "free", "")
+            draft.add_group_move("move_group", "n1", "mail", GROUP, "N2", "free", "")
         with pytest.raises(PlannerError, match="failover"):
-            draft.move("failover_test", "n1", "mail", GROUP, "N2", "finish", "")
+            draft.add_group_move("failover_test", "n1", "mail", GROUP, "N2", "finish", "")
     with pytest.raises(PlannerError, match="active node N1 does not have it"):
         install_update(draft_of(cluster55()), "n2", SP4["id"])
     with pytest.raises(PlannerError, match="the setup of a service pack does it itself"):
@@ -275,7 +275,7 @@ def test_no_rule_is_broken() -> None:
     with pytest.raises(PlannerError, match="n1, n2 are not updated"):
         group_step(draft, "bring_online")
     with pytest.raises(PlannerError, match="5: no node of an Exchange"):
-        draft.on_host("restart_host", "n1", "update", "", {"restart_pending": True}, {"restart_pending": False})
+        draft.add_host_step("restart_host", "n1", "update", "", {"restart_pending": True}, {"restart_pending": False})
     world = World55()
     world.directory = None
     world.server55("mbx1")

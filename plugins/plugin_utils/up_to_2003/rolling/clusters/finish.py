@@ -23,7 +23,7 @@ def finish_cluster(draft: Draft, name: str) -> tuple[str, list[Step]]:
     steps: list[Step] = []
     for group in cluster.virtual_servers:
         why = "All nodes are updated, so any of them can own it again."
-        steps += draft.hold("restore_owners", host, name, group.name, "finish", why)
+        steps += draft.add_owner_restriction("restore_owners", host, name, group.name, "finish", why)
     steps += _failover(draft, name, host)
     steps += bring_home(draft, name, host)
     return host, steps
@@ -36,14 +36,14 @@ def bring_home(draft: Draft, name: str, host: str) -> list[Step]:
     for group in cluster.other_groups:
         home = draft.home(name, group)
         if home != group.owner:
-            reason = f"{draft.home_words(name, group, home)}."
-            steps.append(draft.move("move_home", host, name, group.name, home, "finish", reason))
+            reason = f"{draft.describe_home(name, group, home)}."
+            steps.append(draft.add_group_move("move_home", host, name, group.name, home, "finish", reason))
     for node in cluster.nodes:
         state_file = draft.model.host_of(name, node).state_file
         if state_file:
             reason = "The update is complete: all groups have failed back."
             before, after = {**state_file, "owners": dict(state_file["owners"])}, {"owners": None}
-            steps.append(draft.on_host("remove_note", cluster.hosts[node], "finish", reason, before, after))
+            steps.append(draft.add_host_step("remove_note", cluster.hosts[node], "finish", reason, before, after))
     return steps
 
 
@@ -54,7 +54,7 @@ def _failover(draft: Draft, name: str, host: str) -> list[Step]:
     for each other, one of them first moves to a free node.
     """
     homes = {group.name: draft.home(name, group) for group in draft.cluster(name).virtual_servers}
-    rounds = draft.cluster(name).one_each and draft.options.failover_test == "all"
+    rounds = draft.cluster(name).one_virtual_server_per_node and draft.options.failover_test == "all"
     steps = _rounds(draft, name, host, homes) if rounds else []
     moved = {step["group"] for step in steps}
     waiting = [group.name for group in draft.cluster(name).virtual_servers]
@@ -65,7 +65,7 @@ def _failover(draft: Draft, name: str, host: str) -> list[Step]:
         if not ready and free and waiting[0] not in aside:
             reason = f"{waiting[0]} moves to a free node first: the other virtual servers have to swap their nodes."
             word = "move_home" if draft.options.failover_test == "none" else "failover_test"
-            steps.append(draft.move(word, host, name, waiting[0], free, "finish", reason))
+            steps.append(draft.add_group_move(word, host, name, waiting[0], free, "finish", reason))
             aside.add(waiting[0])
             continue
         chosen = ready or waiting[0]
@@ -81,7 +81,7 @@ def _rounds(draft: Draft, name: str, host: str, homes: Mapping[str, str]) -> lis
     is free, a virtual server that occupies one of them makes room.
     """
     servers = draft.cluster(name).virtual_servers
-    left = {group.name: set(group.possible) - {group.owner, homes[group.name]} for group in servers}
+    left = {group.name: set(group.possible_owners) - {group.owner, homes[group.name]} for group in servers}
     steps: list[Step] = []
     while any(left.values()):
         chosen = _next_visit(draft.cluster(name), left) or _room(draft.cluster(name), left, homes)
@@ -97,7 +97,7 @@ def _rounds(draft: Draft, name: str, host: str, homes: Mapping[str, str]) -> lis
         reason = f"This tests that {group} comes online on {node}."
         if node not in left[group]:
             reason = f"{group} makes room for the virtual servers that still have to be tested there."
-        steps.append(draft.move("failover_test", host, name, group, node, "finish", reason))
+        steps.append(draft.add_group_move("failover_test", host, name, group, node, "finish", reason))
         left[group].discard(node)
     return steps
 
@@ -110,7 +110,9 @@ def _next_visit(cluster: Cluster, left: Mapping[str, Collection[str]]) -> tuple[
         owner = cluster.groups[group].owner
         return -sum(owner in nodes for nodes in left.values()), -len(left[group]), group, node
 
-    visits = [(group, node) for group, nodes in left.items() for node in nodes if not cluster.load(node)]
+    visits = [
+        (group, node) for group, nodes in left.items() for node in nodes if not cluster.count_virtual_servers(node)
+    ]
     return min(visits, key=rank, default=None)
 
 
@@ -118,21 +120,21 @@ def _room(cluster: Cluster, left: Mapping[str, Collection[str]], homes: Mapping[
     """Return a virtual server that occupies a node others still have to visit, and a free node for it."""
     for node in sorted({node for nodes in left.values() for node in nodes}):
         for group in cluster.virtual_servers_on(node):
-            free = [other for other in sorted(group.possible) if not cluster.load(other)]
+            free = [other for other in sorted(group.possible_owners) if not cluster.count_virtual_servers(other)]
             if free:
                 return group.name, homes[group.name] if homes[group.name] in free else free[0]
     return None
 
 
 def _is_occupied(draft: Draft, cluster: Cluster, node: str, group: Group) -> bool:
-    limit = draft.limit(cluster.name)
-    return bool(limit) and cluster.load(node, group.name) >= limit
+    limit = draft.virtual_server_limit(cluster.name)
+    return bool(limit) and cluster.count_virtual_servers(node, group.name) >= limit
 
 
 def _is_full(draft: Draft, cluster: Cluster, node: str, group: Group) -> bool:
     """Return whether the operator's limit excludes the node. Exchange's own limit may be exceeded if necessary."""
     most = draft.options.max_virtual_servers
-    return bool(most) and cluster.load(node, group.name) >= most
+    return bool(most) and cluster.count_virtual_servers(node, group.name) >= most
 
 
 def _home_is_free(draft: Draft, name: str, group: str, home: str) -> bool:
@@ -144,7 +146,14 @@ def _home_is_free(draft: Draft, name: str, group: str, home: str) -> bool:
 def _free_node(draft: Draft, name: str, group: str) -> str | None:
     cluster = draft.cluster(name)
     current = cluster.groups[group]
-    return next((node for node in sorted(current.possible) if node != current.owner and not cluster.load(node)), None)
+    return next(
+        (
+            node
+            for node in sorted(current.possible_owners)
+            if node != current.owner and not cluster.count_virtual_servers(node)
+        ),
+        None,
+    )
 
 
 def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Collection[str] | None) -> list[Step]:
@@ -161,7 +170,9 @@ def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Coll
         )
         home = current.owner
     others = (
-        [] if moved is not None else [node for node in sorted(current.possible) if node not in (current.owner, home)]
+        []
+        if moved is not None
+        else [node for node in sorted(current.possible_owners) if node not in (current.owner, home)]
     )
     visits = [node for node in others if not _is_occupied(draft, cluster, node, current)]
     if test == "none":
@@ -181,8 +192,7 @@ def _path(draft: Draft, name: str, host: str, group: str, home: str, moved: Coll
     for node in path:
         reason = f"This tests that {group} comes online on {node}."
         if node == home:
-            reason = (
-                f"{draft.home_words(name, current, home)}{'.' if test == 'none' else '; this also tests its failover.'}"
-            )
-        steps.append(draft.move(word, host, name, group, node, "finish", reason))
+            ending = "." if test == "none" else "; this also tests its failover."
+            reason = draft.describe_home(name, current, home) + ending
+        steps.append(draft.add_group_move(word, host, name, group, node, "finish", reason))
     return steps

@@ -24,16 +24,16 @@ def home_of(cluster: Cluster, group: Group, option: str) -> str:
     """
     if option == "stay":
         return group.owner
-    if cluster.one_each and group.virtual_server:
+    if cluster.one_virtual_server_per_node and group.virtual_server:
         return _homes_apart(cluster, option)[group.name]
     return _choices(cluster, group, option)[0]
 
 
 def _choices(cluster: Cluster, group: Group, option: str) -> list[str]:
     """Return the nodes where a group may belong, the best first. On the last one the first run found it."""
-    chosen = [node for node in group.preferred if node in group.possible] if option == "preferred" else []
-    first_owner = cluster.found.get(group.name, group.owner)
-    return list(dict.fromkeys([*chosen, first_owner if first_owner in group.possible else group.owner]))
+    chosen = [node for node in group.preferred_owners if node in group.possible_owners] if option == "preferred" else []
+    first_owner = cluster.original_owners.get(group.name, group.owner)
+    return list(dict.fromkeys([*chosen, first_owner if first_owner in group.possible_owners else group.owner]))
 
 
 def _homes_apart(cluster: Cluster, option: str) -> dict[str, str]:
@@ -49,7 +49,7 @@ def _homes_apart(cluster: Cluster, option: str) -> dict[str, str]:
     waiting = sorted(choices, reverse=True)
 
     def priority(name: str, node: str) -> tuple[bool, int, str]:
-        return cluster.found.get(name) != node, choices[name].index(node), name
+        return cluster.original_owners.get(name) != node, choices[name].index(node), name
 
     while waiting:
         name = waiting.pop()
@@ -78,12 +78,16 @@ def rank_targets(
     (``order``), so that the group does not soon move again. The name decides last, so that the same estate always gets
     the same plan.
     """
-    fitting = [node for node in candidates if node in group.possible and node in cluster.up and node != group.owner]
+    fitting = [
+        node for node in candidates if node in group.possible_owners and node in cluster.up and node != group.owner
+    ]
 
     def rank(node: str) -> tuple[Any, ...]:
-        load = cluster.load(node, group.name)
+        load = cluster.count_virtual_servers(node, group.name)
         turn = order.index(node) if node in order else len(order)
-        preferred = group.preferred.index(node) if node in group.preferred else len(group.preferred)
+        preferred = (
+            group.preferred_owners.index(node) if node in group.preferred_owners else len(group.preferred_owners)
+        )
         if not group.virtual_server:
             return node != home, -turn, node
         return bool(limit) and load >= limit, node != home, preferred, load, -turn, node
@@ -119,7 +123,7 @@ def turn_order(
     owned = {node: cluster.virtual_servers_on(node) for node in nodes}
 
     def extra(group: Group, node: str, updated: frozenset[str]) -> int:
-        if any(other in updated for other in group.possible if other != node):
+        if any(other in updated for other in group.possible_owners if other != node):
             return 0
         return 1 if any(other not in updated for other in old[group.name] if other != node) else NEVER
 
@@ -144,4 +148,4 @@ def turn_order(
 def _burden(cluster: Cluster, node: str) -> tuple[int, bool, str]:
     """Return a sort key for the load of ``node``. A free node comes first."""
     quorum = any(group.quorum and group.owner == node for group in cluster.groups.values())
-    return cluster.load(node), quorum, node
+    return cluster.count_virtual_servers(node), quorum, node

@@ -74,12 +74,18 @@ def read_cluster(
             owner = hosts.get(nodes.get(read.owner, ""))
             # An online virtual server has the service pack of its node. If the directory differs, it is not up to date.
             same = owner is not None and owner.level.service_pack == read.service_pack
-            read = replace(read, known=read.known and (same or read.state != ONLINE))
-            if not read.upgraded and read.state == ONLINE and _itself(product) and owner and not owner.old:
+            read = replace(read, version_known=read.version_known and (same or read.state != ONLINE))
+            if (
+                not read.upgraded
+                and read.state == ONLINE
+                and _itself(product)
+                and owner
+                and not owner.lacks_virtual_server_update
+            ):
                 # Without its upgrade it would not be online, so the directory may not be up to date. The run checks it
                 # first.
                 now = updates.version_after(product, read.version)
-                read = replace(read, upgraded=True, known=True, unproven=True, **now)
+                read = replace(read, upgraded=True, version_known=True, upgrade_unproven=True, **now)
             _check_hold(name, read, target, problems)
         _check_state(name, read, saved is not None, nodes, hosts, problems)
         groups[group] = read
@@ -101,9 +107,9 @@ def read_cluster(
         hosts=nodes,
         up=up,
         groups=groups,
-        found=first_owners,
-        saved=saved is not None,
-        one_each=len(nodes) > 2 and len(set(owners)) == len(owners),
+        original_owners=first_owners,
+        has_saved_owners=saved is not None,
+        one_virtual_server_per_node=len(nodes) > 2 and len(set(owners)) == len(owners),
     )
 
 
@@ -224,11 +230,11 @@ def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], stat
         virtual_server=bool(row.get("virtual_server")),
         quorum=bool(row.get("quorum")),
         network_name=row["network_name"],
-        preferred=nodes(row["preferred_owners"]),
-        possible=possible,
+        preferred_owners=nodes(row["preferred_owners"]),
+        possible_owners=possible,
         resource=str(hold["resource"]) if hold else None,
-        hold=held,
-        hold_found=before,
+        resource_owners=held,
+        original_resource_owners=before,
         left_offline=left,
     )
 
@@ -278,7 +284,7 @@ def _with_version(
         group,
         service_pack=int(entry["service_pack"] or 0) if entry else 0,
         build=entry["build"] if entry else None,
-        known=bool(entry),
+        version_known=bool(entry),
         # Without a known version, the virtual server is not reported as one to upgrade.
         upgraded=target is None,
     )

@@ -16,7 +16,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ....rolling.model import Cluster, Group, Model, fits
+from ....rolling.model import Cluster, Group, Model, can_move_without_upgrade
 from .moves import choose_target, rank_targets, turn_order
 
 MOST_TRIES = 60000
@@ -69,7 +69,8 @@ def find_route(
         group.name: [
             node
             for node in up
-            if node in group.possible and fits(group, model.host_of(name, group.owner), model.host_of(name, node))
+            if node in group.possible_owners
+            and can_move_without_upgrade(group, model.host_of(name, group.owner), model.host_of(name, node))
         ]
         for group in cluster.virtual_servers
     }
@@ -80,7 +81,7 @@ def find_route(
     if limit:
         route = _Search(all_up, order, ready, homes, old, limit).run()
         return None if route is None else first + route
-    return first + _in_order(all_up, order, ready, homes, old, limit=1 if cluster.one_each else 0)
+    return first + _in_order(all_up, order, ready, homes, old, limit=1 if cluster.one_virtual_server_per_node else 0)
 
 
 def _in_order(

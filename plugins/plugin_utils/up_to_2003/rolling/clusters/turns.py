@@ -11,9 +11,9 @@ from collections.abc import Sequence
 from ....rolling.data_format import GroupLeft, Step, Turn, VirtualServerSteps
 from ....rolling.draft import Draft
 from ....rolling.host_turns import (
-    after,
-    has_left,
-    install_chain,
+    closing_steps,
+    has_leftover_work,
+    install_missing_updates,
     leftover_turn,
     make_turn,
     needs_turn,
@@ -21,7 +21,7 @@ from ....rolling.host_turns import (
     upgrade_connector,
     verify_host,
 )
-from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, fits
+from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, can_move_without_upgrade
 from ....updates.problems import NoPlan, Problems, problem
 from .moves import choose_target
 from .routes import Move, NoWay, Stage, find_route
@@ -29,10 +29,11 @@ from .routes import Move, NoWay, Stage, find_route
 
 def has_work(draft: Draft, cluster: Cluster) -> bool:
     """Return whether the cluster has work. If state files of an earlier run exist, its finish is missing."""
-    if cluster.saved or any(needs_turn(draft.model.hosts[host], cluster) for host in cluster.hosts.values()):
+    if cluster.has_saved_owners or any(needs_turn(draft.model.hosts[host], cluster) for host in cluster.hosts.values()):
         return True
     return any(
-        not group.upgraded or group.unproven or group.state in (PARKED, OFFLINE) for group in cluster.virtual_servers
+        not group.upgraded or group.upgrade_unproven or group.state in (PARKED, OFFLINE)
+        for group in cluster.virtual_servers
     )
 
 
@@ -47,7 +48,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             draft.notices.append(
                 f"{group.name} counts as online without {names}: it was already offline and stays offline."
             )
-        if group.state == MIXED and not cluster.saved:
+        if group.state == MIXED and not cluster.has_saved_owners:
             problems.add(
                 where, f"Some resources of the virtual server {group.name} are offline.", online, "group-state"
             )
@@ -55,7 +56,7 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             problems.add(
                 where, f"The virtual server {group.name} is offline except for three resources.", online, "group-state"
             )
-        elif upgrades and group.upgraded and group.state == ONLINE and host.old:
+        elif upgrades and group.upgraded and group.state == ONLINE and host.lacks_virtual_server_update:
             problems.add(
                 where,
                 f"The virtual server {group.name} is newer than its node {group.owner}.",
@@ -73,11 +74,11 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
         host = draft.model.host_of(cluster.name, group.owner)
         if not (group.virtual_server or group.quorum) or not needs_turn(host, cluster):
             continue
-        if not set(group.possible) - {group.owner}:
+        if not set(group.possible_owners) - {group.owner}:
             problems.add(
                 f"{cluster.name}/{group.name}",
                 f"The group {group.name} cannot leave {group.owner}: its possible owners are "
-                f"{', '.join(group.possible) or 'none'}.",
+                f"{', '.join(group.possible_owners) or 'none'}.",
                 f"Add another node to the possible owners of every resource of {group.name}.",
                 "possible-owner",
             )
@@ -115,10 +116,11 @@ def cluster_turns(draft: Draft, name: str) -> list[Turn]:
         if offline:
             stages = _route(draft, name, waiting, done)
         turn["virtual_servers"] += _bring_next(draft, name, turn["host"], stages)
-        turn["after"] = after(draft, turn["host"])
+        turn["after"] = closing_steps(draft, turn["host"])
         if draft.options.canary:
             turn["leads_to"] = {
-                group.name: {"owner": group.owner, "state": group.word} for group in draft.cluster(name).groups.values()
+                group.name: {"owner": group.owner, "state": group.reported_state}
+                for group in draft.cluster(name).groups.values()
             }
         turns.append(turn)
     return left_over(draft, name, ready) + turns
@@ -127,7 +129,7 @@ def cluster_turns(draft: Draft, name: str) -> list[Turn]:
 def left_over(draft: Draft, name: str, nodes: Sequence[str]) -> list[Turn]:
     """Return the turns of updated nodes on which an earlier run has left something to restore."""
     hosts = [draft.cluster(name).hosts[node] for node in nodes]
-    return [leftover_turn(draft, host) for host in hosts if has_left(draft, draft.model.hosts[host])]
+    return [leftover_turn(draft, host) for host in hosts if has_leftover_work(draft, draft.model.hosts[host])]
 
 
 def _route(draft: Draft, name: str, waiting: Sequence[str], done: Sequence[str]) -> list[Stage]:
@@ -142,7 +144,7 @@ def _route(draft: Draft, name: str, waiting: Sequence[str], done: Sequence[str])
         return find_route(draft.model, name, waiting, done, homes, limit)
 
     try:
-        route = find(1) if cluster.one_each else None
+        route = find(1) if cluster.one_virtual_server_per_node else None
         if route is None:
             route = find(most)
     except NoWay as error:
@@ -151,9 +153,9 @@ def _route(draft: Draft, name: str, waiting: Sequence[str], done: Sequence[str])
         return route
     enough = next((limit for limit in range(most + 1, len(cluster.virtual_servers)) if find(limit) is not None), None)
     remedy = f"Set max_virtual_servers to {enough}" if enough else "Set max_virtual_servers to 0 (no limit)"
-    bound = [group for group in cluster.virtual_servers if len(group.possible) < len(cluster.hosts)]
+    bound = [group for group in cluster.virtual_servers if len(group.possible_owners) < len(cluster.hosts)]
     if bound:
-        lists = "; ".join(f"{group.name}: {', '.join(group.possible)}" for group in bound[:5])
+        lists = "; ".join(f"{group.name}: {', '.join(group.possible_owners)}" for group in bound[:5])
         remedy += f", or let more nodes own the virtual servers ({lists}{'; ...' if len(bound) > 5 else ''})"
     what = (
         f"No update order was found that keeps every node within {most} virtual servers, the limit set by "
@@ -166,21 +168,25 @@ def _no_way(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
     """Return the refusal for a group that cannot leave a node whose turn has come, with the owner list to change."""
     cluster = draft.cluster(name)
     goals = []
-    for other in group.possible:
+    for other in group.possible_owners:
         if other == node:
             continue
         host = draft.model.host_of(name, other)
         why = "out of the cluster" if other not in cluster.up else ""
-        if not why and group.virtual_server and not fits(group, draft.model.host_of(name, group.owner), host):
+        if (
+            not why
+            and group.virtual_server
+            and not can_move_without_upgrade(group, draft.model.host_of(name, group.owner), host)
+        ):
             why = "different version"
         goals.append(f"{other} ({why})" if why else other)
-    others = [other for other in cluster.nodes if other not in group.possible]
+    others = [other for other in cluster.nodes if other not in group.possible_owners]
     remedy = f"Add {' or '.join(others)} to the possible owners of every resource of {group.name}" if others else (
         f"Bring the possible owners of {group.name} to the same level, or manually move it to one where it starts"
     )  # fmt: skip
     target = draft.target(name)
-    up = [other for other in group.possible if other in cluster.up and other != node]
-    way = [other for other in up if draft.model.host_of(name, other).old is group.upgraded]
+    up = [other for other in group.possible_owners if other in cluster.up and other != node]
+    way = [other for other in up if draft.model.host_of(name, other).lacks_virtual_server_update is group.upgraded]
     if group.virtual_server and way and target and len(draft.updates.given) > 1:
         # It may be upgraded on a newer node, but not while that node still has to be freed for the next update. An
         # older node can take over the virtual server after it has got the service pack.
@@ -204,10 +210,10 @@ def _to_restrict(draft: Draft, name: str, waiting: Sequence[str]) -> list[str]:
     restricted = []
     for group in draft.cluster(name).virtual_servers:
         wanted = set(draft.owners_wanted(name, group))
-        too_wide = set(group.hold) - wanted
-        too_narrow = wanted - set(group.hold) and group.owner in waiting
+        too_wide = set(group.resource_owners) - wanted
+        too_narrow = wanted - set(group.resource_owners) and group.owner in waiting
         held = group.resource is None or not (too_wide or too_narrow)
-        if group.state == ONLINE and (not held or group.unproven):
+        if group.state == ONLINE and (not held or group.upgrade_unproven):
             restricted.append(group.name)
     return restricted
 
@@ -242,7 +248,7 @@ def _first_turn(
         waiting = [node for node in draft.cluster(name).nodes if node not in done]
         stages = _route(draft, name, waiting, done)
     turn["virtual_servers"] += _bring_next(draft, name, host, stages)
-    turn["after"] = after(draft, host)
+    turn["after"] = closing_steps(draft, host)
     return turn, stages
 
 
@@ -262,7 +268,7 @@ def _target(draft: Draft, name: str, group: Group, done: Sequence[str]) -> str |
     if group.owner in done:
         return group.owner
     cluster = draft.cluster(name)
-    return choose_target(cluster, group, done, draft.home(name, group), limit=draft.limit(name))
+    return choose_target(cluster, group, done, draft.home(name, group), limit=draft.virtual_server_limit(name))
 
 
 def _bring_over(
@@ -283,7 +289,7 @@ def _bring_over(
 def _bring(draft: Draft, name: str, host: str, group: str, target: str, why: str) -> VirtualServerSteps:
     """Move a virtual server to ``target``. ``back`` is its previous node if it could come online there again."""
     current = draft.cluster(name).groups[group]
-    old = draft.model.host_of(name, current.owner).old
+    old = draft.model.host_of(name, current.owner).lacks_virtual_server_update
     fits_there = draft.target(name) is None or current.upgraded != old
     back = current.owner if current.owner != target and fits_there else None
     return {"group": group, "back": back, "steps": draft.bring_over(host, name, group, target, why)}
@@ -314,32 +320,38 @@ def _node_turn(
     """
     node = stage.node
     host = draft.cluster(name).hosts[node]
-    install = bool(draft.model.hosts[host].chain)
+    install = bool(draft.model.hosts[host].missing_updates)
     steps: list[Step] = []
     left: list[GroupLeft] = []
     if node in draft.cluster(name).up:
         # The operator who reads the plan sees the current nodes of the virtual servers, not those at that time.
         reason = f"{node} has no virtual server when it is updated."
-        if draft.cluster(name).load(node):
+        if draft.cluster(name).count_virtual_servers(node):
             reason = f"{node} is freed first: its groups move to other nodes."
         for virtual_server in unheld:
             why = "It stays on nodes that can carry its version: the cluster must not try another one."
-            steps += draft.hold("limit_owners", host, name, virtual_server, "free", why, turn=host)
+            steps += draft.add_owner_restriction("limit_owners", host, name, virtual_server, "free", why, turn=host)
         freed, left = _free(draft, name, stage, later, done)
         steps += freed
         steps += stop_services(draft, host)
-        steps.append(draft.service("stop_cluster_service", host, "It must be stopped during the installation."))
+        steps.append(
+            draft.add_cluster_service_step("stop_cluster_service", host, "It must be stopped during the installation.")
+        )
     else:
         reason = f"{node} is out of the cluster already: an earlier run has stopped its Cluster service."
         steps = stop_services(draft, host)
-    steps += install_chain(draft, host)
-    steps.append(draft.service("start_cluster_service", host, "The node joins the cluster again."))
+    steps += install_missing_updates(draft, host)
+    steps.append(draft.add_cluster_service_step("start_cluster_service", host, "The node joins the cluster again."))
     steps.append(verify_host(draft, host))
     steps += upgrade_connector(draft, host)
     for group in draft.cluster(name).virtual_servers:
         why = f"{node} is updated: it may own {group.name} again."
-        if group.upgraded and group.state == ONLINE and (group.hold != group.hold_found or group.name in unheld):
-            steps += draft.hold("restore_owners", host, name, group.name, "update", why, turn=host)
+        if (
+            group.upgraded
+            and group.state == ONLINE
+            and (group.resource_owners != group.original_resource_owners or group.name in unheld)
+        ):
+            steps += draft.add_owner_restriction("restore_owners", host, name, group.name, "update", why, turn=host)
     return {**make_turn(draft, host, install, steps, reason), "left": left}
 
 
@@ -362,7 +374,7 @@ def _free(
         if group.quorum:
             why = "The group of the quorum resource goes first: it shows that another node takes groups over."
         if target:
-            steps.append(draft.move("move_group", host, name, group.name, target, "free", why, turn=host))
+            steps.append(draft.add_group_move("move_group", host, name, group.name, target, "free", why, turn=host))
         elif group.quorum:
             raise _no_way(draft, name, group, node)
         else:
@@ -378,7 +390,7 @@ def _free(
         why = f"{virtual_server} leaves {node} before its update; none of its possible owners is updated yet."
         if owner != node:
             why = f"{virtual_server} makes room on {owner} for the virtual servers of {node}."
-        elif any(other in done for other in draft.cluster(name).groups[virtual_server].possible):
+        elif any(other in done for other in draft.cluster(name).groups[virtual_server].possible_owners):
             why = f"{virtual_server} leaves {node} before its update; no updated node that may own it has room for it."
-        steps.append(draft.move("move_group", host, name, virtual_server, target, "free", why, turn=host))
+        steps.append(draft.add_group_move("move_group", host, name, virtual_server, target, "free", why, turn=host))
     return steps, left

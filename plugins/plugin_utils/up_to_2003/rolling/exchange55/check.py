@@ -29,7 +29,7 @@ def read_group(where: str, group: Group, owner: Host | None, updates: Updates, p
     _check_state(where, group, owner, updates, problems)
     if owner is None:
         return group
-    return replace(group, service_pack=owner.level.service_pack, build=owner.level.build, known=True)
+    return replace(group, service_pack=owner.level.service_pack, build=owner.level.build, version_known=True)
 
 
 def stopped_for_pack(node: str, nodes: Mapping[str, str], hosts: Mapping[str, Host], owners: set[str]) -> bool:
@@ -41,7 +41,7 @@ def stopped_for_pack(node: str, nodes: Mapping[str, str], hosts: Mapping[str, Ho
     others = [hosts[name] for other, name in nodes.items() if other != node]
     if node.upper() in owners or not all(other.is_updated for other in others):
         return False
-    return bool(host.chain) or any(phase in BEGUN for phase in host.phases.values())
+    return bool(host.missing_updates) or any(phase in BEGUN for phase in host.installation_phases.values())
 
 
 def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
@@ -83,7 +83,7 @@ def _check_chains(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             "stays-on-node",
         )
     for host in (draft.model.hosts[name] for name in cluster.hosts.values()):
-        for key in host.chain:
+        for key in host.missing_updates:
             entry = updates.by_id[key]
             if not kind_of(entry).cluster55 or entry["restart"] == "always":
                 problems.add(
@@ -114,15 +114,20 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
         if host.level.service_pack > owner.level.service_pack:
             problems.add(
                 where,
-                f"The group {group.name} is on {group.owner}, which has {words_of(owner.level.service_pack)}, while "
-                f"{node} has {words_of(host.level.service_pack)}: {node} was updated first, or the "
-                "group was moved since. Databases opened by a newer Exchange build do not start on an older one.",
+                f"The group {group.name} is on {group.owner}, which has "
+                f"{words_of(owner.level.service_pack)}, while {node} has "
+                f"{words_of(host.level.service_pack)}: {node} was updated first, or the group was moved "
+                "since. Databases opened by a newer Exchange build do not start on an older one.",
                 f"Look for MSExchangeIS Private events 1197 and 1005 on {group.owner}. Then move the group to "
                 f'{node} manually (cluster group "{group.name}" /moveto:{node}), bring it online there. '
                 f"The run continues with {group.owner}.",
                 "newer-node",
             )
-        elif host.is_installer_running and host is not owner and (owner.chain or _hotfix_runs(host, draft.updates)):
+        elif (
+            host.is_installer_running
+            and host is not owner
+            and (owner.missing_updates or _hotfix_runs(host, draft.updates))
+        ):
             problems.add(
                 host.name,
                 f"An installer is running on {node}, which does not own the group {group.name}; it must run on "
@@ -134,7 +139,8 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
 
 def _hotfix_runs(host: Host, updates: Updates) -> bool:
     return any(
-        phase == "running" and kind_of(updates.by_id[key]).cluster55 == "offline" for key, phase in host.phases.items()
+        phase == "running" and kind_of(updates.by_id[key]).cluster55 == "offline"
+        for key, phase in host.installation_phases.items()
     )
 
 
@@ -142,11 +148,11 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
     """Refuse a group in an unsuitable state, unless a run of this update has brought it into that state."""
     where, owner = f"{cluster.name}/{group.name}", draft.model.host_of(cluster.name, group.owner)
     again = f'Bring it online (cluster group "{group.name}" /on).'
-    if group.owner not in group.possible:
+    if group.owner not in group.possible_owners:
         problems.add(
             where,
             f"{group.owner} owns the group {group.name}, but is not a possible owner of all its resources "
-            f"({', '.join(group.possible) or 'none'}).",
+            f"({', '.join(group.possible_owners) or 'none'}).",
             f"Add {group.owner} to the possible owners of every resource of {group.name}.",
             "possible-owner",
         )
@@ -158,7 +164,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             "one-away",
         )
     packs, fixes = (each(draft.model, cluster, draft.updates) for each in (pack_missing, hotfix_missing))
-    strange = [node for node in fixes if node not in group.possible]
+    strange = [node for node in fixes if node not in group.possible_owners]
     if strange:
         problems.add(
             where,
@@ -183,9 +189,11 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             "Wait until it is online, or check the cluster if it stays pending.",
             "group-state",
         )
-    elif packs or not cluster.saved:
+    elif packs or not cluster.has_saved_owners:
         what = "completely offline" if group.state == OFFLINE else "only partly online"
-        ended = [key for key in owner.chain if owner.phases.get(key) in ("finished", "interrupted")]
+        ended = [
+            key for key in owner.missing_updates if owner.installation_phases.get(key) in ("finished", "interrupted")
+        ]
         why = f"the setup of {ended[0]} left it that way" if ended else "this update did not cause that"
         problems.add(where, f"The group {group.name} is {what}, and {why}.", again, "group-state")
     elif fixes and group.state == OFFLINE:
@@ -199,8 +207,8 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
 
 def _setup_at_work(owner: Host, group: Group, updates: Updates) -> bool:
     """Return whether the setup of a service pack, running on the group's owner, has caused the group's state."""
-    packs = [key for key in owner.chain if kind_of(updates.by_id[key]).cluster55 == "in_place"]
-    return group.state in HALF_WAY and any(owner.phases.get(key) in ("armed", "running") for key in packs)
+    packs = [key for key in owner.missing_updates if kind_of(updates.by_id[key]).cluster55 == "in_place"]
+    return group.state in HALF_WAY and any(owner.installation_phases.get(key) in ("armed", "running") for key in packs)
 
 
 def _check_state(where: str, group: Group, owner: Host | None, updates: Updates, problems: Problems) -> None:

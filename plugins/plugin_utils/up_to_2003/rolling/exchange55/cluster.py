@@ -42,7 +42,7 @@ def cluster_turns(draft: Draft, name: str) -> list[Turn]:
     # Files that an earlier run has left on a node can wait until users have their mail again.
     for node in cluster.nodes:
         host = cluster.hosts[node]
-        if host_turns.has_left(draft, draft.model.hosts[host]):
+        if host_turns.has_leftover_work(draft, draft.model.hosts[host]):
             made.append(host_turns.leftover_turn(draft, host))
     return made
 
@@ -83,7 +83,7 @@ def _active_turn(draft: Draft, name: str, node: str) -> Turn:
     """Return the turn of the node that owns the group. The group is not moved."""
     host = draft.cluster(name).hosts[node]
     group = _group(draft.cluster(name)).name
-    chain = draft.model.hosts[host].chain
+    chain = draft.model.hosts[host].missing_updates
     steps = host_turns.stop_services(draft, host)
     for key in chain:
         lasts = _seconds_of(draft, key)
@@ -106,7 +106,7 @@ def _active_turn(draft: Draft, name: str, node: str) -> Turn:
 def _passive_turn(draft: Draft, name: str, node: str) -> Turn:
     """Return the turn of a node that does not own the group."""
     host = draft.cluster(name).hosts[node]
-    install = bool(draft.model.hosts[host].chain)
+    install = bool(draft.model.hosts[host].missing_updates)
     steps: list[Step] = []
     left: list[GroupLeft] = []
     reason = f"{node} does not own the group; the active node has the service pack."
@@ -116,10 +116,12 @@ def _passive_turn(draft: Draft, name: str, node: str) -> Turn:
         steps, left = _free(draft, name, node)
     steps += host_turns.stop_services(draft, host)
     if node in draft.cluster(name).up and _stops(draft):
-        steps.append(draft.service("stop_cluster_service", host, "It must be stopped during the installation."))
-    steps += [host_turns.install_update(draft, host, key) for key in draft.model.hosts[host].chain]
+        steps.append(
+            draft.add_cluster_service_step("stop_cluster_service", host, "It must be stopped during the installation.")
+        )
+    steps += [host_turns.install_update(draft, host, key) for key in draft.model.hosts[host].missing_updates]
     if node not in draft.cluster(name).up:
-        steps.append(draft.service("start_cluster_service", host, "The node joins the cluster again."))
+        steps.append(draft.add_cluster_service_step("start_cluster_service", host, "The node joins the cluster again."))
     steps.append(host_turns.verify_host(draft, host))
     return _complete_turn(draft, {**make_turn(draft, host, install, steps, reason), "left": left})
 
@@ -134,7 +136,7 @@ def _to_move(draft: Draft, name: str, node: str) -> list[Group]:
     packs = pack_missing(draft.model, cluster, draft.updates)
     if node not in packs or node not in cluster.up or not _stops(draft):
         return []
-    return [group for group in cluster.other_groups if group.owner == node and set(group.possible) - {node}]
+    return [group for group in cluster.other_groups if group.owner == node and set(group.possible_owners) - {node}]
 
 
 def _free(draft: Draft, name: str, node: str) -> tuple[list[Step], list[GroupLeft]]:
@@ -147,7 +149,7 @@ def _free(draft: Draft, name: str, node: str) -> tuple[list[Step], list[GroupLef
         target = choose_target(cluster, group, others, draft.home(name, group))
         if target:
             why = f"The group leaves {node} before its Cluster service stops."
-            steps.append(draft.move("move_group", host, name, group.name, target, "free", why, turn=host))
+            steps.append(draft.add_group_move("move_group", host, name, group.name, target, "free", why, turn=host))
         else:
             reason = (
                 f"It has no other possible owner than {node}; it is offline while the Cluster service of the node "
@@ -203,7 +205,7 @@ def _hotfix_turn(draft: Draft, name: str, node: str) -> Turn:
         reason = f"{group.name} is moved to {node} offline: the hotfix is installed where its disks are."
         why = "Offline, it brings its disks to the node that has no hotfix yet."
         steps.append(_move(draft, name, host, node, "free", why))
-    for key in draft.model.hosts[host].chain:
+    for key in draft.model.hosts[host].missing_updates:
         draft.outages[f"{name}/{group.name}"]["roll"]["seconds"] += _seconds_of(draft, key)
         steps.append(host_turns.install_update(draft, host, key))
     steps.append(host_turns.verify_host(draft, host))
@@ -253,7 +255,16 @@ def _group_step(draft: Draft, word: str, name: str, host: str, phase: str, reaso
     """Add a step that takes the group offline or brings it online."""
     group, hosts = _group(draft.cluster(name)), draft.cluster(name).hosts
     made = make_step(
-        word, host, group.name, phase, reason, {"state": group.word}, after, cluster=name, group=group.name, turn=host
+        word,
+        host,
+        group.name,
+        phase,
+        reason,
+        {"state": group.reported_state},
+        after,
+        cluster=name,
+        group=group.name,
+        turn=host,
     )
     # If a part of the group is already offline, it is "partially_online" before and after the step.
     return draft.add({**made, "changed": True, "node_host": hosts[group.owner]})
@@ -261,13 +272,13 @@ def _group_step(draft: Draft, word: str, name: str, host: str, phase: str, reaso
 
 def _move(draft: Draft, name: str, host: str, node: str, phase: str, reason: str) -> Step:
     group, hosts = _group(draft.cluster(name)).name, draft.cluster(name).hosts
-    return draft.move("move_group", host, name, group, node, phase, reason, turn=host, node_host=hosts[node])
+    return draft.add_group_move("move_group", host, name, group, node, phase, reason, turn=host, node_host=hosts[node])
 
 
 def _verify(draft: Draft, name: str, host: str) -> Step:
     """Add the check that the group is online, with the version of its owner."""
     group, hosts = _group(draft.cluster(name)), draft.cluster(name).hosts
-    seen = {"owner": group.owner, "state": group.word, "version": group.version}
+    seen = {"owner": group.owner, "state": group.reported_state, "version": group.version}
     why = "Mail service is restored before anything else starts."
     made = make_step(
         "verify_virtual_server",
@@ -287,10 +298,10 @@ def _verify(draft: Draft, name: str, host: str) -> Step:
 
 def _complete_turn(draft: Draft, turn: Turn) -> Turn:
     """Add the data that completes a turn."""
-    turn["after"] = host_turns.after(draft, turn["host"])
+    turn["after"] = host_turns.closing_steps(draft, turn["host"])
     if draft.options.canary:
         groups = draft.cluster(str(turn["cluster"])).groups.values()
-        turn["leads_to"] = {group.name: {"owner": group.owner, "state": group.word} for group in groups}
+        turn["leads_to"] = {group.name: {"owner": group.owner, "state": group.reported_state} for group in groups}
     return turn
 
 

@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from ....rolling.data_format import Step
 from ....rolling.model import MIXED, ONLINE, PARKED, Cluster, Host, Model
-from ....rolling.planners import Effect, need
+from ....rolling.planners import Effect, require
 from ....rolling.steps import MOVES
 from ....updates.kinds import kind_of
 from ....updates.updates import Updates
@@ -34,7 +34,7 @@ def hotfix_missing(model: Model, cluster: Cluster, updates: Updates) -> list[str
 
 def _comes(host: Host, updates: Updates, how: str) -> bool:
     """Return whether the host still needs an update with this order on a cluster (``cluster55`` of its kind)."""
-    return any(kind_of(updates.by_id[key]).cluster55 == how for key in host.chain)
+    return any(kind_of(updates.by_id[key]).cluster55 == how for key in host.missing_updates)
 
 
 def check_move(model: Model, step: Step, updates: Updates) -> None:
@@ -43,26 +43,26 @@ def check_move(model: Model, step: Step, updates: Updates) -> None:
     group = cluster.groups[step["group"]]
     if not group.virtual_server:
         return
-    need(step["step"] != "failover_test", step, "5: an Exchange 5.5 group is not moved to show its failover")
-    need(not pack_missing(model, cluster, updates), step, "5: a service pack never moves the group")
-    need(bool(updates.hotfixes(PRODUCT)), step, "5: only a hotfix moves the group")
-    need(group.state == PARKED, step, f"5: the group is {group.state}; it moves offline only")
+    require(step["step"] != "failover_test", step, "5: an Exchange 5.5 group is not moved to show its failover")
+    require(not pack_missing(model, cluster, updates), step, "5: a service pack never moves the group")
+    require(bool(updates.hotfixes(PRODUCT)), step, "5: only a hotfix moves the group")
+    require(group.state == PARKED, step, f"5: the group is {group.state}; it moves offline only")
 
 
 def check_take_offline(model: Model, step: Step, updates: Updates) -> None:
     """Check that the group is taken offline only for a hotfix."""
-    need(
+    require(
         not pack_missing(model, model.clusters[str(step["cluster"])], updates),
         step,
         "5: the setup of a service pack does it itself",
     )
-    need(bool(updates.hotfixes(PRODUCT)), step, "5: only a hotfix asks for it")
+    require(bool(updates.hotfixes(PRODUCT)), step, "5: only a hotfix asks for it")
 
 
 def check_bring_online(model: Model, step: Step, updates: Updates) -> None:
     """Check that the group is brought online only when no node needs it offline any more."""
     old = [host for host in model.clusters[str(step["cluster"])].hosts.values() if not model.hosts[host].is_updated]
-    need(not old, step, f"{', '.join(sorted(old))} are not updated: it would go offline once more")
+    require(not old, step, f"{', '.join(sorted(old))} are not updated: it would go offline once more")
 
 
 def check_install(model: Model, step: Step, updates: Updates) -> None:
@@ -71,24 +71,24 @@ def check_install(model: Model, step: Step, updates: Updates) -> None:
     kind = kind_of(updates.by_id[key])
     if not host.cluster:
         state = state_of(host)
-        runs = bool(state.running) and host.phases.get(key) != "running"
-        need(not kind.needs_stopped or not runs, step, f"these services run: {', '.join(state.running)}")
+        runs = bool(state.running) and host.installation_phases.get(key) != "running"
+        require(not kind.needs_stopped or not runs, step, f"these services run: {', '.join(state.running)}")
         return
     cluster = model.clusters[host.cluster]
-    need(bool(kind.cluster55), step, "no order is known in which a cluster of Exchange 5.5 gets it")
-    need(updates.by_id[key]["restart"] != "always", step, "5: the restart would move the group")
+    require(bool(kind.cluster55), step, "no order is known in which a cluster of Exchange 5.5 gets it")
+    require(updates.by_id[key]["restart"] != "always", step, "5: the restart would move the group")
     for group in cluster.virtual_servers:
         active = model.host_of(cluster.name, group.owner)
         if kind.cluster55 == "offline":
-            need(group.owner == host.node, step, f"the disks of {group.name} are on {group.owner}")
-            need(group.state == PARKED, step, f"the group {group.name} is {group.state}")
+            require(group.owner == host.node, step, f"the disks of {group.name} are on {group.owner}")
+            require(group.state == PARKED, step, f"the group {group.name} is {group.state}")
         elif active is not host:
-            need(key not in active.chain, step, f"5: the active node {group.owner} does not have it yet")
+            require(key not in active.missing_updates, step, f"5: the active node {group.owner} does not have it yet")
 
 
 def check_restart(model: Model, step: Step, updates: Updates) -> None:
     """Refuse the restart of a cluster node: it could move the group, and no update of Exchange 5.5 requires one."""
-    need(not model.hosts[step["host"]].cluster, step, "5: no node of an Exchange 5.5 cluster is restarted")
+    require(not model.hosts[step["host"]].cluster, step, "5: no node of an Exchange 5.5 cluster is restarted")
 
 
 def apply_installation(model: Model, step: Step, updates: Updates) -> None:
@@ -102,7 +102,7 @@ def apply_installation(model: Model, step: Step, updates: Updates) -> None:
                 changes = {**_version_of(host), "state": state}
                 model.change_group(host.cluster, group.name, **changes)
     elif kind_of(updates.by_id[key]).new_level:
-        model.change_host(host.name, own=replace(state_of(host), optimizer=DUE))
+        model.change_host(host.name, product_state=replace(state_of(host), optimizer=DUE))
 
 
 def apply_move(model: Model, step: Step, updates: Updates) -> None:
@@ -118,42 +118,42 @@ def _version_of(host: Host) -> dict[str, object]:
 
 def _state(model: Model, step: Step) -> State55:
     host = model.hosts[step["host"]]
-    need(not host.cluster, step, "the host is a cluster node")
+    require(not host.cluster, step, "the host is a cluster node")
     return state_of(host)
 
 
 def save_tuning(model: Model, step: Step, updates: Updates) -> None:
     """Mark the values as saved."""
-    model.change_host(step["host"], own=replace(_state(model, step), saved=True))
+    model.change_host(step["host"], product_state=replace(_state(model, step), saved=True))
 
 
 def stop_exchange(model: Model, step: Step, updates: Updates) -> None:
     """Mark the services as saved and stopped."""
     state = _state(model, step)
     saved_services = {**dict.fromkeys(state.running, "running"), **(state.saved_services or {})}
-    model.change_host(step["host"], own=replace(state, running=(), saved_services=saved_services))
+    model.change_host(step["host"], product_state=replace(state, running=(), saved_services=saved_services))
 
 
 def start_exchange(model: Model, step: Step, updates: Updates) -> None:
     """Mark the services that ran before as running, and delete the state file."""
     state = _state(model, step)
     running = {name for name, word in (state.saved_services or {}).items() if word == "running"} | set(state.running)
-    model.change_host(step["host"], own=replace(state, running=tuple(sorted(running)), saved_services=None))
+    model.change_host(step["host"], product_state=replace(state, running=tuple(sorted(running)), saved_services=None))
 
 
 def optimize(model: Model, step: Step, updates: Updates) -> None:
     """Mark the optimizer as finished, without state files, and the services that it had to stop as running."""
     start_exchange(model, step, updates)
     state = replace(_state(model, step), optimizer=None, saved=False)
-    model.change_host(step["host"], own=state)
+    model.change_host(step["host"], product_state=state)
 
 
 def update_addon(model: Model, step: Step, updates: Updates) -> None:
     """Mark the add-on as upgraded to the level of the service pack."""
     state = _state(model, step)
-    need(model.hosts[step["host"]].is_updated, step, "the server is not updated")
+    require(model.hosts[step["host"]].is_updated, step, "the server is not updated")
     left = tuple(each for each in state.addons if each != step["object"])
-    model.change_host(step["host"], own=replace(state, addons=left))
+    model.change_host(step["host"], product_state=replace(state, addons=left))
 
 
 RULES: dict[str, Effect] = {

@@ -36,7 +36,7 @@ def has_left(draft: Draft, host: Host) -> bool:
 def further_packages(draft: Draft, host: Host) -> list[str]:
     """Return packages that are not installed but still needed: add-ons are upgraded from the service pack."""
     state, pack = _state(host), draft.updates.service_pack(PRODUCT)
-    if state is None or pack is None or not _addons(draft, state) or pack["id"] in host.chain:
+    if state is None or pack is None or not _addons(draft, state) or pack["id"] in host.missing_updates:
         return []
     return [str(pack["id"])]
 
@@ -45,13 +45,13 @@ def save_tuning(draft: Draft, name: str) -> list[Step]:
     """Save the values that the Performance Optimizer overwrites, unless it has already started."""
     host = draft.model.hosts[name]
     state = _state(host)
-    wanted = packs(draft, host.chain)
+    wanted = packs(draft, host.missing_updates)
     if state is None or state.saved or state.optimizer == BEGUN or not (wanted or state.optimizer):
         return []
     reason = "The Performance Optimizer overwrites manually tuned values. They can be restored from the file."
     update = wanted[-1] if wanted else None
     before, after = {"saved": False}, {"saved": True}
-    return [draft.on_host("save_tuning", name, "prepare", reason, before, after, update=update)]
+    return [draft.add_host_step("save_tuning", name, "prepare", reason, before, after, update=update)]
 
 
 def conclude(draft: Draft, name: str) -> list[Step]:
@@ -66,12 +66,12 @@ def stop_exchange(draft: Draft, name: str) -> list[Step]:
     """Stop Exchange before a service pack, unless the installer is already running."""
     host = draft.model.hosts[name]
     state = _state(host)
-    wanted = [key for key in packs(draft, host.chain) if host.phases.get(key) != "running"]
+    wanted = [key for key in packs(draft, host.missing_updates) if host.installation_phases.get(key) != "running"]
     if state is None or not state.running or not wanted:
         return []
     reason = "The setup replaces files that the services hold; the directory service may take 15 minutes to stop."
     before, after = ({"services": dict.fromkeys(state.running, word)} for word in ("running", "stopped"))
-    return [draft.on_host("stop_exchange", name, "update", reason, before, after, turn=name)]
+    return [draft.add_host_step("stop_exchange", name, "update", reason, before, after, turn=name)]
 
 
 def start_exchange(draft: Draft, name: str, *, between: bool = False) -> list[Step]:
@@ -81,12 +81,12 @@ def start_exchange(draft: Draft, name: str, *, between: bool = False) -> list[St
     """
     host = draft.model.hosts[name]
     state = _state(host)
-    if state is None or state.saved_services is None or (between and packs(draft, host.chain)):
+    if state is None or state.saved_services is None or (between and packs(draft, host.missing_updates)):
         return []
     reason = "Their original start types are restored, and those that ran are started."
     before = {"services": dict.fromkeys(state.saved_services, "stopped")}
     return [
-        draft.on_host(
+        draft.add_host_step(
             "start_exchange", name, "update", reason, before, {"services": dict(state.saved_services)}, turn=name
         )
     ]  # fmt: skip
@@ -115,7 +115,7 @@ def due(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
     if pack is None:
         return texts
     title = str(pack["title"] or pack["id"])
-    brought = pack["id"] in host.chain or host.phases.get(str(pack["id"])) == "finished"
+    brought = pack["id"] in host.missing_updates or host.installation_phases.get(str(pack["id"])) == "finished"
     if host.cluster and host.cluster in working and brought:
         texts.append(optimizer_on_node(host.name, title))
     for each in state.addons:
@@ -153,7 +153,7 @@ def _optimize(draft: Draft, name: str, reason: str) -> Step:
     pack = draft.updates.service_pack(PRODUCT)
     before, after = {"optimized": False}, {"optimized": True}
     update = str(pack["id"]) if pack else None
-    return draft.on_host("optimize", name, "update", reason, before, after, turn=name, update=update)
+    return draft.add_host_step("optimize", name, "update", reason, before, after, turn=name, update=update)
 
 
 def _update_addons(draft: Draft, name: str) -> list[Step]:
@@ -168,7 +168,7 @@ def _update_addons(draft: Draft, name: str) -> list[Step]:
                 f"The service pack does not upgrade {ADDONS.get(each, each)}, whose files are copied from the package."
             )
         steps.append(
-            draft.on_host(
+            draft.add_host_step(
                 "update_addon",
                 name,
                 "update",

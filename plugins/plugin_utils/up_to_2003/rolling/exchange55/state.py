@@ -87,4 +87,4 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
 
 def state_of(host: Host) -> State55:
     """Return the data on Exchange 5.5 on a host."""
-    return host.own if isinstance(host.own, State55) else State55()
+    return host.product_state if isinstance(host.product_state, State55) else State55()
