@@ -160,12 +160,14 @@ class ControlNode:
         if shell.returncode:
             raise CommandFailed(f"{command}\n{output}")
 
-    def run(self, playbook: str) -> Mail:
-        """Run the service, with a socket for output, and return its mail. Raises CommandFailed."""
+    def run(self, playbook: str, *, overlap: bool) -> Mail:
+        """Run the service, with a socket for output, and return its mail. Raises CommandFailed.
+
+        ``overlap``: work on servers at the same time, as a real run does. That takes twice the processor time.
+        """
         self._set_clock()
         (self._folder / "exchange.prom").unlink(missing_ok=True)
-        # The other playbooks only read, so it makes no difference whether their servers overlap.
-        environment = {**self._environment, "FORKS": "yes" if self._forks and playbook == "apply" else "no"}
+        environment = {**self._environment, "FORKS": "yes" if self._forks and overlap else "no"}
         unit = f"{self.units.name}@{playbook}.service"
         service = ServiceRun(self.units.service, unit, self._home / "run", environment)
         journal, output = socket.socketpair()

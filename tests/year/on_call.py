@@ -12,7 +12,7 @@ from ansible_collections.mailops.exchange.tests.year.control_node import Mail
 
 #: What the operator can do -> the words that ask for it. The groups are all that the operator learns.
 REMEDIES = {
-    "download": r"Download it into your package folder: https://\S+q=(KB\d+)",
+    "download": r"(?:Download it into your package folder|\(KB\d+\)): https://\S+q=(KB\d+)",
     "download again": r"(KB\d+)\S* is incomplete, or was changed after it was signed",
     "extract": r"cabextract (\S+\.cab)",
     "type": r"(?:in maintenance mode by mistake: |if nobody is, [a-z ]+\()([A-Z]\w+-\w+ (\w+)[\w ;-]*)",

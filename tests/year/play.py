@@ -158,7 +158,8 @@ class Year:
         began, self._playbook, self._killed = servers.today, playbook, False
         with servers.world.clock.lock:
             servers.world.referee.run_started()
-        mail = node.run(playbook)
+        # What a mishap does to the other servers depends on where they are at that moment.
+        mail = node.run(playbook, overlap=playbook == "apply" and not self._month.calm)
         self._playbook = ""
         result = "killed" if self._killed else mail.result
         self.last_mail = self._out / f"{began:%Y-%m-%d-%H%M%S}-{playbook}-{result}.txt"

@@ -32,7 +32,7 @@ def broken_by(mail: Mail, metrics: str, truth: Truth) -> Iterator[str]:
             continue
         if not re.search(rf"{_ALARM}\b{name}\b", top):
             yield f"{name} is out of service ({why[0]}), and the top of the mail does not say so"
-        if not re.search(rf"\b{name}\b[^;]*{_ALARM}", mail.subject):
+        if not any(name in part and re.search(_ALARM, part) for part in mail.subject.split(";")):
             yield f"{name} is out of service ({why[0]}), and the subject does not say so"
         if mail.playbook == "apply" and mail.result != "signal" and name not in truth.by_others:
             yield f"apply has ended by itself, and has not returned {name} to service ({why[0]})"
