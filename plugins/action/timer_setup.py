@@ -79,6 +79,7 @@ _KEYS = (
     "ansible_private_key_file",
 )
 """With one of these, a server needs no password."""
+_LOGONS = (PASSWORD, *_OTHER_PASSWORDS, *_KEYS)
 _NO_BUILDS_YET = "# The playbook mailops.exchange.catalogue writes Microsoft's current builds here.\n"
 _NO_OVERRIDE = (
     "The check backup_system_state stays in force, so the update starts only if somebody has confirmed that backup "
@@ -120,6 +121,7 @@ class ActionModule(ControlAction):
         schedule = make_schedule(start, end, now)
         _check_updates(answers, own[CATALOGUE])
         settings = site_variables.timer_settings(answers, own)
+        answers = replace(answers, hidden={name: own[name].items for name in settings})
         mail = timer_questions.complete_mail(options, self._saved_mail)
         password = self._new_password(own[PASSWORD])
 
@@ -278,10 +280,15 @@ class ActionModule(ControlAction):
         """Yield what the user should know about the inventory. ``names``: the variables in the timer's files."""
         if not answers.override_reason and not site_variables.overrides_system_state(own[OVERRIDES]):
             yield _NO_OVERRIDE
-        for definition in site_variables.hidden_definitions(names, own):
-            yield f"The timer's value has priority over {definition.replace(f'{self._folder}/', '')}."
-        if {OVERRIDES, CATALOGUE}.intersection(names):
-            yield "The timer's lists repeat your own entries. After you have changed those, run this playbook again."
+        controllers = self._members("controllers")
+        if without_logon := [host for host in controllers if not any(map(self._reader_of(host), _LOGONS))]:
+            hosts = ", ".join(without_logon)
+            yield f"Only the Exchange servers get the stored password. Set ansible_password for {hosts}, too."
+        if self._account == "root":
+            yield "The timer's runs would have root rights, which they do not need. Prefer an ordinary account."
+        if hidden := site_variables.hidden_definitions(names, own):
+            listed = ", ".join(hidden).replace(f"{self._folder}/", "")
+            yield f"The timer's files have priority over {listed}."
 
 
 def _check_updates(answers: Answers, catalogue_setting: OwnVariable) -> None:

@@ -19,6 +19,7 @@ from ..timer.mail_settings import SENDMAIL, MailSettings, parse_mail_settings
 from ..timer.schedule import EXAMPLE
 
 _USUAL_END = "+6h"
+_SETTINGS = {"start": variables.START, "end": variables.END, "updates": variables.UPDATE}
 _START = f"When does the maintenance window begin? For example: {EXAMPLE}"
 _END = "When does it end? For example: +6h, or Sunday 04:00"
 _UPDATES = "Which updates does each month get? For Exchange and Windows: exchange-newest-su, windows-updates"
@@ -40,7 +41,9 @@ def complete_answers(
     def answer(option: str, question: str, default: str) -> str:
         if options[option] is not None:
             return str(options[option]).strip()
-        return str(getattr(answers, option)) if saved else ask(question, default)
+        if not saved:
+            return ask(question, default)
+        return "" if _was_changed_by_user(_SETTINGS.get(option, ""), saved, own) else str(getattr(saved, option))
 
     start = answer("start", _START, own[variables.START].text)
     if not start and not own[variables.START].text:
@@ -115,6 +118,11 @@ def _ask_yes_or_no(question: str) -> bool:
     if answer not in ("yes", "y", "no", "n"):
         raise Refused(f'"{answer}" is neither yes nor no')
     return answer.startswith("y")
+
+
+def _was_changed_by_user(setting: str, saved: Answers, own: Mapping[str, variables.OwnVariable]) -> bool:
+    """Return whether the user's own files have got a new value since the last run, which is then the newer wish."""
+    return setting in saved.hidden and own[setting].items not in ([], saved.hidden[setting])
 
 
 def _unless_own(answer: str, own: variables.OwnVariable) -> str:

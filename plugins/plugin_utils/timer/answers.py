@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
+from typing import Any
 
 from ..files import limits
 from ..hosts.errors import Refused
@@ -30,6 +31,8 @@ class Answers:
     """Whether Microsoft's list of builds is read each month."""
     environment: dict[str, str] = field(default_factory=dict)
     """Variables of the user's shell that the service needs, too."""
+    hidden: dict[str, list[Any]] = field(default_factory=dict)
+    """Each of the timer's settings -> the user's own value at that time, over which it has priority."""
 
 
 def answers_text(answers: Answers) -> str:
