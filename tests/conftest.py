@@ -89,7 +89,10 @@ FOREIGN_PROGRAMS = (
     *(f"tests/lab/test_{name}.py" for name in ("kerberos", "copying_by_kerberos", "existing_inventory")),
     *(f"tests/lab/test_{name}.py" for name in ("powershell", "powershell_asks", "powershell_script")),
     *(f"tests/lab/test_{name}.py" for name in ("samba", "samba_directory", "samba_today", "wire_smb_foreign")),
-    *(f"tests/lab/test_{name}.py" for name in ("awx", "slapd", "timer", "windows_update_forms", "wine")),
+    *(
+        f"tests/lab/test_{name}.py"
+        for name in ("awx", "slapd", "timer", "timer_systemd", "windows_update_forms", "wine")
+    ),
     "tests/lab/test_conformance.py::test_the_service_is_csharp_5",
 )
 """These tests have the marker ``foreign_programs``."""
