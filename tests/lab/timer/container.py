@@ -92,7 +92,9 @@ def booted(root: Path, readable: Path, cache: Path, environment: Mapping[str, st
     command += [f"--bind-ro={folder}" for folder in sorted(folders)]
     command += [f"--bind={root}/programs:/usr/local/sbin", f"--bind={cache}:/var/cache"]
     command += ["--boot", "--", "--unit=basic.target"]
-    with subprocess.Popen(command, stdin=subprocess.DEVNULL) as nspawn:
+    # With the old control groups, systemd in a container does not learn that a service's last process has ended.
+    unified = {**os.environ, "SYSTEMD_NSPAWN_UNIFIED_HIERARCHY": "1"}
+    with subprocess.Popen(command, stdin=subprocess.DEVNULL, env=unified) as nspawn:
         init = 0
         try:
             wait_until(lambda: _init_of(nspawn), "systemd")
