@@ -30,7 +30,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import WIDTH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.wrapping import wrap_text
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.guide import Guide
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import parts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers
 
 _OTHER_FILE = "Specify another file in catalogue_file, or delete this one."
 
@@ -117,7 +117,10 @@ def _write(path: Path, text: str) -> None:
 
 def _describe(guide: Guide) -> list[str]:
     """Return a line for the newest build of each cumulative update and of each Windows Server."""
-    newest = {update.cumulative_update: update for update in sorted(guide.exchange, key=lambda each: parts(each.build))}
+    newest = {
+        update.cumulative_update: update
+        for update in sorted(guide.exchange, key=lambda each: build_numbers(each.build))
+    }
     exchange = [f"{name}: {update.build} ({update.kb})" for name, update in newest.items()]
     windows = [
         f"Windows Server {name.removeprefix('server')}: {row.build} ({row.kb})" for name, row in guide.windows.items()

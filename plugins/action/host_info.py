@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.saved_pro
     SETUP_AT_WORK,
     saved_progress,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import MODERN
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import MODERN_PRODUCTS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 
 
@@ -83,7 +83,11 @@ class ActionModule(UpdateAction, HostAction):
             "msg": describe_exchange(exchange),
         }
         search = known[task_updates.WINDOWS_UPDATES]
-        applies = request.wants_newest and exchange["product"] in MODERN and search["id"] not in facts[task_updates.KEY]
+        applies = (
+            request.wants_newest
+            and exchange["product"] in MODERN_PRODUCTS
+            and search["id"] not in facts[task_updates.KEY]
+        )
         if applies and not windows_update.obstacle(search, self._connection):
             result["exchange_search"] = {"check": search["check"], "client": search["client"], "saved": ""}
         result["lacking"] = list(saved_progress(facts).not_recovered)

@@ -18,13 +18,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.articles 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.update import Update
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Step
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.harmful import of_run
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.harmful import harm_from_updates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import (
     BEGUN,
     FINISHED,
     PREPARED,
-    names,
+    article_names,
     read_articles,
 )
 
@@ -78,7 +78,7 @@ class ActionModule(UpdateAction, HostAction):
     def perform(self, session: Session, options: dict[str, Any]) -> dict[str, Any]:
         """Save the progress on the host, and return what follows."""
         update, after = self.update(options), options["after"]
-        if not kind_of(update).by_tasks:
+        if not kind_of(update).installs_by_tasks:
             raise Refused(f"{update['id']} has no task files", remedy="Use mailops.exchange.update_install")
         step = after["step"] if after else options["step"]
         if step["step"] == "stage_package":
@@ -104,11 +104,11 @@ class ActionModule(UpdateAction, HostAction):
         articles = read_articles([*articles, *(each for each in after["resumed"] if each not in still_offered)])
         restart_due = restart or step.get("restart_due", False)
         update_progress.save(session, update["id"], FINISHED, articles, left_out, boot if restart else None)
-        harms = of_run(self.harmful_updates(options), articles)
+        harms = harm_from_updates(self.harmful_updates(options), articles)
         return {
             "changed": True,
             "before": {"articles": [], "restarts": 0},
-            "after": {"articles": names(articles), "restarts": after["restarts"]},
+            "after": {"articles": article_names(articles), "restarts": after["restarts"]},
             "articles": articles,
             "left_out": left_out,
             "restart_required": restart_due,
@@ -149,6 +149,8 @@ def _check_progress(update: Update, after: Mapping[str, Any], new: list[Article]
     """Raise Refused if the tasks would run again without end. ``new``: what a site's tasks have just installed."""
     remedy = "Look for the cause in the server's Windows Update history or your tool's log."
     if new and all(each in after["articles"] for each in new):
-        raise Refused(f"{', '.join(names(new))} was installed twice: Windows may have rolled it back", remedy=remedy)
+        raise Refused(
+            f"{', '.join(article_names(new))} was installed twice: Windows may have rolled it back", remedy=remedy
+        )
     if after["round"] >= ROUNDS:
         raise Refused(f"{update['id']} is not complete after its tasks have run {ROUNDS} times", remedy=remedy)

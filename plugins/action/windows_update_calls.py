@@ -124,9 +124,9 @@ def _report(host: str, calls: Calls, selection: Selection, *, restart: bool) -> 
     elif restart:
         details["calls"] = asdict(calls)
     elif calls.goal == INSTALLED:
-        doubt = windows_notices.doubts(left_out)
+        doubt = windows_notices.doubtful_offers_problem(left_out)
         due = [" ".join(doubt)] if doubt else []
-        due += [". ".join(windows_notices.mark_message(calls.survived))] if calls.survived else []
+        due += [". ".join(windows_notices.still_pending_problem(calls.survived))] if calls.survived else []
         details["due"] = [f"{host}: {text}" for text in due]
     articles = calls.to_install if calls.goal == SEARCHED else calls.installed
     return {"articles": articles, "restart": restart, "problem": calls.problem, "details": details}

@@ -19,7 +19,7 @@ from ..exchange.installer.shares import share_is_readable
 from ..exchange.servers.cmdlet_rights import lacking
 from ..formats.host import AccountTrial, Drive, Exchange, OtherRun
 from ..formats.update import Update
-from ..gates.update_requirements import OBJECT, RIGHT, asked_by
+from ..gates.update_requirements import CONTENT_FILTER, GRANT_ORGANIZATION_RIGHT, service_pack_conditions
 from ..hosts.diagnosis import Finding, of_error
 from ..hosts.errors import NOT_LET_IN, HostError, NotTried, PasswordRefused, ReadOnlyViolation, sentence
 from ..hosts.host_checks import examine
@@ -29,10 +29,10 @@ from ..hosts.winrm.diagnosis import kerberos
 from ..hosts.winrm.winrm_errors import WITHOUT_NTLM
 from ..record.runbook import format_count
 from ..settings.server_names import shell_address
-from ..updates.downloads import to_download
+from ..updates.downloads import download_advice
 from ..updates.kinds import kind_of
-from ..updates.security import parts
-from ..updates.unreadable_directory import without_exchange
+from ..updates.security import build_numbers
+from ..updates.unreadable_directory import no_exchange_problem
 from .cmdlets import LOCAL, exchange_shell
 from .lockout_guard import by_controllers
 from .specification import specification
@@ -109,7 +109,7 @@ def of_host(session: Session, *, reached: bool, steps: Mapping[str, Callable[[],
 
 def exchange(facts: Exchange) -> Finding:
     """Return which version of Exchange the host has. ``facts``: from ``read_exchange``."""
-    if facts["installed"] and parts(facts["build"]):
+    if facts["installed"] and build_numbers(facts["build"]):
         return Finding("exchange", "Exchange", "ok", describe_version(facts))
     if not facts["installed"]:
         remedy = "Remove the host from exchange_servers, unless Exchange is yet to be installed."
@@ -153,7 +153,7 @@ def cmdlets(
     others. Remote PowerShell is tried in any case, because that leaves nothing on the server. The server's own shell is
     started only if ``mailops_exchange_cmdlets`` asks for it.
     """
-    if not parts(facts["build"]) or facts["role"] in (EDGE, TOOLS):
+    if not build_numbers(facts["build"]) or facts["role"] in (EDGE, TOOLS):
         return None
     usual = specification("connection_doctor")["shell"]["options"]
     asked = {**{option: rules.get("default") for option, rules in usual.items()}, **options}
@@ -199,7 +199,7 @@ def setup_job(session: Session, facts: Exchange, trial: Callable[[], AccountTria
         return Finding("setup_account", title, "ok", seen)
     tried = trial()
     if tried is None:
-        today = parts(facts["build"])
+        today = build_numbers(facts["build"])
         rights = "a local administrator" + ("" if today else " and Exchange Full Administrator")
         remedy = f"Set mailops_exchange_setup_user and mailops_exchange_setup_password to {rights}."
         seen = "Setup runs as a scheduled task, which needs an account with a password, and none is set"
@@ -262,7 +262,7 @@ def packages(updates: Sequence[Update]) -> Finding | None:
         wanted = [each for each in updates if each["id"] in missing]
         by_job = any(each["command"] for each in wanted)
         remedy = (
-            f"{to_download(wanted)} Save it in a folder listed in mailops_exchange_catalogue, or set package.path"
+            f"{download_advice(wanted)} Save it in a folder listed in mailops_exchange_catalogue, or set package.path"
             " and package.sha256 in a catalogue file."
         )
         seen = f"no package was found for {', '.join(missing)}"
@@ -299,7 +299,7 @@ def directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Findin
         seen = f"{options['uri']} responds and lists no Exchange server; Exchange 5.5 has its own directory"
         return Finding("directory", "Directory", "ok", seen)
     if not there:
-        return Finding("directory", "Directory", "failed", *without_exchange())
+        return Finding("directory", "Directory", "failed", *no_exchange_problem())
     if not servers:
         remedy = f"Check that {asked.user} can read the whole Exchange configuration."
         seen = f"{options['uri']} has an Exchange organization without any server"
@@ -417,7 +417,7 @@ def setup_logon(
         yield Finding("setup_logon", title, "failed", f"the domain refuses the logon of {account}: {problem}", remedy)
         return
     yield Finding("setup_logon", title, "ok", f"the domain accepts the logon of {account}")
-    if any(asked_by(update, "objects") for update in updates):
+    if any(service_pack_conditions(update, "objects") for update in updates):
         try:
             yield _organisation(asked.organizations(), account, rights)
         except HostError as error:
@@ -430,13 +430,19 @@ def _organisation(known: Mapping[str, Mapping[str, bool]], account: str, rights:
     lacking = [name for name, entry in known.items() if not entry["content_filter"]]
     refused = [name for name in lacking if rights.get(name) is False]
     if refused:
-        seen = f"{account} cannot create the object {OBJECT} in {', '.join(refused)}, as the first SP2 does"
-        return Finding(id_, title, "failed", seen, RIGHT)
+        seen = f"{account} cannot create the object {CONTENT_FILTER} in {', '.join(refused)}, as the first SP2 does"
+        return Finding(id_, title, "failed", seen, GRANT_ORGANIZATION_RIGHT)
     if not lacking and known:
-        return Finding(id_, title, "ok", f"the object {OBJECT} exists")
+        return Finding(id_, title, "ok", f"the object {CONTENT_FILTER} exists")
     if lacking and all(name in rights for name in lacking):
-        return Finding(id_, title, "ok", f"{account} can create the object {OBJECT}, as the first SP2 does")
-    return Finding(id_, title, "warning", f"it is unknown whether {account} can create the object {OBJECT}", RIGHT)
+        return Finding(id_, title, "ok", f"{account} can create the object {CONTENT_FILTER}, as the first SP2 does")
+    return Finding(
+        id_,
+        title,
+        "warning",
+        f"it is unknown whether {account} can create the object {CONTENT_FILTER}",
+        GRANT_ORGANIZATION_RIGHT,
+    )
 
 
 def _of_domain(account: str) -> bool:

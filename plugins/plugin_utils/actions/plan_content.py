@@ -139,7 +139,7 @@ def _medium(update: Update, known: str) -> str:
     ``known``: the hash of what the catalogue says of them.
     """
     path = update["package"]["path"] or ""
-    if not (kind_of(update).whole and path.startswith("/")):
+    if not (kind_of(update).is_cumulative_update and path.startswith("/")):
         return ""
     try:
         return digest_of_medium(path, folders().memory)
@@ -167,7 +167,7 @@ def _package(update: Update) -> str:
     """Return the hash that a package must have, or else a hash of what is known of it. Empty without a package."""
     package = update["package"]
     path, demanded = package["path"] or "", package["sha256"] or ""
-    if not kind_of(update).whole:
+    if not kind_of(update).is_cumulative_update:
         if demanded and package["verify"] == "sha256":
             return str(demanded)
         if computed := next((each["sha256"] for each in of_control_node([update]).values()), None):

@@ -28,7 +28,7 @@ from ..settings.update_keys import UnknownUpdate, is_newest, update_keys
 from ..updates import security
 from ..updates.guide import Guide, with_published
 from ..updates.kinds import kind_of
-from ..updates.paid_updates import OUT_OF_REACH, needs_contract
+from ..updates.paid_updates import NEEDS_CONTRACT, needs_contract
 from ..updates.question import Question
 from ..updates.updates import with_required
 from . import planned_catalogue
@@ -108,16 +108,20 @@ class UpdateAction(ControlAction):
             verify = "sha256" if options["verify"] == "hash" else "size"
             # A whole medium has no known hash. It is verified by its version.
             known = {
-                key: update if kind_of(update).whole else {**update, "package": {**update["package"], "verify": verify}}
+                key: update
+                if kind_of(update).is_cumulative_update
+                else {**update, "package": {**update["package"], "verify": verify}}
                 for key, update in known.items()
             }
-        known |= {key: {**each, OUT_OF_REACH: True} for key, each in known.items() if needs_contract(each)}
-        made = {key: each for key, each in known.items() if kind_of(each).one_of_many}
+        known |= {key: {**each, NEEDS_CONTRACT: True} for key, each in known.items() if needs_contract(each)}
+        made = {key: each for key, each in known.items() if kind_of(each).is_security_update}
         served = security.last_packages(list(made.values()))
-        known |= {key: {**each, security.SERVED: served} for key, each in made.items()}
+        known |= {key: {**each, security.LAST_UPDATE_BY_CU: served} for key, each in made.items()}
         if options.get("copy_medium"):
             known = {
-                key: {**update, "package": {**update["package"], "copy": True}} if kind_of(update).whole else update
+                key: {**update, "package": {**update["package"], "copy": True}}
+                if kind_of(update).is_cumulative_update
+                else update
                 for key, update in known.items()
             }
         return known
@@ -212,7 +216,7 @@ class UpdateAction(ControlAction):
     def settle(self, session: Session, options: dict[str, Any]) -> None:
         """Replace the name of a release by its security update for this host. Raises Refused if there is none."""
         name = options.get("update")
-        if not name or not (security.is_release(str(name)) or name == security.FOLDER):
+        if not name or not (security.is_release(str(name)) or name == security.ALL_IN_FOLDER):
             return
         installed = read_installed(session)
         if installed is None:
@@ -222,12 +226,12 @@ class UpdateAction(ControlAction):
             )
         entries = self.named_updates({"catalogue": options["catalogue"], "updates": [name]})
         own = [entry for entry in entries if entry["product"] == installed.product]
-        update = security.choose(own, installed.build)
+        update = security.newest_for_build(own, installed.build)
         if update is None:
-            what, remedy = security.unfit(own or entries, installed.build, level(installed.build)[1])
+            what, remedy = security.wrong_cu_problem(own or entries, installed.build, level(installed.build)[1])
             # In check mode, an earlier task may be about to install a cumulative update that the release is for.
             later = [each for each in entries if earlier_update(session, each, installed.product, installed.build)]
-            update = max(later or entries, key=lambda each: security.parts(each["result"]["build"]))
+            update = max(later or entries, key=lambda each: security.build_numbers(each["result"]["build"]))
             expected = earlier_update(session, update, installed.product, installed.build)
             session.caller.refuse(Refused(what, remedy=remedy), expected)
         options["update"] = str(update["id"])

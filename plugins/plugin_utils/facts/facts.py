@@ -31,7 +31,7 @@ from ..exchange.servers.exchange_info import (
 )
 from ..formats.host import BackupEvidence, PreflightFacts, SourceFile
 from ..formats.update import Update
-from ..gates.concurrent_work import LEFT_OVER
+from ..gates.concurrent_work import HARMLESS_FILE_RENAMES
 from ..hosts import pending_renames
 from ..hosts.console import command_processor
 from ..hosts.errors import HostError, Unreachable
@@ -357,7 +357,9 @@ def read_restart_reasons(session: Session) -> list[str]:
     """Return why Windows waits for a restart. Old files that are only deleted then are no reason."""
     keys = (WINDOWS_KEY, SETUP_KEY, modern_exchange.SETUP_KEY, SESSION_MANAGER_KEY)
     registry = session.registry_read([*keys, UPDATES_KEY, VOLATILE_KEY, UPDATE_REBOOT_KEY, REBOOT_KEY])
-    return [reason for reason in _restart_reasons(registry, *files_that_wait(registry)) if reason != LEFT_OVER]
+    return [
+        reason for reason in _restart_reasons(registry, *files_that_wait(registry)) if reason != HARMLESS_FILE_RENAMES
+    ]
 
 
 def _restart_reasons(
@@ -368,7 +370,7 @@ def _restart_reasons(
     if any(pending_renames.affects_folders(entry, folders) for entry in waiting_files):
         reasons.append("files are to be renamed at the next start")
     elif waiting_files:
-        reasons.append(LEFT_OVER)
+        reasons.append(HARMLESS_FILE_RENAMES)
     if registry.key(VOLATILE_KEY).value("Flags") or registry.key(UPDATES_KEY).value("UpdateExeVolatile"):
         reasons.append("an update of Windows has asked for it")
     if registry.key(UPDATE_REBOOT_KEY).there:

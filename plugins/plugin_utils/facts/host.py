@@ -26,7 +26,7 @@ from ..exchange.state_files import backups_due, json_files, lock_file, pending_h
 from ..exchange.state_files.server_record import GROUP, MAINTENANCE, MISSING, OTHER_SERVICES, TRACKS_HOOKS
 from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpdate, no_facts
 from ..formats.update import Update
-from ..gates.concurrent_work import LEFT_OVER
+from ..gates.concurrent_work import HARMLESS_FILE_RENAMES
 from ..hosts.console import machine
 from ..hosts.errors import HostError, Refused, Unreachable, Unreadable, sentence
 from ..hosts.models import Service
@@ -37,7 +37,7 @@ from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_of
 from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.waiting_restart import MARKS_OF_UPDATES, may_wait_for_restart
-from ..updates.windows_notices import SURVIVED
+from ..updates.windows_notices import SURVIVED_RESTART
 from . import drives, unfinished_work
 from .facts import (
     AUTOMATIC_UPDATES_KEY,
@@ -149,7 +149,7 @@ def read_host(
 
 def _is_modern(exchange: Exchange) -> bool:
     """Return whether the host has Exchange 2013 or later."""
-    return bool(security.parts(exchange["build"]))
+    return bool(security.build_numbers(exchange["build"]))
 
 
 def _updates_without_package(
@@ -160,7 +160,7 @@ def _updates_without_package(
     for key, installation in installations.items():
         update = request.updates[key]
         kind = kind_of(update)
-        if kind.by_tasks:
+        if kind.installs_by_tasks:
             rows[key] = {
                 "state": installation["state"],
                 "articles": installation["articles"],
@@ -183,12 +183,12 @@ def _discount_survived_marks(session: Session, facts: HostFacts) -> None:
     reasons = {reason for update in restart_updates for reason in update["reasons"]}
     if facts["gate_facts"]:
         reasons.update(facts["gate_facts"].get("pending_restart") or ())
-    reasons.discard(LEFT_OVER)
+    reasons.discard(HARMLESS_FILE_RENAMES)
     if not reasons:
         return
-    facts[SURVIVED] = sorted(reasons.intersection(restart_marks.read(session)))
+    facts[SURVIVED_RESTART] = sorted(reasons.intersection(restart_marks.read(session)))
     for update in restart_updates:
-        update["answer"]["needed"] = bool(reasons.difference(facts[SURVIVED]))
+        update["answer"]["needed"] = bool(reasons.difference(facts[SURVIVED_RESTART]))
 
 
 def _windows_waits_for_restart(session: Session, facts: HostFacts) -> bool:
@@ -248,7 +248,7 @@ def _read_remaining_facts(
     registry = _read_or_none(lambda: session.registry_read(verdict_keys)) if verdict_keys else None
     services = session.all_services()
     procedure = procedure_of(exchange["product"])
-    processes = session.processes() if procedure.observed else None
+    processes = session.processes() if procedure.facts_key else None
     run_updates = [request.catalogue[key] for key in request.update_keys]
     # The setting may apply to all hosts, but no client connects to a computer with only the management tools.
     pool = request.pool if exchange["role"] != TOOLS else None
@@ -273,7 +273,7 @@ def _read_remaining_facts(
         updates = list(request.updates.values())
         facts["connector"] = legacy.connector.read_connector(session, run_updates, request.shipped_maps, request.maps)
         facts["exchange55"] = legacy.observe55(session, exchange, updates, services=services, processes=processes)
-        if procedure.optimizer and exchange["clustered"]:
+        if procedure.needs_optimizer and exchange["clustered"]:
             facts["optimizer_by_hand"] = legacy.optimizer_by_hand.observe(session)
     if request.with_preflight:
         _add_preflight_facts(session, facts, request, services, processes)

@@ -69,7 +69,7 @@ def _needed_updates_if_in_service(facts: HostFacts, updates: Sequence[Update]) -
     exchange = facts["exchange"]
     installations = facts["installations"]
     is_installing = any(installation["phase"] == "running" for installation in installations.values())
-    if not progress.begun or progress.out or is_installing:
+    if not progress.begun or progress.out_of_service or is_installing:
         return None
     if exchange.get("unfinished_setup") or exchange["role"] == TOOLS:
         return None

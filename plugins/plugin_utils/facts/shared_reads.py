@@ -18,13 +18,13 @@ from ..exchange.state_files import backups_due
 from ..formats.host import BackupDue, Connector, Exchange, Installation, Interfering, StagedPackage
 from ..formats.state_files import SavedOwners
 from ..formats.update import Update
-from ..gates.interfering import interfering as select_interfering
-from ..gates.interfering import runs_on
+from ..gates.interfering import is_never_stopped
+from ..gates.interfering import services_to_stop as select_interfering
 from ..hosts.models import Event, Service
 from ..hosts.session import Session
 from ..legacy_loader import legacy_for_host
 from ..updates.kinds import kind_of
-from ..updates.security import for_cumulative, parts
+from ..updates.security import build_numbers, is_for_same_cu
 from . import backup_evidence
 
 _EVENT_LIMIT = 3000
@@ -44,7 +44,7 @@ def describe_exchange(exchange: Exchange) -> str:
     """Return the version of Exchange as a sentence."""
     if not exchange["installed"]:
         return "Exchange is not installed."
-    if parts(exchange["build"]):
+    if build_numbers(exchange["build"]):
         return f"{describe_version(exchange)}."
     service_pack = f"service pack {exchange['service_pack']}" if exchange["service_pack"] else "no service pack"
     return f"Exchange {exchange['product']} with {service_pack}, build {exchange['build']}."
@@ -52,7 +52,7 @@ def describe_exchange(exchange: Exchange) -> str:
 
 def version_notices(session: Session, exchange: Exchange) -> list[str]:
     """Return a notice for the operator if the host does not report the version of its information store."""
-    if not exchange["installed"] or exchange["store_version"] or parts(exchange["build"]):
+    if not exchange["installed"] or exchange["store_version"] or build_numbers(exchange["build"]):
         return []
     return [
         f"{session.host} does not report the file version of store.exe; only registry and directory show its level."
@@ -97,10 +97,12 @@ def may_concern(update: Update, exchange: Exchange, updates: Iterable[Update]) -
     Of the packages of one release, at most one is for it.
     """
     if not kind_of(update).has_package:
-        return bool(parts(exchange["build"]))
-    builds_of_cumulative_updates = [other["result"]["build"] for other in updates if kind_of(other).whole]
+        return bool(build_numbers(exchange["build"]))
+    builds_of_cumulative_updates = [
+        other["result"]["build"] for other in updates if kind_of(other).is_cumulative_update
+    ]
     builds = [exchange["build"], *builds_of_cumulative_updates]
-    return not kind_of(update).one_of_many or any(for_cumulative(update, build) for build in builds)
+    return not kind_of(update).is_security_update or any(is_for_same_cu(update, build) for build in builds)
 
 
 def find_interfering(extra: Sequence[str], keep: Sequence[str]) -> interfering_services.Find:
@@ -110,7 +112,7 @@ def find_interfering(extra: Sequence[str], keep: Sequence[str]) -> interfering_s
 
 def is_protected(name: str) -> bool:
     """Return whether a service must keep running: it is required, or it cannot be stopped."""
-    return runs_on(name)
+    return is_never_stopped(name)
 
 
 def read_interfering(

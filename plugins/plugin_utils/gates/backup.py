@@ -1,19 +1,18 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gates on backups: every database, the servers' system state, the domain controllers (G1, G2)."""
+"""The preflight checks on backups: every database, the servers' system state, the domain controllers (G1, G2)."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from datetime import datetime
 from itertools import filterfalse
 
 from ..dag.names import short
 from ..formats.host import DatabaseBackup, EngineBackups, PreflightFacts
 from ..formats.organization import MailboxDatabase
 from ..updates.kinds import kind_of
-from ..updates.problems import not_read
+from ..updates.problems import why_not_read
 from .model import (
     FAILED,
     INFORMATION,
@@ -22,42 +21,42 @@ from .model import (
     WARNING,
     Finding,
     View,
-    hours,
+    describe_hours,
     join_names,
     preflight_facts,
 )
 
-_STATE = (
+_BACK_UP_SYSTEM_STATE = (
     "Back up Windows including the system state (ntbackup backup systemstate ...) and check the report. If another "
     "program does that, confirm it: who, when, what (mailops_exchange_statements)."
 )
-_REGISTRY = (
+_BACK_UP_REGISTRY = (
     "Back up the Windows drive with the registry (ntbackup backup C: /b /t normal), update the emergency repair disk "
     "(rdisk /s), and confirm it: who, when, what (mailops_exchange_statements)."
 )
 """The substitute for the system state on NT 4.0. ``/b`` saves the local registry [V, Q152313]. ``rdisk /s`` includes
 the accounts and the security settings, ``rdisk`` alone does not [V, itprotoday].
 """
-_STATE_MODERN = (
+_BACK_UP_SYSTEM_STATE_MODERN = (
     "Back up Windows with its system state (Windows Server Backup: wbadmin start systemstatebackup -backupTarget:E:, "
     "or your backup software), check the report, and confirm it: who, when, what (mailops_exchange_statements)."
 )
-_STORE_MODERN = (
+_BACK_UP_DATABASES_MODERN = (
     "Make a full backup of the databases (Windows Server Backup with VSS full backup, or your backup software) and "
     "check the report. If Exchange does not record the backup, confirm it: who, when, what "
     "(mailops_exchange_statements)."
 )
-_STORE = (
+_BACK_UP_DATABASES = (
     "Make a full backup of every database (not an incremental one) and check the report. If the event log cannot "
     "show the backup, confirm it: who, when, what (mailops_exchange_statements)."
 )
-_STORE_AND_DIRECTORY = (
+_BACK_UP_DATABASES_AND_DIRECTORY = (
     "Make a full backup of the directory and of the information store (ntbackup backup DS \\\\SERVER IS \\\\SERVER "
     "/t normal) and check the report. If the event log cannot show the backup, confirm it: who, when, what "
     "(mailops_exchange_statements)."
 )
 # An Exchange 5.5 server has a directory of its own and at least one of the two stores [R].
-_OWN_FILES = (("dir.edb",), ("priv.edb", "pub.edb"))
+_EXCHANGE55_FILES = (("dir.edb",), ("priv.edb", "pub.edb"))
 
 
 def backup_databases(view: View) -> Iterator[Finding]:
@@ -65,34 +64,35 @@ def backup_databases(view: View) -> Iterator[Finding]:
 
     Exchange 2013 and later reports the last full backup of each database itself.
     """
-    modern = [host for host in view.open if view.is_modern(host)]
-    for host in modern:
+    modern_hosts = [host for host in view.hosts_to_update if view.is_modern(host)]
+    for host in modern_hosts:
         if not view.is_edge(host) and not view.has_only_tools(host) and not view.only_restarts(host):
             yield from _modern_databases(view, host)
-    for cluster in view.open_clusters():
-        servers = [
-            str(row["network_name"] or "").upper()
-            for row in cluster.state["groups"].values()
-            if row.get("virtual_server")
+    for cluster in view.clusters_to_update():
+        virtual_servers = [
+            str(group["network_name"] or "").upper()
+            for group in cluster.state["groups"].values()
+            if group.get("virtual_server")
         ]
-        yield _databases(view, cluster.name, cluster.members, servers)
+        yield _legacy_databases(view, cluster.name, cluster.members, virtual_servers)
     for host in view.standalone_hosts():
-        if host in modern:
+        if host in modern_hosts:
             continue
         computer = str(view.readable_hosts[host]["exchange"]["computer_name"] or host).upper()
-        yield _databases(view, host, (host,), [computer])
-    for host in set(view.unread_cluster_nodes) - set(modern):
+        yield _legacy_databases(view, host, (host,), [computer])
+    for host in set(view.unread_cluster_nodes) - set(modern_hosts):
         yield Finding(host, WARNING, "not checked: its databases are unknown without the cluster state")
 
 
 def backup_system_state(view: View) -> Iterator[Finding]:
     """Check that every server to be updated has a backup of its system state.
 
-    A computer with only the management tools can be reinstalled in a few minutes, so there a missing backup closes no
-    gate.
+    A computer with only the management tools can be reinstalled in a few minutes, so there a missing backup is only a
+    warning.
     """
-    for host in filterfalse(view.only_restarts, view.open):
-        yield _system_state(view, host, view.facts(host), begun=_is_late(view, host) or view.has_only_tools(host))
+    for host in filterfalse(view.only_restarts, view.hosts_to_update):
+        only_warn = _is_too_late(view, host) or view.has_only_tools(host)
+        yield _system_state(view, host, view.facts(host), only_warn=only_warn)
 
 
 def backup_controllers(view: View) -> Iterator[Finding]:
@@ -101,90 +101,107 @@ def backup_controllers(view: View) -> Iterator[Finding]:
     An unreadable controller counts as not backed up. Security updates of Exchange 2013 and later and updates of Windows
     change nothing in the directory, and need no such backup.
     """
-    begun = bool(view.open) and all(_is_late(view, host) for host in view.open)
-    due = [(host, update) for host in view.open for update in view.chain(host)]
-    harmless = all(view.is_modern(host) and not kind_of(update).changes_directory for host, update in due)
-    if not view.open or (harmless and (due or all(map(view.is_modern, view.open)))):
+    only_warn = bool(view.hosts_to_update) and all(_is_too_late(view, host) for host in view.hosts_to_update)
+    changes_directory = any(
+        kind_of(update).changes_directory for host in view.hosts_to_update for update in view.chain(host)
+    )
+    hosts_with_updates = [host for host in view.hosts_to_update if view.chain(host)]
+    if not changes_directory and all(map(view.is_modern, hosts_with_updates or view.hosts_to_update)):
         return
     if not view.controllers:
         yield Finding(
-            "", _failure(begun), "no domain controller is known to the run (group exchange_controllers)", _STATE
+            "",
+            _result_without_proof(only_warn),
+            "no domain controller is known to the run (group exchange_controllers)",
+            _BACK_UP_SYSTEM_STATE,
         )
         return
     for name, controller in sorted(view.controllers.items()):
         facts = controller.get("facts")
         if controller.get("unreachable") or not facts:
-            said, remedy = not_read(controller)
-            text = f"the domain controller was not read: {said}"
-            yield Finding(name, _failure(begun), text, f"{remedy} {_STATE}")
+            reason, remedy = why_not_read(controller)
+            text = f"the domain controller was not read: {reason}"
+            yield Finding(name, _result_without_proof(only_warn), text, f"{remedy} {_BACK_UP_SYSTEM_STATE}")
         else:
-            yield _system_state(view, name, facts, begun=begun)
-    yield from _domains_left_out(view, begun=begun)
+            yield _system_state(view, name, facts, only_warn=only_warn)
+    yield from _domains_without_controller(view, only_warn=only_warn)
 
 
-def _domains_left_out(view: View, *, begun: bool) -> Iterator[Finding]:
+def _domains_without_controller(view: View, *, only_warn: bool) -> Iterator[Finding]:
     """Yield the servers' domains without a known domain controller.
 
     Edge Transport servers have no domain, and what NT 4.0 reports is only a DNS name.
     """
-    known = {preflight_facts(controller).get("domain") for controller in view.controllers.values()}
-    servers: dict[str, list[str]] = {}
-    for host in view.open:
+    known_domains = {preflight_facts(controller).get("domain") for controller in view.controllers.values()}
+    hosts_by_domain: dict[str, list[str]] = {}
+    for host in view.hosts_to_update:
         exchange = view.readable_hosts[host]["exchange"]
-        domain, system = exchange["domain"], exchange["os"].get("name")
-        if domain and view.asked_for_cmdlets(host) and system not in NO_SYSTEM_STATE:
-            servers.setdefault(domain, []).append(host)
-    for domain, hosts in sorted(servers.items()):
-        if None not in known and domain not in known:
+        domain = exchange["domain"]
+        system = exchange["os"].get("name")
+        if domain and view.is_known_to_cmdlets(host) and system not in NO_SYSTEM_STATE:
+            hosts_by_domain.setdefault(domain, []).append(host)
+    for domain, hosts in sorted(hosts_by_domain.items()):
+        if None not in known_domains and domain not in known_domains:
+            back_up = _BACK_UP_SYSTEM_STATE_MODERN if view.is_modern(hosts[0]) else _BACK_UP_SYSTEM_STATE
             yield Finding(
                 domain,
-                _failure(begun),
+                _result_without_proof(only_warn),
                 f"the run knows no domain controller in this domain, which contains {join_names(hosts)}",
-                f"Add one to the group exchange_controllers. {_STATE_MODERN if view.is_modern(hosts[0]) else _STATE} "
-                f"If {domain} is only a DNS suffix, confirm that.",
+                f"Add one to the group exchange_controllers. {back_up} If {domain} is only a DNS suffix, confirm that.",
             )
 
 
-def _databases(view: View, row: str, hosts: tuple[str, ...], servers: list[str]) -> Finding:
-    members = hosts if hosts != (row,) else ()
-    failure = _failure(any(view.under_way(host) for host in hosts))
-    reached = [host for host in hosts if host in view.readable_hosts]
-    own = any(not view.procedure(host).active_directory for host in reached)
-    remedy = _STORE_AND_DIRECTORY if own else _STORE
-    parts = [view.facts(host)["backup"] for host in reached]
-    unread = [str(part["problem"]) for part in parts if part["problem"]]
-    backups = together(part["engine"] for part in parts if part["engine"])
-    known = _own_databases(view, reached) if own else _known_databases(view, servers)
-    if known is not None and not known:
-        # Events of databases that no longer exist prove nothing.
-        return Finding(row, PASSED, "the server has no database", members=members)
-    if not backups and not known:
-        said = f" ({unread[0]})" if unread else ""
-        return Finding(row, failure, f"the event log shows no full backup of any database{said}", remedy, members)
-    lacking = []
-    for file in known if known is not None else [entry["file"] for entry in backups.values()]:
-        entry = backups.get(file.casefold())
-        if entry is None:
-            lacking.append(f"{file} (no full backup seen)")
-        elif entry["age"] > view.limits.backup_age:
-            lacking.append(f"{file} (newest full backup {hours(entry['age'])} old)")
-        elif entry["spoiled"]:
-            lacking.append(f"{file} (a backup failed after the full one)")
-    if own and known is None:
-        names = {file.rpartition("\\")[2] for file in backups}
-        lacking += [f"{' or '.join(some)} (no full backup seen)" for some in _OWN_FILES if not names & set(some)]
-    if lacking:
-        return Finding(row, failure, "not backed up: " + join_names(lacking, 4), remedy, members)
-    ages = (
-        [backups[file.casefold()]["age"] for file in known] if known else [entry["age"] for entry in backups.values()]
+def _legacy_databases(view: View, name: str, hosts: tuple[str, ...], servers: list[str]) -> Finding:
+    """Evaluate the database backups of Exchange 2003 or earlier. ``name``: that of the cluster or the single host."""
+    members = hosts if hosts != (name,) else ()
+    failure = _result_without_proof(any(view.was_begun_earlier(host) for host in hosts))
+    readable = [host for host in hosts if host in view.readable_hosts]
+    has_own_directory = any(not view.procedure(host).uses_active_directory for host in readable)
+    remedy = _BACK_UP_DATABASES_AND_DIRECTORY if has_own_directory else _BACK_UP_DATABASES
+    evidence = [view.facts(host)["backup"] for host in readable]
+    read_errors = [str(of_host["problem"]) for of_host in evidence if of_host["problem"]]
+    backups = merge_backups(of_host["engine"] for of_host in evidence if of_host["engine"])
+    listed_files = (
+        _databases_in_registry(view, readable) if has_own_directory else _databases_in_directory(view, servers)
     )
-    count = len(known) if known is not None else len(backups)
-    words = "the database" if count == 1 else f"all {count} databases"
-    sure = "" if known is not None else ", as far as the events name them"
-    return Finding(row, PASSED, f"{words} backed up, the oldest {hours(max(ages))} ago{sure}", members=members)
+    if listed_files == []:
+        # Events of databases that no longer exist prove nothing.
+        return Finding(name, PASSED, "the server has no database", members=members)
+    if not backups and not listed_files:
+        cause = f" ({read_errors[0]})" if read_errors else ""
+        return Finding(name, failure, f"the event log shows no full backup of any database{cause}", remedy, members)
+    not_backed_up = []
+    for file in listed_files or [backup["file"] for backup in backups.values()]:
+        backup = backups.get(file.casefold())
+        if backup is None:
+            not_backed_up.append(f"{file} (no full backup seen)")
+        elif backup["age"] > view.limits.backup_age:
+            not_backed_up.append(f"{file} (newest full backup {describe_hours(backup['age'])} old)")
+        elif backup["spoiled"]:
+            not_backed_up.append(f"{file} (a backup failed after the full one)")
+    if has_own_directory and listed_files is None:
+        file_names = {file.rpartition("\\")[2] for file in backups}
+        for alternatives in _EXCHANGE55_FILES:
+            if file_names.isdisjoint(alternatives):
+                not_backed_up.append(f"{' or '.join(alternatives)} (no full backup seen)")
+    if not_backed_up:
+        return Finding(name, failure, "not backed up: " + join_names(not_backed_up, limit=4), remedy, members)
+    if listed_files:
+        observed = _describe_backups([backups[file.casefold()]["age"] for file in listed_files])
+    else:
+        observed = (
+            _describe_backups([backup["age"] for backup in backups.values()]) + ", as far as the events name them"
+        )
+    return Finding(name, PASSED, observed, members=members)
 
 
-def together(parts: Iterable[EngineBackups]) -> dict[str, DatabaseBackup]:
+def _describe_backups(ages: list[float]) -> str:
+    """Return that all databases are backed up. ``ages``: the age of each one's backup, in hours."""
+    databases = "the database" if len(ages) == 1 else f"all {len(ages)} databases"
+    return f"{databases} backed up, the oldest {describe_hours(max(ages))} ago"
+
+
+def merge_backups(parts: Iterable[EngineBackups]) -> dict[str, DatabaseBackup]:
     """Merge the databases from the evidence of several nodes.
 
     The result has the newest backup of each, and whether a later one failed. A virtual server is backed up on its
@@ -193,57 +210,59 @@ def together(parts: Iterable[EngineBackups]) -> dict[str, DatabaseBackup]:
     """
     parts = list(parts)
     newest: dict[str, DatabaseBackup] = {}
-    for part in parts:
-        for key, entry in part["databases"].items():
-            if key not in newest or entry["age"] < newest[key]["age"]:
-                newest[key] = entry.copy()
-    for entry in newest.values():
-        later = [part["failed"][entry["group"]] for part in parts if entry["group"] in part["failed"]]
-        entry["spoiled"] = entry["spoiled"] or any(age <= entry["age"] for age in later)
+    for evidence in parts:
+        for key, backup in evidence["databases"].items():
+            if key not in newest or backup["age"] < newest[key]["age"]:
+                newest[key] = backup.copy()
+    for backup in newest.values():
+        failure_ages = [
+            evidence["failed"][backup["group"]] for evidence in parts if backup["group"] in evidence["failed"]
+        ]
+        backup["spoiled"] = backup["spoiled"] or any(age <= backup["age"] for age in failure_ages)
     return newest
 
 
 def _modern_databases(view: View, host: str) -> Iterator[Finding]:
-    """Judge the last full backup that Exchange reports for each database, whichever program has made it through VSS."""
-    failure, databases = _failure(_is_late(view, host)), view.organization["databases"] if view.organization else None
+    """Evaluate the last full backup that Exchange reports for each database, whichever VSS program has made it."""
+    failure = _result_without_proof(_is_too_late(view, host))
+    databases = view.organization["databases"] if view.organization else None
     if databases is None:
         if view.organization is None:
-            # The cause has a gate of its own.
-            what = "the last database backups are unknown, because Exchange's cmdlets do not respond"
-            yield Finding(host, WARNING, what, "Fix the check remote_shell first.")
+            # The cause has a check of its own.
+            observed = "the last database backups are unknown, because Exchange's cmdlets do not respond"
+            yield Finding(host, WARNING, observed, "Fix the check remote_shell first.")
         else:
-            yield Finding(host, failure, "the last backups of its databases could not be read", _STORE_MODERN)
+            yield Finding(
+                host, failure, "the last backups of its databases could not be read", _BACK_UP_DATABASES_MODERN
+            )
         return
-    here = {
-        name: each for name, each in sorted(databases.items()) if short(each["server"]) == short(view.computer(host))
-    }
-    idle = {name: why for name, each in here.items() if (why := _idle(each))}
-    if idle:
-        words = f"no backup is required for {join_names([f'{name} ({why})' for name, why in idle.items()])}"
-        yield Finding(host, INFORMATION, words, certain=True)
-    ages = {
-        name: (view.now - datetime.fromisoformat(each["last_full_backup"]).timestamp()) / 3600
-        if each["last_full_backup"]
-        else None
-        for name, each in here.items()
-        if name not in idle
-    }
-    lacking = [
-        f"{name} ({'never' if age is None else f'last full backup {hours(age)} ago'})"
-        for name, age in ages.items()
-        if age is None or age > view.limits.backup_age
-    ]
-    oldest = max((age for age in ages.values() if age is not None), default=None)
-    if lacking:
-        yield Finding(host, failure, "not backed up: " + join_names(lacking, 4), _STORE_MODERN)
-    elif oldest is None:
-        yield Finding(host, PASSED, "the server has no active database")
+    computer = short(view.computer_name(host))
+    exempt = []
+    not_backed_up = []
+    ages = []
+    for name, database in sorted(databases.items()):
+        if short(database["server"]) != computer:
+            continue
+        if reason := _why_no_backup(database):
+            exempt.append(f"{name} ({reason})")
+        elif not database["last_full_backup"]:
+            not_backed_up.append(f"{name} (never)")
+        else:
+            age = -view.hours_until(database["last_full_backup"])
+            ages.append(age)
+            if age > view.limits.backup_age:
+                not_backed_up.append(f"{name} (last full backup {describe_hours(age)} ago)")
+    if exempt:
+        yield Finding(host, INFORMATION, f"no backup is required for {join_names(exempt)}", certain=True)
+    if not_backed_up:
+        yield Finding(host, failure, "not backed up: " + join_names(not_backed_up, limit=4), _BACK_UP_DATABASES_MODERN)
+    elif ages:
+        yield Finding(host, PASSED, _describe_backups(ages))
     else:
-        words = "the database" if len(ages) == 1 else f"all {len(ages)} databases"
-        yield Finding(host, PASSED, f"{words} backed up, the oldest {hours(max(oldest, 0))} ago")
+        yield Finding(host, PASSED, "the server has no active database")
 
 
-def _idle(database: MailboxDatabase) -> str:
+def _why_no_backup(database: MailboxDatabase) -> str:
     """Return why a database cannot have a backup, or "" if it can.
 
     Recovery databases have none [V], and backup programs skip dismounted databases [V, a vendor of one]. ``mounted``
@@ -254,16 +273,16 @@ def _idle(database: MailboxDatabase) -> str:
     return "dismounted" if database["mounted"] is False else ""
 
 
-def _own_databases(view: View, hosts: list[str]) -> list[str] | None:
+def _databases_in_registry(view: View, hosts: list[str]) -> list[str] | None:
     """Return the database files from the registry of Exchange 5.5, or None if it does not name any.
 
     In a cluster all nodes name the same ones.
     """
-    told = [file for host in hosts for file in view.facts(host).get("databases") or []]
-    return list({file.casefold(): file for file in told}.values()) or None
+    files = [file for host in hosts for file in view.facts(host).get("databases") or []]
+    return list({file.casefold(): file for file in files}.values()) or None
 
 
-def _known_databases(view: View, servers: list[str]) -> list[str] | None:
+def _databases_in_directory(view: View, servers: list[str]) -> list[str] | None:
     """Return the database files of the servers as the directory lists them, or None if it does not."""
     entries = view.directory_servers
     files: list[str] = []
@@ -271,37 +290,49 @@ def _known_databases(view: View, servers: list[str]) -> list[str] | None:
         listed_files = entries[server].get("databases") if server in entries else None
         if listed_files is None:
             return None
-        files += [str(each["file"]) for each in listed_files if each.get("file")]
+        files += [str(database["file"]) for database in listed_files if database.get("file")]
     return files
 
 
-def _system_state(view: View, name: str, facts: PreflightFacts, *, begun: bool) -> Finding:
+def _system_state(view: View, name: str, facts: PreflightFacts, *, only_warn: bool) -> Finding:
+    """Evaluate the backup of the system state of a server or a domain controller."""
     if (facts["system"] or "") in NO_SYSTEM_STATE:
         text = "Windows NT 4.0 has no system state, and no event shows that the registry was backed up"
-        return Finding(name, _failure(begun), text, _REGISTRY)
+        return Finding(name, _result_without_proof(only_warn), text, _BACK_UP_REGISTRY)
     if facts.get("server_backup"):
-        return Finding(name, _failure(begun), "nobody has confirmed that its system state was backed up", _STATE_MODERN)
+        return Finding(
+            name,
+            _result_without_proof(only_warn),
+            "nobody has confirmed that its system state was backed up",
+            _BACK_UP_SYSTEM_STATE_MODERN,
+        )
     backup = facts["backup"]
     age = backup["system_state"]
     if age is None:
-        said = f" ({backup['problem']})" if backup["problem"] else ""
-        return Finding(name, _failure(begun), f"the event log shows no backup of the system state{said}", _STATE)
+        cause = f" ({backup['problem']})" if backup["problem"] else ""
+        return Finding(
+            name,
+            _result_without_proof(only_warn),
+            f"the event log shows no backup of the system state{cause}",
+            _BACK_UP_SYSTEM_STATE,
+        )
     if age > view.limits.backup_age:
         text = (
-            f"the newest backup of the system state is {hours(age)} old; the limit is {hours(view.limits.backup_age)}"
+            f"the newest backup of the system state is {describe_hours(age)} old; the limit is "
+            f"{describe_hours(view.limits.backup_age)}"
         )
-        return Finding(name, _failure(begun), text, _STATE)
-    return Finding(name, PASSED, f"system state backed up {hours(age)} ago")
+        return Finding(name, _result_without_proof(only_warn), text, _BACK_UP_SYSTEM_STATE)
+    return Finding(name, PASSED, f"system state backed up {describe_hours(age)} ago")
 
 
-def _is_late(view: View, host: str) -> bool:
+def _is_too_late(view: View, host: str) -> bool:
     """Return whether it is too late for a backup of a server. Since Exchange 2013, only once its installer has started.
 
     Before that, a failed check returns the server to service without the update (``judge``).
     """
-    return view.state(host).installer_started if view.is_modern(host) else view.under_way(host)
+    return view.progress(host).installer_started if view.is_modern(host) else view.was_begun_earlier(host)
 
 
-def _failure(begun: bool) -> str:
+def _result_without_proof(only_warn: bool) -> str:
     """Return the result for a missing proof: failed, or only a warning if an earlier run has to be finished."""
-    return WARNING if begun else FAILED
+    return WARNING if only_warn else FAILED

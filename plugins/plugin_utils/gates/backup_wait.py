@@ -14,8 +14,8 @@ from .model import FAILED, View
 
 PAUSE = 180.0
 """Seconds between two readings of the servers. AWX may lose a job that reports nothing for five minutes."""
-_RUNNING = "backup_running"
-_ENDED_BY_BACKUP = frozenset({_RUNNING, "backup_databases"})
+_BACKUP_RUNNING = "backup_running"
+_PASS_AFTER_BACKUP = frozenset({_BACKUP_RUNNING, "backup_databases"})
 """Checks that can pass once the backup has completed."""
 
 
@@ -25,12 +25,12 @@ def backups_to_wait_for(view: View, rows: Sequence[CheckResult]) -> list[CheckRe
     A server that an earlier run has left out of service, or without mail, never waits for a backup.
     """
     for host, facts in view.readable_hosts.items():
-        if view.under_way(host) or server_state(host, facts).is_left_by_run:
+        if view.was_begun_earlier(host) or server_state(host, facts).is_left_by_run:
             return []
     failed = [row for row in rows if row["result"] == FAILED and row["overridden"] is None]
-    if any(row["id"] not in _ENDED_BY_BACKUP for row in failed):
+    if any(row["id"] not in _PASS_AFTER_BACKUP for row in failed):
         return []
-    return [row for row in failed if row["id"] == _RUNNING]
+    return [row for row in failed if row["id"] == _BACKUP_RUNNING]
 
 
 def deadline(window: Window, began: float, timeout: float) -> float | None:

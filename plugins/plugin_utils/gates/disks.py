@@ -1,11 +1,12 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gate on free disk space."""
+"""The preflight check on free disk space."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
+from math import ceil
 
 from ..formats.host import Drive
 from ..formats.update import Update
@@ -13,14 +14,14 @@ from ..updates.kinds import kind_of
 from ..updates.task_updates import WINDOWS_UPDATES
 from . import edge
 from .model import FAILED, PASSED, WARNING, Finding, View, join_names, read_data
-from .unread_facts import CHECK_MANUALLY, unread
+from .unread_facts import CHECK_MANUALLY, unread_fact_warning
 
 MEGABYTE = 1024 * 1024
-_HOLDS = {"system": "Windows", "exchange": "Exchange", "packages": "the packages", "queue": "the mail queue"}
+_PURPOSE_NAMES = {"system": "Windows", "exchange": "Exchange", "packages": "the packages", "queue": "the mail queue"}
 """The purposes of a drive, in the words of the report."""
-_KEPT = 500
+_LEFT_BY_UPDATE_MB = 500
 """Megabytes that an update is assumed to leave on a drive, besides its package."""
-_WINDOWS_UPDATES = 5000
+_WINDOWS_UPDATES_MB = 5000
 """Megabytes for a month's Windows updates. A cumulative one of Server 2016 has more than 1,200 before it is unpacked
 [V, rgl/packer-plugin-windows-update#15; the sum: U]."""
 _MAKE_ROOM = "Free up space on the drive (old packages, logs of backed-up transactions, temporary files)."
@@ -28,32 +29,37 @@ _MAKE_ROOM = "Free up space on the drive (old packages, logs of backed-up transa
 
 def disk_space(view: View) -> Iterator[Finding]:
     """Check that the drives to which the update writes have enough free space."""
-    for host in view.open:
+    for host in view.hosts_to_update:
         drives = view.facts(host).get("drives")
         if not drives:
-            yield unread(view, host, "drives", "the free disk space could not be read")
+            yield unread_fact_warning(view, host, "drives", "the free disk space could not be read")
             continue
-        short, seen, untold = [], [], []
+        too_full = []
+        sufficient = []
+        unreadable = []
         for drive, entry in sorted(drives.items()):
             free = entry["free"]
-            wanted = _required_bytes(view, host, entry["for"], view.limits.disk_space)
+            required = _required_bytes(view, host, entry["for"], view.limits.disk_space)
             if free is None:
-                untold.append(drive)
-            elif free < wanted:
-                room = f"{drive} has {free // MEGABYTE} MB free, {-(-wanted // MEGABYTE)} MB are needed"
-                short.append(
-                    f"{room} for {join_names([_HOLDS[purpose] for purpose in entry['for'] if purpose in _HOLDS])}"
+                unreadable.append(drive)
+            elif free < required:
+                purposes = [_PURPOSE_NAMES[purpose] for purpose in entry["for"] if purpose in _PURPOSE_NAMES]
+                too_full.append(
+                    f"{drive} has {free // MEGABYTE} MB free, {ceil(required / MEGABYTE)} MB are needed"
+                    f" for {join_names(purposes)}"
                 )
             else:
-                seen.append(f"{drive} {free // MEGABYTE} MB")
-        if short:
-            yield Finding(host, FAILED, "; ".join(short), _MAKE_ROOM)
-        elif pressed := list(_back_pressure(view, host, drives)):
-            yield from pressed
-        elif untold:
-            yield Finding(host, WARNING, f"the free space of {join_names(untold)} could not be read", CHECK_MANUALLY)
+                sufficient.append(f"{drive} {free // MEGABYTE} MB")
+        if too_full:
+            yield Finding(host, FAILED, "; ".join(too_full), _MAKE_ROOM)
+        elif back_pressure := list(_back_pressure(view, host, drives)):
+            yield from back_pressure
+        elif unreadable:
+            yield Finding(
+                host, WARNING, f"the free space of {join_names(unreadable)} could not be read", CHECK_MANUALLY
+            )
         else:
-            yield Finding(host, PASSED, ", ".join(seen))
+            yield Finding(host, PASSED, ", ".join(sufficient))
 
 
 def _back_pressure(view: View, host: str, drives: Mapping[str, Drive]) -> Iterator[Finding]:
@@ -64,36 +70,46 @@ def _back_pressure(view: View, host: str, drives: Mapping[str, Drive]) -> Iterat
     if not any("queue" in entry["for"] for entry in drives.values()) or view.has_only_tools(host):
         return
     limits: Mapping[str, int] = read_data("setup.yml")["back_pressure"]
-    limit = limits.get(view.product(host), limits["default"])
+    percent_limit = limits.get(view.product(host), limits["default"])
     for drive, entry in sorted(drives.items()):
-        size, free = entry.get("size"), entry["free"]
+        size = entry.get("size")
+        free = entry["free"]
         if not size or free is None or {"queue", "exchange"}.isdisjoint(entry["for"]):
             continue
-        used = 100 - 100 * free / size
-        lacks = size * (100 - limit) // 100 + _required_bytes(view, host, entry["for"], _KEPT) - free
-        if lacks > 0:
+        percent_used = 100 - 100 * free / size
+        missing_bytes = (
+            size * (100 - percent_limit) // 100 + _required_bytes(view, host, entry["for"], _LEFT_BY_UPDATE_MB) - free
+        )
+        if missing_bytes > 0:
             yield Finding(
                 host,
-                FAILED if used < limit + 1 else WARNING,
-                f"{drive} is {used:.1f} % full, and the update needs more. By default transport refuses mail from "
-                f"outside at {limit} % (back pressure, 452 4.3.1): {-(-lacks // MEGABYTE)} MB are missing",
+                FAILED if percent_used < percent_limit + 1 else WARNING,
+                f"{drive} is {percent_used:.1f} % full, and the update needs more. By default transport refuses mail "
+                f"from outside at {percent_limit} % (back pressure, 452 4.3.1): {ceil(missing_bytes / MEGABYTE)} MB "
+                "are missing",
                 f"{_MAKE_ROOM} Get-ExchangeDiagnosticInfo -Process EdgeTransport -Component ResourceThrottling shows"
                 " the server's limits; if you have raised them, override this check.",
             )
 
 
-def _required_bytes(view: View, host: str, purposes: Collection[str], least: int) -> int:
-    """Return the bytes needed on a drive: ``least`` megabytes, or more if a setup needs more, and the packages."""
-    space: Mapping[str, int] = read_data("setup.yml")["space"]
-    whole = view.is_modern(host) and any(kind_of(update).whole for update in view.chain(host))
-    megabytes = max(least, sum(space.get(purpose, 0) for purpose in purposes) if whole else 0)
-    megabytes += _WINDOWS_UPDATES if "system" in purposes and _gets_windows_updates(view, host) else 0
-    return megabytes * MEGABYTE + (_package_bytes(view, host) if "system" in purposes else 0)
+def _required_bytes(view: View, host: str, purposes: Collection[str], least_megabytes: int) -> int:
+    """Return the bytes needed on a drive: the given minimum or what a setup needs, plus room for the packages."""
+    megabytes = least_megabytes
+    if view.is_modern(host) and any(kind_of(update).is_cumulative_update for update in view.chain(host)):
+        setup_megabytes: Mapping[str, int] = read_data("setup.yml")["space"]
+        megabytes = max(megabytes, sum(setup_megabytes.get(purpose, 0) for purpose in purposes))
+    if "system" not in purposes:
+        return megabytes * MEGABYTE
+    if _gets_windows_updates(view, host):
+        megabytes += _WINDOWS_UPDATES_MB
+    return megabytes * MEGABYTE + _package_bytes(view, host)
 
 
 def _gets_windows_updates(view: View, host: str) -> bool:
     """Return whether a server gets Windows updates. If it is in maintenance mode, they may have taken their room."""
-    return any(update["id"] == WINDOWS_UPDATES for update in view.chain(host)) and not view.state(host).in_maintenance
+    return (
+        any(update["id"] == WINDOWS_UPDATES for update in view.chain(host)) and not view.progress(host).in_maintenance
+    )
 
 
 def _package_bytes(view: View, host: str) -> int:
@@ -102,23 +118,22 @@ def _package_bytes(view: View, host: str) -> int:
     For a cumulative update, the whole medium is copied to an Edge Transport server, and elsewhere if the operator wants
     it.
     """
-    rows = view.readable_hosts[host]["packages"]
-    wanted = [
-        int(update["package"]["size"] or view.file_of(host, update).get("size") or 0)
-        for update in view.chain(host)
-        if rows.get(update["id"], {}).get("needed") and not rows[update["id"]].get("staged")
-    ]
-    media = [
-        update["id"]
-        for update in view.chain(host)
-        if not rows.get(update["id"], {}).get("staged") and _medium_copied(view, host, update)
-    ]
-    return 2 * sum(wanted) + edge.MEDIUM * len(media)
+    total = 0
+    for update in view.chain(host):
+        package = view.readable_hosts[host]["packages"].get(update["id"], {})
+        if package.get("staged"):
+            continue
+        if package.get("needed"):
+            total += 2 * int(update["package"]["size"] or view.source_file(host, update).get("size") or 0)
+        if _is_medium_copied(view, host, update):
+            total += edge.MEDIUM_BYTES
+    return total
 
 
-def _medium_copied(view: View, host: str, update: Update) -> bool:
-    if not kind_of(update).whole:
+def _is_medium_copied(view: View, host: str, update: Update) -> bool:
+    if not kind_of(update).is_cumulative_update:
         return False
-    row = view.readable_hosts[host]["packages"].get(update["id"], {})
+    package = view.readable_hosts[host]["packages"].get(update["id"], {})
+    is_on_share = str(update["package"]["path"] or "").startswith("\\\\")
     # Data of an earlier release does not contain this key.
-    return bool(row.get("copied", view.is_edge(host) and str(update["package"]["path"] or "").startswith("\\\\")))
+    return bool(package.get("copied", view.is_edge(host) and is_on_share))

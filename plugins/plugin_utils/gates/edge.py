@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Parts of the gates for Edge Transport servers, which have neither remote cmdlets nor a domain."""
+"""Parts of the preflight checks for Edge Transport servers, which have neither remote cmdlets nor a domain."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from ..updates.kinds import kind_of
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
 
 TRANSPORT = "MSExchangeTransport"
-MEDIUM = 6500 * 2**20
+MEDIUM_BYTES = 6500 * 2**20
 """Size of an unpacked medium in bytes: that of Exchange 2019 CU12 has 6,267,277,312 [V]."""
-FULL_RIGHTS = (
+GET_FULL_RIGHTS = (
     "Log on as the built-in local Administrator, or set LocalAccountTokenFilterPolicy to 1 (a DWORD under "
     "HKLM\\SOFTWARE\\Microsoft\\Windows\\CurrentVersion\\Policies\\System). Otherwise Windows removes administrator "
     "rights from other local accounts that connect remotely."
@@ -24,12 +24,12 @@ FULL_RIGHTS = (
 
 def in_service(view: View) -> Iterator[Finding]:
     """Check that the transport service has not been paused by an administrator."""
-    for host in view.open:
+    for host in view.hosts_to_update:
         if not view.is_edge(host):
             continue
         service = view.readable_hosts[host]["exchange"]["services"].get(TRANSPORT, {})
         state = service.get("state")
-        if view.state(host).in_maintenance:
+        if view.progress(host).in_maintenance:
             yield Finding(host, INFORMATION, view.maintenance_message(host))
         elif state == "paused":
             remedy = f"Ask who is working on it. If it was left paused by mistake: sc continue {TRANSPORT}"
@@ -44,24 +44,24 @@ def in_service(view: View) -> Iterator[Finding]:
 
 def certificates(view: View) -> Iterator[tuple[str, Certificates]]:
     """Yield the certificates in each server's own store, in the form in which a cmdlet reports them."""
-    for host in view.open:
+    for host in view.hosts_to_update:
         if view.is_edge(host):
             yield host, view.facts(host).get("store") or {}
 
 
 def setup_account(view: View, host: str) -> Finding:
-    """Judge the account for the setup on an Edge Transport server, where no domain account can log on.
+    """Evaluate the account for the setup on an Edge Transport server, where no domain account can log on.
 
     See ``exchange/installer/edge_setup.py``.
     """
-    if not all(kind_of(update).by_system for update in view.chain(host)):
-        tried = view.trial_result(host).get("account") or {}
-        said = "the connection account runs Setup for the cumulative update"
-        if tried.get("problem"):
-            return Finding(
-                host, FAILED, f"{said}, and cannot log on as a batch job: {tried['problem']}", tried["remedy"]
-            )
-        if tried.get("administrator"):
-            return Finding(host, PASSED, f"{said}, and logged on as a batch job with administrator rights")
-        return Finding(host, INFORMATION, f"{said}; {tried.get('left_out') or 'its logon for a job was not tried'}")
-    return Finding(host, PASSED, "the SYSTEM account installs the update")
+    if all(kind_of(update).installs_as_system for update in view.chain(host)):
+        return Finding(host, PASSED, "the SYSTEM account installs the update")
+    trial = view.trial_result(host).get("account") or {}
+    opening = "the connection account runs Setup for the cumulative update"
+    if trial.get("problem"):
+        return Finding(
+            host, FAILED, f"{opening}, and cannot log on as a batch job: {trial['problem']}", trial["remedy"]
+        )
+    if trial.get("administrator"):
+        return Finding(host, PASSED, f"{opening}, and logged on as a batch job with administrator rights")
+    return Finding(host, INFORMATION, f"{opening}; {trial.get('left_out') or 'its logon for a job was not tried'}")

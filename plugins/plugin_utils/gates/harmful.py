@@ -2,14 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The gate on updates that harm Exchange. It only warns, because the run may install the repair."""
+"""The preflight check on updates that harm Exchange. It only warns, because the run may install the repair."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..updates.harmful import of_run, of_server
-from ..updates.task_updates import articles_of, row_of
+from ..updates.harmful import harm_from_updates, harm_on_server
+from ..updates.task_updates import articles_of, task_update_facts
 from .model import PASSED, WARNING, Finding, View
 
 
@@ -18,14 +18,20 @@ def harmful_updates(view: View) -> Iterator[Finding]:
     for host in view.readable_hosts:
         if not view.is_modern(host) or view.has_only_tools(host):
             continue
-        exchange, facts = view.readable_hosts[host]["exchange"], view.facts(host)
-        builds = [facts.get("windows_build"), exchange["build"]]
-        rows = [row_of(view.readable_hosts[host], str(update["id"])) for update in view.chain(host)]
-        harm = [
-            *of_server(view.harmful, builds, exchange["hotfixes"], facts.get("against_harm", {})),
-            *of_run(view.harmful, [*view.chain(host), *(each for row in rows for each in articles_of(row))]),
+        host_facts = view.readable_hosts[host]
+        exchange = host_facts["exchange"]
+        builds = [view.facts(host).get("windows_build"), exchange["build"]]
+        registry = view.facts(host).get("against_harm", {})
+        articles = [
+            article
+            for update in view.chain(host)
+            for article in articles_of(task_update_facts(host_facts, str(update["id"])))
         ]
-        for what, remedy in harm:
-            yield Finding(host, WARNING, what, remedy)
-        if not harm:
+        problems = [
+            *harm_on_server(view.harmful, builds, exchange["hotfixes"], registry),
+            *harm_from_updates(view.harmful, [*view.chain(host), *articles]),
+        ]
+        for observed, remedy in problems:
+            yield Finding(host, WARNING, observed, remedy)
+        if not problems:
             yield Finding(host, PASSED, "none known")

@@ -21,7 +21,7 @@ import yaml
 from ..formats.host import InterferingService, ServiceFacts
 from ..hosts.errors import Refused
 
-ACTIVE = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
+ACTIVE_STATES = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
 """States of a service whose program is loaded."""
 
 
@@ -51,8 +51,8 @@ class _Table(TypedDict):
     monitors: list[_Entry]
 
 
-_Part = Literal["services", "programs", "monitors"]
-_Pattern = Literal["name", "display", "image"]
+_Section = Literal["services", "programs", "monitors"]
+_PatternKey = Literal["name", "display", "image"]
 
 
 @cache
@@ -63,66 +63,69 @@ def interference_table() -> _Table:
     return table
 
 
-def interfering(
+def services_to_stop(
     services: Mapping[str, ServiceFacts], extra: Iterable[str] = (), keep: Iterable[str] = ()
 ) -> dict[str, InterferingService]:
     """Return the running services to be stopped for an update, in alphabetical order.
 
     ``services``: short name -> ``display_name``, ``state``, ``start_type`` (state in the words of ``hosts.models``).
     ``extra``: names or patterns that the operator adds. ``keep``: names or patterns that are never stopped; these take
-    precedence. Services that cannot be stopped are in ``unstoppable``. Raises Refused if ``extra`` names a service that
+    precedence. Services that cannot be stopped are left out. Raises Refused if ``extra`` names a service that
     the update itself needs.
     """
-    named, kept = list(extra), list(keep)
-    check_extra(named)
+    extra_patterns = list(extra)
+    keep_patterns = list(keep)
+    check_extra(extra_patterns)
     to_stop: dict[str, InterferingService] = {}
-    for name, service, entry in _active(services, named):
-        if entry.get("control", True) and not _one_of(name, kept):
+    for name, service, entry in _running_interfering_services(services, extra_patterns):
+        if entry.get("control", True) and not _matches_any(name, keep_patterns):
             to_stop[name] = _describe_service(name, service, entry)
     return to_stop
 
 
-def unstoppable(services: Mapping[str, ServiceFacts], keep: Iterable[str] = ()) -> dict[str, InterferingService]:
-    """Return the known interfering services that run and will not be stopped, in the form of ``interfering``.
+def services_left_running(
+    services: Mapping[str, ServiceFacts], keep: Iterable[str] = ()
+) -> dict[str, InterferingService]:
+    """Return the known interfering services that run and will not be stopped, by their short names.
 
     ``kept`` is true if the operator keeps the service, and false if it cannot be stopped.
     """
-    kept = list(keep)
-    staying: dict[str, InterferingService] = {}
-    for name, service, entry in _active(services, []):
-        held = _one_of(name, kept)
-        if held or not entry.get("control", True):
-            staying[name] = {**_describe_service(name, service, entry), "kept": held}
-    return staying
+    keep_patterns = list(keep)
+    still_running: dict[str, InterferingService] = {}
+    for name, service, entry in _running_interfering_services(services, []):
+        is_kept = _matches_any(name, keep_patterns)
+        if is_kept or not entry.get("control", True):
+            still_running[name] = {**_describe_service(name, service, entry), "kept": is_kept}
+    return still_running
 
 
 def interferes(name: str, display: str) -> bool:
     """Return whether a service interferes with updates when it runs."""
-    return not runs_on(name, display) and _entry(name, display) is not None
+    return not is_never_stopped(name, display) and _service_entry(name, display) is not None
 
 
-def runs_on(name: str, display: str = "") -> bool:
+def is_never_stopped(name: str, display: str = "") -> bool:
     """Return whether a service is never stopped: it is required, or it belongs to Microsoft Defender."""
     defender = interference_table()["defender"]
     return (
-        _one_of(name, interference_table()["never"])
-        or _one_of(name, defender["names"])
-        or _one_of(display, defender["displays"])
+        _matches_any(name, interference_table()["never"])
+        or _matches_any(name, defender["names"])
+        or _matches_any(display, defender["displays"])
     )
 
 
-def obeys(name: str, display: str) -> bool:
+def can_be_stopped(name: str, display: str) -> bool:
     """Return whether a service can be stopped, as far as is known."""
-    return (_entry(name, display) or {}).get("control", True) is True
+    return (_service_entry(name, display) or {}).get("control", True) is True
 
 
-def about(name: str, display: str) -> dict[str, str]:
+def product_and_advice(name: str, display: str) -> dict[str, str]:
     """Return ``product`` and ``advice`` for a service: what it is, and what its vendor recommends, each if known."""
-    entry = _entry(name, display) or {}
+    entry = _service_entry(name, display) or {}
     return {key: str(value) for key, value in entry.items() if key in ("product", "advice")}
 
 
-def programs(
+def interfering_programs(
     processes: Iterable[str],
     services: Mapping[str, ServiceFacts],
     keep: Iterable[str] = (),
@@ -134,12 +137,16 @@ def programs(
     ``processes``: image names. ``keep``: image names or patterns that the operator lets run. ``modern``: the host has
     Exchange 2013 or later, which some of the programs do not disturb.
     """
-    kept = list(keep)
-    running = [name for name, service in services.items() if service.get("state") in ACTIVE]
+    keep_patterns = list(keep)
+    running_services = [name for name, service in services.items() if service.get("state") in ACTIVE_STATES]
     stray = {}
     for image in sorted(set(processes), key=str.casefold):
-        entry = _first("programs", {"image": image})
-        if entry is None or _one_of(image, kept) or any(_one_of(name, entry["services"]) for name in running):
+        entry = _first_matching_entry("programs", {"image": image})
+        if (
+            entry is None
+            or _matches_any(image, keep_patterns)
+            or any(_matches_any(name, entry["services"]) for name in running_services)
+        ):
             continue
         if modern and entry.get("older"):
             continue
@@ -147,51 +154,54 @@ def programs(
     return stray
 
 
-def monitors(processes: Iterable[str], keep: Iterable[str] = ()) -> dict[str, str]:
+def running_monitors(processes: Iterable[str], keep: Iterable[str] = ()) -> dict[str, str]:
     """Return the programs that also reach servers with Exchange 5.5 from other computers: image name -> why.
 
-    ``processes``: image names of any computer. ``keep``: as for ``programs``.
+    ``processes``: image names of any computer. ``keep``: image names or patterns that the operator lets run.
     """
-    kept = list(keep)
-    watching = {}
+    keep_patterns = list(keep)
+    found = {}
     for image in sorted(set(processes), key=str.casefold):
-        entry = _first("monitors", {"image": image})
-        if entry is not None and not _one_of(image, kept):
-            watching[image] = str(entry["why"])
-    return watching
+        entry = _first_matching_entry("monitors", {"image": image})
+        if entry is not None and not _matches_any(image, keep_patterns):
+            found[image] = str(entry["why"])
+    return found
 
 
-def _active(services: Mapping[str, ServiceFacts], extra: list[str]) -> Iterator[tuple[str, ServiceFacts, _Entry]]:
+def _running_interfering_services(
+    services: Mapping[str, ServiceFacts], extra: list[str]
+) -> Iterator[tuple[str, ServiceFacts, _Entry]]:
+    """Yield name, facts and table entry of each running service that the table or ``extra`` names."""
     for name in sorted(services, key=str.casefold):
         service = services[name]
         display = str(service.get("display_name") or "")
-        if service.get("state") not in ACTIVE or runs_on(name, display):
+        if service.get("state") not in ACTIVE_STATES or is_never_stopped(name, display):
             continue
-        entry = _entry(name, display)
-        if _one_of(name, extra):
+        entry = _service_entry(name, display)
+        if _matches_any(name, extra):
             entry = {"kind": "site"} if entry is None else {**entry, "control": True}
         if entry is not None:
             yield name, service, entry
 
 
-def _entry(name: str, display: str) -> _Entry | None:
-    return _first("services", {"name": name, "display": display})
+def _service_entry(name: str, display: str) -> _Entry | None:
+    return _first_matching_entry("services", {"name": name, "display": display})
 
 
-def _first(table: _Part, values: Mapping[_Pattern, str]) -> _Entry | None:
+def _first_matching_entry(table: _Section, values: Mapping[_PatternKey, str]) -> _Entry | None:
     """Return the first entry of ``table`` with a pattern that matches the value of the same name."""
     # Most names are in no entry, which this single expression shows quickly.
-    if not any(_one_of(value, _patterns(table, key)) for key, value in values.items()):
+    if not any(_matches_any(value, _patterns(table, key)) for key, value in values.items()):
         return None
     return next(
         entry
         for entry in interference_table()[table]
-        if any(key in entry and _one_of(value, (entry[key],)) for key, value in values.items())
+        if any(key in entry and _matches_any(value, (entry[key],)) for key, value in values.items())
     )
 
 
 @cache
-def _patterns(table: _Part, key: _Pattern) -> tuple[str, ...]:
+def _patterns(table: _Section, key: _PatternKey) -> tuple[str, ...]:
     return tuple(entry[key] for entry in interference_table()[table] if key in entry)
 
 
@@ -211,7 +221,7 @@ def check_extra(extra: list[str]) -> None:
                 f"mailops_exchange_interfering_services: {name!r} is not a service name",
                 remedy="Specify short service names, or patterns such as Acme*.",
             )
-        protected = next((each for each in interference_table()["never"] if _one_of(name, [each])), None)
+        protected = next((pattern for pattern in interference_table()["never"] if _matches_any(name, [pattern])), None)
         if protected is not None:
             raise Refused(
                 f"mailops_exchange_interfering_services: {name} must not be stopped, the update or the run needs it",
@@ -219,11 +229,11 @@ def check_extra(extra: list[str]) -> None:
             )
 
 
-def _one_of(name: str, patterns: Iterable[str]) -> bool:
-    return _together(tuple(patterns)).match(name.casefold()) is not None
+def _matches_any(name: str, patterns: Iterable[str]) -> bool:
+    return _combined_pattern(tuple(patterns)).match(name.casefold()) is not None
 
 
 @cache
-def _together(patterns: tuple[str, ...]) -> re.Pattern[str]:
+def _combined_pattern(patterns: tuple[str, ...]) -> re.Pattern[str]:
     """Return one expression for all patterns, which is quicker, as tables and servers have hundreds of entries."""
-    return re.compile("|".join(fnmatch.translate(each.casefold()) for each in patterns) or "(?!)")
+    return re.compile("|".join(fnmatch.translate(pattern.casefold()) for pattern in patterns) or "(?!)")

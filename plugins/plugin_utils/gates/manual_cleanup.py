@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from ..dag.names import quote
 from ..formats.organization import SettingOverride
-from ..updates.security import parts
+from ..updates.security import build_numbers
 from .model import View, read_data
 
 
@@ -18,37 +18,50 @@ def manual_cleanup(view: View) -> Iterator[str]:
     """Yield the tasks that remain after the run ("SERVER: what, why, and how")."""
     if view.organization is None:
         return
-    data, servers = read_data("leftovers.yml"), view.organization["servers"]
+    table = read_data("leftovers.yml")
+    servers = view.organization["servers"]
     builds = {
         host: _build_after(view, host)
         for host in view.readable_hosts
         if view.is_modern(host) and not view.has_only_tools(host)
     }
     for host, build in builds.items():
-        server = servers.get(view.computer(host))
+        server = servers.get(view.computer_name(host))
         for name in server["mitigations"] if server else ():
-            row = data["mitigations"].get(str(name))
-            if row and _includes_repair(row["since"], build):
-                how = row["do"].format(server=quote(view.computer(host)))
-                yield f"{host}: the mitigation {name} is no longer needed, and stays active: {row['why']}. {how}."
+            entry = table["mitigations"].get(str(name))
+            if entry and _includes_repair(entry["since"], build):
+                command = entry["do"].format(server=quote(view.computer_name(host)))
+                yield f"{host}: the mitigation {name} is no longer needed, and stays active: {entry['why']}. {command}."
     # Overrides apply to all servers, and a server without the update still needs them.
     for override in view.organization["overrides"] or []:
-        row = data["overrides"].get(override["name"])
-        if row and _is_set(row, override) and all(_includes_repair(row["since"], build) for build in builds.values()):
-            yield f"The override {override['name']} is no longer needed: {row['why']}. {row['do']}."
+        entry = table["overrides"].get(override["name"])
+        if (
+            entry
+            and _has_listed_parameter(entry, override)
+            and all(_includes_repair(entry["since"], build) for build in builds.values())
+        ):
+            yield f"The override {override['name']} is no longer needed: {entry['why']}. {entry['do']}."
 
 
 def _build_after(view: View, host: str) -> str:
-    chain = [update for update in view.chain(host) if parts(update["result"].get("build"))]
-    return str((chain[-1] if chain else {"result": view.readable_hosts[host]["exchange"]})["result"]["build"])
+    """Return the build of Exchange that a host has after the run."""
+    for update in reversed(view.chain(host)):
+        if build_numbers(update["result"].get("build")):
+            return str(update["result"]["build"])
+    return str(view.readable_hosts[host]["exchange"]["build"])
 
 
-def _is_set(row: Mapping[str, str], override: SettingOverride) -> bool:
-    wanted = row.get("parameter")
-    return wanted is None or wanted in {str(each).replace(" ", "").lower() for each in override["parameters"]}
+def _has_listed_parameter(entry: Mapping[str, str], override: SettingOverride) -> bool:
+    required_parameter = entry.get("parameter")
+    return required_parameter is None or required_parameter in {
+        str(parameter).replace(" ", "").lower() for parameter in override["parameters"]
+    }
 
 
-def _includes_repair(since: Iterable[str], build: str) -> bool:
+def _includes_repair(repaired_builds: Iterable[str], build: str) -> bool:
     """Return whether a build contains the repair, by its own cumulative update or because it is newer than all."""
-    mine, lines = parts(build), {parts(each)[:3]: parts(each) for each in since}
-    return mine >= lines[mine[:3]] if mine[:3] in lines else all(mine[:3] > line for line in lines)
+    first_repaired_by_cu = {build_numbers(repaired)[:3]: build_numbers(repaired) for repaired in repaired_builds}
+    installed_cu = build_numbers(build)[:3]
+    if installed_cu in first_repaired_by_cu:
+        return build_numbers(build) >= first_repaired_by_cu[installed_cu]
+    return all(installed_cu > cu for cu in first_repaired_by_cu)

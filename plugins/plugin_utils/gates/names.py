@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gate on host names: each name of the run must be a separate computer, and not another server."""
+"""The preflight check on host names: each name of the run must be a separate computer, and not another server."""
 
 from __future__ import annotations
 
@@ -15,20 +15,21 @@ from .model import FAILED, PASSED, WARNING, Finding, View
 
 def computer_names(view: View) -> Iterator[Finding]:
     """Check that no computer has two names, and that no name belongs to a virtual server, which can move elsewhere."""
-    same = same_computers(view.readable_hosts)
-    for names, words in same:
-        yield Finding("", FAILED, words, REMEDY, tuple(names))
-    told = {name for names, unused_words in same for name in names}
-    moving = [name for name in view.readable_hosts if name not in told and _moves(view, name)]
-    for name in moving:
+    duplicates = same_computers(view.readable_hosts)
+    for names, sentence in duplicates:
+        yield Finding("", FAILED, sentence, REMEDY, tuple(names))
+    already_reported = {name for names, _sentence in duplicates for name in names}
+    other_names = [name for name in view.readable_hosts if name not in already_reported]
+    cluster_names = [name for name in other_names if _is_cluster_name(view, name)]
+    for name in cluster_names:
         computer = view.readable_hosts[name]["exchange"]["computer_name"]
         yield Finding(name, FAILED, f"this name belongs to a cluster; its node {computer} has it now", REMEDY)
-    wrong = {name: why for name in view.readable_hosts if name not in told and (why := _contradiction(view, name))}
-    # A server in maintenance mode has to come back first. No contradicted one enters it meanwhile (server_maintenance).
-    result = WARNING if wrong and any(view.state(name).in_maintenance for name in view.readable_hosts) else FAILED
-    for name, why in wrong.items():
-        yield Finding(name, result, why, server_names.REMEDY)
-    if not (same or moving or wrong):
+    contradictions = {name: reason for name in other_names if (reason := _contradiction(view, name))}
+    for name, reason in contradictions.items():
+        # A server in maintenance mode has to come back first. Meanwhile server_maintenance refuses a contradicted one.
+        any_in_maintenance = any(view.progress(host).in_maintenance for host in view.readable_hosts)
+        yield Finding(name, WARNING if any_in_maintenance else FAILED, reason, server_names.REMEDY)
+    if not (duplicates or cluster_names or contradictions):
         yield Finding("", PASSED, "each name is a separate computer")
 
 
@@ -44,13 +45,14 @@ def _contradiction(view: View, name: str) -> str:
 
 def named_once(view: View) -> View:
     """Return the view with only the first name of each computer."""
-    second = {name for names, unused_words in same_computers(view.readable_hosts) for name in names[1:]}
-    return replace(view, hosts={name: each for name, each in view.hosts.items() if name not in second})
+    further_names = {name for names, _sentence in same_computers(view.readable_hosts) for name in names[1:]}
+    return replace(view, hosts={name: facts for name, facts in view.hosts.items() if name not in further_names})
 
 
-def _moves(view: View, name: str) -> bool:
+def _is_cluster_name(view: View, name: str) -> bool:
     """Return whether a name belongs to a virtual server or the cluster itself, and moves with it."""
-    facts, short = view.readable_hosts[name], name.partition(".")[0].upper()
+    facts = view.readable_hosts[name]
+    short_name = name.partition(".")[0].upper()
     groups = facts["cluster"]["groups"].values() if facts["cluster"] else ()
-    named = {str(group["network_name"] or "").upper() for group in groups}
-    return short in named and short != str(facts["exchange"]["computer_name"] or short).upper()
+    network_names = {str(group["network_name"] or "").upper() for group in groups}
+    return short_name in network_names and short_name != str(facts["exchange"]["computer_name"] or short_name).upper()

@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ..updates.catalogue_age import REFRESH, describe_outdated
-from ..updates.downloads import to_download
+from ..updates.catalogue_age import REFRESH_CATALOGUE, describe_outdated
+from ..updates.downloads import download_advice
 from ..updates.kinds import kind_of
-from ..updates.levels import package_given
+from ..updates.levels import has_package_path
 from ..updates.lost_fixes import find_loss
 from ..updates.missing_releases import missing_updates
 from ..updates.offered import unknown_updates
-from ..updates.security import parts
+from ..updates.security import build_numbers
 from ..updates.unused_packages import describe_unused, unused_packages
 from .model import FAILED, PASSED, WARNING, Finding, View
 
@@ -33,11 +33,11 @@ class MissingPackage(NamedTuple):
 def newest_update(view: View) -> Iterator[Finding]:
     """Warn if a run that asks for the newest security update may not install it."""
     question = view.question
-    if question is None or not question.newest:
+    if question is None or not question.asks_for_newest:
         return
     products = map(view.product, view.readable_hosts)
     if outdated := describe_outdated(products, question.checked, question.today):
-        yield Finding("", WARNING, outdated, REFRESH)
+        yield Finding("", WARNING, outdated, REFRESH_CATALOGUE)
     servers = [facts["exchange"] for facts in view.readable_hosts.values()]
     if unused := [entry for entry in unused_packages(question, servers) if entry["id"] in question.keys]:
         remedy = "Check that you have downloaded the packages for your servers' versions."
@@ -48,20 +48,21 @@ def newest_update(view: View) -> Iterator[Finding]:
 
 def missing_newest_packages(view: View) -> Iterator[MissingPackage]:
     """Yield the security updates that a run for the newest one would leave out, because nobody has downloaded them."""
-    if view.question is None or not view.question.newest:
+    if view.question is None or not view.question.asks_for_newest:
         return
     catalogue = view.question.catalogue
     for host in filter(view.is_modern, view.readable_hosts):
         facts = view.readable_hosts[host]
         build = facts["exchange"]["build"]
         final_build = _final_build(view, host)
-        for last in missing_updates(catalogue, final_build)[-1:]:
-            # The checks package and supported report the releases of the collection's own catalogue.
-            if not last["release"] and not package_given(last):
-                what = f"Microsoft has published {last['kb']}, which is not in the package folder"
-                yield MissingPackage(host, str(last["kb"]), what, to_download([last]))
+        missing = missing_updates(catalogue, final_build)
+        newest = missing[-1] if missing else None
+        # The checks package and supported report the releases of the collection's own catalogue.
+        if newest and not newest["release"] and not has_package_path(newest):
+            observed = f"Microsoft has published {newest['kb']}, which is not in the package folder"
+            yield MissingPackage(host, str(newest["kb"]), observed, download_advice([newest]))
         # After a cumulative update, the server needs other packages than those that it is offered now.
-        if parts(build)[:3] == parts(final_build)[:3]:
+        if build_numbers(build)[:3] == build_numbers(final_build)[:3]:
             for offer in unknown_updates(facts, missing_updates(catalogue, build)):
                 yield MissingPackage(host, offer.name, f"{offer.name} is not in the package folder", offer.to_get)
 
@@ -70,11 +71,11 @@ def security_fixes(view: View) -> Iterator[Finding]:
     """Check that a cumulative update takes no security fixes away. A server whose update has begun is finished."""
     if view.question is None:
         return
-    for host in view.open:
-        if view.under_way(host) or not any(kind_of(update).whole for update in view.chain(host)):
+    for host in view.hosts_to_update:
+        if view.was_begun_earlier(host) or not any(kind_of(update).is_cumulative_update for update in view.chain(host)):
             continue
-        before = str(view.readable_hosts[host]["exchange"]["build"])
-        loss = find_loss(before, _final_build(view, host), view.question)
+        installed_build = str(view.readable_hosts[host]["exchange"]["build"])
+        loss = find_loss(installed_build, _final_build(view, host), view.question)
         if loss is None:
             yield Finding(host, PASSED, "no security fix is known to be lost")
         elif loss.is_expected:
@@ -85,5 +86,5 @@ def security_fixes(view: View) -> Iterator[Finding]:
 
 
 def _final_build(view: View, host: str) -> str:
-    builds = [update["result"]["build"] for update in view.chain(host) if kind_of(update).by_build]
-    return str(max([view.readable_hosts[host]["exchange"]["build"], *builds], key=parts))
+    builds = [update["result"]["build"] for update in view.chain(host) if kind_of(update).is_shown_by_build]
+    return str(max([view.readable_hosts[host]["exchange"]["build"], *builds], key=build_numbers))

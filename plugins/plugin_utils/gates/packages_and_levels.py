@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gates on packages, version paths and Active Directory Connector (G6 to G8)."""
+"""The preflight checks on packages, version paths and Active Directory Connector (G6 to G8)."""
 
 from __future__ import annotations
 
@@ -9,73 +9,88 @@ import re
 from collections.abc import Iterator
 from functools import cache
 from shlex import quote
+from typing import NamedTuple
 
 from ..dag.names import short
 from ..formats.host import StagedPackage
 from ..formats.update import Package, Update
 from ..updates import levels
-from ..updates.downloads import to_download
+from ..updates.downloads import download_advice
 from ..updates.kinds import kind_of
 from ..updates.procedures import PROCEDURES, procedure_for
 from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View, package_path, preflight_facts, read_data
-from .update_requirements import fix_of, join_sentences
+from .update_requirements import iis_fix_key_for, join_sentences
 
 # Names of packages: Exchange2003-KB912442-x86-ENU.exe [V, KB 817903]; E3SP2ENG.EXE, E2KSP3_ENGLISH.EXE [R];
 # SP4_550I.EXE [I, Q241757], which does not show its language; SBS2KSP1ENG.EXE [U].
-_KNOWN = "|".join(map(re.escape, PROCEDURES))
-_HOTFIX = re.compile(rf"^exchange(?P<product>{_KNOWN})-kb\d+.*?-x86-(?P<language>[a-z]{{2,3}})\.exe$", re.IGNORECASE)
-_WINDOWS = re.compile(r"^windows.*?-kb\d+.*?-x86-(?P<language>[a-z]{2,3})\.exe$", re.IGNORECASE)
-_PACK = re.compile(r"^e(?P<product>2k|3)sp\d(?:_?(?P<language>[a-z]{2,10}))?\.exe$", re.IGNORECASE)
-_SUITE = re.compile(r"^sbs(?P<product>2k)sp\da?(?P<language>[a-z]{2,3})?\.exe$", re.IGNORECASE)
-_OLD_PACK = re.compile(r"^sp\d_(?P<product>55)[0-9a-z]*\.exe$", re.IGNORECASE)
-_PRODUCTS = {each.short: name for name, each in PROCEDURES.items()}
+_ANY_PRODUCT = "|".join(map(re.escape, PROCEDURES))
+_HOTFIX_FILE = re.compile(
+    rf"^exchange(?P<product>{_ANY_PRODUCT})-kb\d+.*?-x86-(?P<language>[a-z]{{2,3}})\.exe$", re.IGNORECASE
+)
+_WINDOWS_HOTFIX_FILE = re.compile(r"^windows.*?-kb\d+.*?-x86-(?P<language>[a-z]{2,3})\.exe$", re.IGNORECASE)
+_SERVICE_PACK_FILE = re.compile(r"^e(?P<product>2k|3)sp\d(?:_?(?P<language>[a-z]{2,10}))?\.exe$", re.IGNORECASE)
+_SUITE_FILE = re.compile(r"^sbs(?P<product>2k)sp\da?(?P<language>[a-z]{2,3})?\.exe$", re.IGNORECASE)
+_SERVICE_PACK_55_FILE = re.compile(r"^sp\d_(?P<product>55)[0-9a-z]*\.exe$", re.IGNORECASE)
+_PRODUCT_BY_CODE = {procedure.file_name_code: name for name, procedure in PROCEDURES.items()}
+
+
+class _Objection(NamedTuple):
+    """What is wrong with a package, and what to do."""
+
+    observed: str
+    remedy: str
+    only_warns: bool = False
 
 
 def package(view: View) -> Iterator[Finding]:
     """Check that the packages of all missing updates are there or can be copied, and are the right ones."""
     # The plan refuses these files, too. It first returns to service what an earlier run has begun with.
-    result = WARNING if view.updates and any(view.state(host).begun for host in view.readable_hosts) else FAILED
-    yield from (Finding("", result, what.rstrip("."), remedy) for what, remedy in view.unusable.items())
-    for host in view.open:
-        bad, good, seen = [], [], True
+    result = WARNING if view.updates and any(view.progress(host).begun for host in view.readable_hosts) else FAILED
+    yield from (Finding("", result, what.rstrip("."), remedy) for what, remedy in view.catalogue_problems.items())
+    for host in view.hosts_to_update:
+        objections = []
+        descriptions = []
+        are_all_checked = True
         for update in view.packages(host):
-            objection = _objection(view, host, update)
-            if objection:
-                bad.append(objection)
+            if objection := _objection(view, host, update):
+                objections.append(objection)
             else:
-                checked, words = _words(view, host, update)
-                good.append(words)
-                seen = seen and checked
-        failed = [row for row in bad if row[2]]
-        if failed:
-            yield Finding(host, FAILED, "; ".join(row[0] for row in failed), failed[0][1])
-        elif bad:
-            yield Finding(host, WARNING, "; ".join(row[0] for row in bad), bad[0][1])
-        elif good:
-            yield Finding(host, PASSED if seen else INFORMATION, "; ".join(good))
+                is_checked, description = _describe_package(view, host, update)
+                descriptions.append(description)
+                are_all_checked = are_all_checked and is_checked
+        failures = [objection for objection in objections if not objection.only_warns]
+        if failures:
+            yield Finding(host, FAILED, "; ".join(failure.observed for failure in failures), failures[0].remedy)
+        elif objections:
+            yield Finding(host, WARNING, "; ".join(warning.observed for warning in objections), objections[0].remedy)
+        elif descriptions:
+            yield Finding(host, PASSED if are_all_checked else INFORMATION, "; ".join(descriptions))
 
 
 def version_path(view: View) -> Iterator[Finding]:
     """Check that each update fits the level that a host will have by then, as the planner also requires."""
-    if wrong := view.install_obstacles():
-        yield Finding("", FAILED, join_sentences(wrong), wrong[0][1])
+    if general_obstacles := view.install_obstacles():
+        yield Finding("", FAILED, join_sentences(general_obstacles), general_obstacles[0][1])
     for host in view.readable_hosts:
-        key, needs = fix_of(view, host), view.needs(host)
-        # A missing KB831464 has a gate of its own.
-        own = needs.missing.get(key) if needs and key else None
-        objections = [each for each in view.install_obstacles(host) if each != own]
+        iis_fix_key = iis_fix_key_for(view, host)
+        needs = view.needs(host)
+        # A missing KB831464 has a check of its own.
+        missing_iis_fix = needs.missing.get(iis_fix_key) if needs and iis_fix_key else None
+        objections = [obstacle for obstacle in view.install_obstacles(host) if obstacle != missing_iis_fix]
         if objections:
             yield Finding(host, FAILED, join_sentences(objections), objections[0][1])
-        elif host in view.open:
+        elif host in view.hosts_to_update:
             keys = [str(update["id"]) for update in view.chain(host)]
             exchange = view.readable_hosts[host]["exchange"]
-            have = levels.Level.of(exchange).description
-            rest = ", ".join(keys) or "Active Directory Connector of the service pack"
-            names = [str(exchange["product"]).upper(), exchange["cumulative_update"]]
-            yield Finding(host, PASSED, f"Exchange {' '.join(filter(None, names))} with {have}, then {rest}")
+            level = levels.Level.of(exchange).description
+            to_install = ", ".join(keys) or "Active Directory Connector of the service pack"
+            version_parts = [str(exchange["product"]).upper(), exchange["cumulative_update"]]
+            yield Finding(
+                host, PASSED, f"Exchange {' '.join(filter(None, version_parts))} with {level}, then {to_install}"
+            )
         elif unserved := view.unserved_hosts.get(host):
             yield Finding(host, FAILED, *unserved)
-        elif why := view.why_left(host):
+        elif why := view.why_left_behind(host):
             yield Finding(host, INFORMATION, why.rstrip("."))
         else:
             yield Finding(host, PASSED, "nothing is left to do")
@@ -84,16 +99,16 @@ def version_path(view: View) -> Iterator[Finding]:
 def connector(view: View) -> Iterator[Finding]:
     """Check that the upgrade of Active Directory Connector loses no customised maps."""
     yield from _connector_elsewhere(view)
-    for host, seen in view.readable_hosts.items():
-        adc = seen["connector"] or {}
-        brought = any(kind_of(each).brings_parts for each in view.chain(host))
-        if not adc.get("installed") or not (host in view.open or view.connector_left(host)):
+    for host, facts in view.readable_hosts.items():
+        adc = facts["connector"] or {}
+        gets_service_pack = any(kind_of(update).brings_components for update in view.chain(host))
+        if not adc.get("installed") or not (host in view.hosts_to_update or view.only_connector_remains(host)):
             continue
-        if not view.procedure(host).connector:
+        if not view.procedure(host).has_connector:
             if adc.get("due") and adc.get("update"):
                 text = f"it runs here alongside Exchange {view.product(host)}, and this run does not change it"
                 yield Finding(host, WARNING, text, "Run its setup manually, from the service pack's folder ADC\\I386.")
-        elif not brought and not view.connector_left(host):
+        elif not gets_service_pack and not view.only_connector_remains(host):
             yield Finding(host, PASSED, "it runs here; a hotfix does not affect it")
         elif view.connector == "leave":
             yield Finding(
@@ -106,7 +121,7 @@ def connector(view: View) -> Iterator[Finding]:
         elif adc.get("maps_given"):
             yield Finding(host, PASSED, "it is upgraded with the maps that you specified")
         else:
-            known = (
+            maps_state = (
                 "local.map or remote.map is customized"
                 if adc.get("custom_maps")
                 else ("it is unknown whether local.map and remote.map are customized")
@@ -114,7 +129,7 @@ def connector(view: View) -> Iterator[Finding]:
             yield Finding(
                 host,
                 FAILED,
-                f"{known}, and no maps for the new version are specified",
+                f"{maps_state}, and no maps for the new version are specified",
                 "Make the same changes in the service pack's local.map and remote.map, and specify the new files "
                 "(mailops_exchange_connector_maps). Or confirm that the service pack's maps can be used unchanged "
                 "(mailops_exchange_statements, gate connector: who, when, what). Or skip the connector "
@@ -124,19 +139,19 @@ def connector(view: View) -> Iterator[Finding]:
 
 def _connector_elsewhere(view: View) -> Iterator[Finding]:
     """Yield each connector on a computer outside this run, as the computer or Active Directory reports it (G6)."""
-    packs = any(
-        kind_of(each).brings_parts and procedure_for(each).connector
-        for host in view.open
-        for each in view.packages(host)
+    brings_connector = any(
+        kind_of(update).brings_components and procedure_for(update).has_connector
+        for host in view.hosts_to_update
+        for update in view.packages(host)
     )
-    if not packs:
+    if not brings_connector:
         return
-    own = {short(view.computer(host)) for host in view.hosts}
+    computers_in_run = {short(view.computer_name(host)) for host in view.hosts}
     controllers = {name: preflight_facts(machine) for name, machine in view.controllers.items()}
-    seen = {short(name): name for name, facts in controllers.items() if facts.get("connector")}
-    told = {short(name): name for name in (view.directory.get("connectors", []) if view.directory else [])}
-    for key, name in sorted((told | seen).items()):
-        if key not in own:
+    on_controllers = {short(name): name for name, facts in controllers.items() if facts.get("connector")}
+    in_directory = {short(name): name for name in (view.directory.get("connectors", []) if view.directory else [])}
+    for short_name, name in sorted((in_directory | on_controllers).items()):
+        if short_name not in computers_in_run:
             yield Finding(
                 name,
                 WARNING,
@@ -146,146 +161,163 @@ def _connector_elsewhere(view: View) -> Iterator[Finding]:
             )
 
 
-def _objection(view: View, host: str, update: Update) -> tuple[str, str, bool] | None:
-    """Return what is wrong with a package: sentence, remedy, and True if it closes the gate (False: a warning)."""
+def _objection(view: View, host: str, update: Update) -> _Objection | None:
+    """Return what is wrong with the package of an update, or None."""
     key = str(update["id"])
     staged = view.readable_hosts[host]["packages"].get(key, {})
-    given = update["package"]
-    path = str(staged.get("path") or given["path"] or "")
-    if not path and view.by_job(update):
-        return (
+    specified = update["package"]
+    path = str(staged.get("path") or specified["path"] or "")
+    if not path and view.is_installed_by_job(update):
+        return _Objection(
             f"no package is specified for {key}",
-            f"{to_download([update])} Put that into a folder listed in mailops_exchange_catalogue, or specify it in "
-            "a catalogue file (package.path and package.sha256).",
-            True,
+            f"{download_advice([update])} Put that into a folder listed in mailops_exchange_catalogue, or specify it "
+            "in a catalogue file (package.path and package.sha256).",
         )
     if not path:
-        return (
+        return _Objection(
             f"no package is specified for {key}: the operator who runs Setup has to supply it",
             "Specify it in a catalogue file (package.path and package.sha256), so that it can be checked.",
-            False,
+            only_warns=True,
         )
     if problem := staged.get("problem"):
-        return str(problem["what"]), str(problem["remedy"]), True
-    if given["verify"] == "sha256" and not given["sha256"]:
-        return (
+        return _Objection(str(problem["what"]), str(problem["remedy"]))
+    if specified["verify"] == "sha256" and not specified["sha256"]:
+        return _Objection(
             f"the SHA-256 of the package of {key} is not known",
             "Specify package.sha256 in a catalogue file, or set package.verify to size there.",
-            True,
         )
-    wrong = _wrong_source(view, host, staged, update) or _wrong_file(staged, given, key)
-    if wrong:
-        return (*wrong, True)
-    name = re.split(r"[\\/]", str(given["path"] or path))[-1] or str(given["file"] or "")
+    if objection := _wrong_source(view, host, staged, update) or _wrong_file(staged, specified, key):
+        return objection
+    name = re.split(r"[\\/]", str(specified["path"] or path))[-1] or str(specified["file"] or "")
     return _wrong_name(view, host, name, str(update["product"]))
 
 
-def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) -> tuple[str, str] | None:
+def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) -> _Objection | None:
     """Return what is wrong with a package at its source: it is missing, or another file."""
-    path, seen = package_path(update), view.file_of(host, update)
-    given, key = update["package"], str(update["id"])
-    if staged.get("staged") or not seen:
+    path = package_path(update)
+    source = view.source_file(host, update)
+    specified = update["package"]
+    key = str(update["id"])
+    if staged.get("staged") or not source:
         return None
-    if seen.get("problem"):
+    if source.get("problem"):
         where = "on the control node" if path.startswith("/") else f"from {host}"
-        return f"{path} cannot be read {where}: {seen['problem']}", str(seen["remedy"])
-    if seen.get("open"):
-        return (
-            f"any user on the control node can change {seen['open']}, and Setup runs any file there",
+        return _Objection(f"{path} cannot be read {where}: {source['problem']}", str(source["remedy"]))
+    if source.get("open"):
+        return _Objection(
+            f"any user on the control node can change {source['open']}, and Setup runs any file there",
             "If you are not sure that it is Microsoft's original file, download it again. If the drive has no Unix "
             "permissions (Windows drives), copy it to your own folder. Then remove write access for others: chmod -R "
-            f"o-w {quote(seen['open'])}",
+            f"o-w {quote(source['open'])}",
         )
     copying = view.trial_result(host).get("copying") or {}
     if path.startswith("/") and copying.get("problem"):
-        return f"{path} cannot be copied to {host}: {copying['problem']}", str(copying["remedy"])
-    if seen["size"] is None and path.startswith("/"):
-        return (
+        return _Objection(f"{path} cannot be copied to {host}: {copying['problem']}", str(copying["remedy"]))
+    if source["size"] is None and path.startswith("/"):
+        return _Objection(
             f"the package of {key} was not found: {path} is a path on the control node",
             "Put the file there, on the machine that runs ansible-playbook, or correct package.path in the catalogue "
             "file: a path on a server starts with a drive letter, a UNC path with two backslashes.",
         )
-    if seen["size"] is None:
-        return (
+    if source["size"] is None:
+        return _Objection(
             f"the package of {key} was not found: {path}",
             "Put the file there, or correct package.path in the catalogue file.",
         )
-    proofs = ((seen["size"], given["size"], "bytes"), (seen.get("sha256"), given["sha256"], "as its SHA-256"))
-    for actual, listed, words in proofs:
-        wanted = str(listed or "").lower()
-        if wanted and actual is not None and str(actual).lower() != wanted:
-            return (
-                f"{path} has {actual} {words}, the catalogue says {wanted}",
+    comparisons = (
+        (source["size"], specified["size"], "bytes"),
+        (source.get("sha256"), specified["sha256"], "as its SHA-256"),
+    )
+    for actual, in_catalogue, unit in comparisons:
+        expected = str(in_catalogue or "").lower()
+        if expected and actual is not None and str(actual).lower() != expected:
+            return _Objection(
+                f"{path} has {actual} {unit}, the catalogue says {expected}",
                 "Do not use this file: download it again, or correct the catalogue.",
             )
     return None
 
 
-def _wrong_file(staged: StagedPackage, given: Package, key: str) -> tuple[str, str] | None:
+def _wrong_file(staged: StagedPackage, specified: Package, key: str) -> _Objection | None:
     """Return what is wrong with a package that is run from its source. The run's own copies are replaced."""
     if staged.get("needed") or staged.get("staged") or staged.get("size") is None:
         return None
-    if given["size"] not in (None, staged["size"]):
-        what = f"the package of {key} has {staged['size']} bytes, the catalogue says {given['size']}"
+    if specified["size"] not in (None, staged["size"]):
+        observed = f"the package of {key} has {staged['size']} bytes, the catalogue says {specified['size']}"
     else:
-        what = f"the package of {key} has the SHA-256 {staged.get('sha256')}, the catalogue says {given['sha256']}"
-    return what, "Do not use this file: download it again, or correct the catalogue."
+        observed = (
+            f"the package of {key} has the SHA-256 {staged.get('sha256')}, the catalogue says {specified['sha256']}"
+        )
+    return _Objection(observed, "Do not use this file: download it again, or correct the catalogue.")
 
 
-def _wrong_name(view: View, host: str, name: str, product: str) -> tuple[str, str, bool] | None:
-    match = next(filter(None, (each.match(name) for each in (_HOTFIX, _PACK, _SUITE, _WINDOWS, _OLD_PACK))), None)
+def _wrong_name(view: View, host: str, name: str, product: str) -> _Objection | None:
+    """Return an objection if the file name shows a package for another product or language, or None."""
+    matches = (
+        pattern.match(name)
+        for pattern in (_HOTFIX_FILE, _SERVICE_PACK_FILE, _SUITE_FILE, _WINDOWS_HOTFIX_FILE, _SERVICE_PACK_55_FILE)
+    )
+    match = next(filter(None, matches), None)
     if match is None:
         return None
-    parts = match.groupdict()
-    of = _PRODUCTS.get(str(parts.get("product")).lower(), parts.get("product"))
-    if of and of != product:
-        return (
-            f"{name} is a package for Exchange {of.upper()}, not {product.upper()}",
+    name_parts = match.groupdict()
+    file_product = _PRODUCT_BY_CODE.get(str(name_parts.get("product")).lower(), name_parts.get("product"))
+    if file_product and file_product != product:
+        return _Objection(
+            f"{name} is a package for Exchange {file_product.upper()}, not {product.upper()}",
             "Specify the package for this product.",
-            True,
         )
-    language, own = _language_of(str(parts.get("language") or "")), _language(view, host)
-    if language and own and language != own:
-        return (
-            f"{name} is a package in {language}, the server's language is {own}",
+    file_language = _language_of(str(name_parts.get("language") or ""))
+    server_language = _server_language(view, host)
+    if file_language and server_language and file_language != server_language:
+        return _Objection(
+            f"{name} is a package in {file_language}, the server's language is {server_language}",
             "Use the package in the language in which Exchange was installed. If Windows and Exchange have different "
             "languages, set mailops_exchange_language (en, de, it, ...) for the host.",
-            True,
         )
     return None
 
 
-def _language(view: View, host: str) -> str:
+def _server_language(view: View, host: str) -> str:
     """Return the language of Exchange on a host: the operator's setting, or else that of Windows."""
-    said = view.language.get(host)
-    return str(said).lower() if said else _language_of(str(view.facts(host).get("language") or ""))
+    setting = view.language.get(host)
+    return str(setting).lower() if setting else _language_of(str(view.facts(host).get("language") or ""))
 
 
 @cache
 def _language_of(text: str) -> str:
     """Return the language for its number in the registry (0407) or its name in a file name (DEU)."""
-    wanted = text.casefold()
+    folded = text.casefold()
     for name, entry in read_data("languages.yml").items():
-        if wanted == name or wanted in entry["number"] or wanted in {each.casefold() for each in entry["names"]}:
+        if (
+            folded == name
+            or folded in entry["number"]
+            or folded in {spelling.casefold() for spelling in entry["names"]}
+        ):
             return str(name)
     return ""
 
 
-def _words(view: View, host: str, update: Update) -> tuple[bool, str]:
+def _describe_package(view: View, host: str, update: Update) -> tuple[bool, str]:
     """Return whether the package was checked from the host that needs it, and what was found."""
-    row = view.readable_hosts[host]["packages"].get(update["id"], {})
-    if row.get("staged"):
-        how = "with the SHA-256 of the catalogue" if row.get("sha256") else "with the size of the catalogue"
-        return True, f"{update['id']} is on the host {how}"
-    path, seen, tried = package_path(update), view.file_of(host, update), view.trial_result(host)
-    if not seen:
-        why = tried.get("left_out") or "it was not checked"
+    staged = view.readable_hosts[host]["packages"].get(update["id"], {})
+    if staged.get("staged"):
+        proof = "SHA-256" if staged.get("sha256") else "size"
+        return True, f"{update['id']} is on the host with the {proof} of the catalogue"
+    path = package_path(update)
+    source = view.source_file(host, update)
+    trial = view.trial_result(host)
+    if not source:
+        why = trial.get("left_out") or "it was not checked"
         return False, f"{update['id']} is fetched from {path}, before any server is put into maintenance mode; {why}"
-    given = update["package"]
-    proof = next(
-        (word for word, key in (("SHA-256", "sha256"), ("size", "size")) if seen.get(key) and given.get(key)), ""
-    )
-    there = f"{update['id']} is at {path}{f' with the {proof} of the catalogue' if proof else ''}"
-    if tried.get("copying") if path.startswith("/") else path.casefold() in tried.get("packages", {}):
-        return True, f"{there}, and can be {'copied' if path.startswith('/') else 'read'} from here"
-    return False, f"{there}; whether the host can read it is unknown: {tried.get('left_out') or 'it was not tried'}"
+    text = f"{update['id']} is at {path}"
+    if source.get("sha256") and update["package"]["sha256"]:
+        text += " with the SHA-256 of the catalogue"
+    elif source.get("size") and update["package"]["size"]:
+        text += " with the size of the catalogue"
+    is_on_control_node = path.startswith("/")
+    if is_on_control_node and trial.get("copying"):
+        return True, f"{text}, and can be copied from here"
+    if not is_on_control_node and path.casefold() in trial.get("packages", {}):
+        return True, f"{text}, and can be read from here"
+    return False, f"{text}; whether the host can read it is unknown: {trial.get('left_out') or 'it was not tried'}"

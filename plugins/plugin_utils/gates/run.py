@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The gates on the whole run: release notes, rollback, the directory (G3, G4)."""
+"""The preflight checks on the whole run: release notes, rollback, the directory (G3, G4)."""
 
 from __future__ import annotations
 
@@ -24,92 +24,97 @@ def name_to_confirm(update: Update) -> str:
 
 def updates_with_release_notes(view: View) -> list[Update]:
     """Return the updates whose release notes the operator has to read."""
-    given = [update for update in view.updates if not update.get("prerequisite")]
-    due = {str(update["id"]) for host in view.open for update in view.chain(host)}
+    specified = [update for update in view.updates if not update.get("prerequisite")]
+    keys_to_install = {str(update["id"]) for host in view.hosts_to_update for update in view.chain(host)}
     # The release notes of packages for other servers need not be read.
     products = {facts["exchange"]["product"] for facts in view.readable_hosts.values()}
-    for_these_servers = [update for update in given if update["product"] in products]
-    given = [update for update in given if update["id"] in due] or for_these_servers
-    return [update for update in given if kind_of(update).has_package]
+    for_these_servers = [update for update in specified if update["product"] in products]
+    relevant = [update for update in specified if update["id"] in keys_to_install] or for_these_servers
+    return [update for update in relevant if kind_of(update).has_package]
 
 
 def release_notes(view: View) -> Iterator[Finding]:
-    """Ask the operator to state for each update that its release notes were read. Nothing else opens the gate."""
-    given = updates_with_release_notes(view)
-    if not given:
+    """Ask the operator to confirm for each update that its release notes were read. Nothing else passes the check."""
+    updates = updates_with_release_notes(view)
+    if not updates:
         return
-    keys = list(dict.fromkeys(str(update["release"] or update["id"]) for update in given))
-    articles = list(dict.fromkeys(filter(None, map(release_notes_of, given))))
-    where = f" ({join_names(articles)})" if articles else ""
+    releases = list(dict.fromkeys(str(update["release"] or update["id"]) for update in updates))
+    articles = list(dict.fromkeys(filter(None, map(release_notes_of, updates))))
+    links = f" ({join_names(articles)})" if articles else ""
+    names_to_confirm = dict.fromkeys(map(name_to_confirm, updates))
     yield Finding(
         "",
-        FAILED if view.open else INFORMATION,
-        f"nobody has confirmed that the release notes of {join_names(keys)} were read",
-        f"Read them{where}, do what applies to your environment, and confirm it. To store the confirmation, run "
-        f"mailops.exchange.confirm -e update={','.join(dict.fromkeys(map(name_to_confirm, given)))}",
-        updates=tuple(str(update["id"]) for update in given),
+        FAILED if view.hosts_to_update else INFORMATION,
+        f"nobody has confirmed that the release notes of {join_names(releases)} were read",
+        f"Read them{links}, do what applies to your environment, and confirm it. To store the confirmation, run "
+        f"mailops.exchange.confirm -e update={','.join(names_to_confirm)}",
+        updates=tuple(str(update["id"]) for update in updates),
     )
 
 
 def rollback(view: View) -> Iterator[Finding]:
     """Describe what a rollback would take, for each update that a server gets."""
-    ways = rollback_plans(view.updates, _receivers(view), [host for host in view.open if view.has_only_tools(host)])
-    said = " ".join(way.short for way in ways) or "no server gets an update, so there is nothing to roll back"
-    yield Finding("", INFORMATION, said)
+    tools_hosts = [host for host in view.hosts_to_update if view.has_only_tools(host)]
+    plans = rollback_plans(view.updates, _hosts_by_update(view), tools_hosts)
+    observed = " ".join(plan.short for plan in plans) or "no server gets an update, so there is nothing to roll back"
+    yield Finding("", INFORMATION, observed)
 
 
-def _receivers(view: View) -> dict[str, set[str]]:
+def _hosts_by_update(view: View) -> dict[str, set[str]]:
     """Return the key of each update with the hosts that get it, as ``record/rollback.py`` does for a plan.
 
     An update that an earlier run has installed is included if it still needs something: an upgrade of virtual servers,
     or the state file that says that a backup is due.
     """
-    receivers: dict[str, set[str]] = {}
-    for host, seen in view.readable_hosts.items():
-        due = seen["backup_due"] or {}
-        left = [due["update"]] if due and not due.get("noted") else []
-        for key in [*(update["id"] for update in view.chain(host)), *left]:
-            receivers.setdefault(str(key), set()).add(host)
+    hosts_by_update: dict[str, set[str]] = {}
+    for host, facts in view.readable_hosts.items():
+        keys = [update["id"] for update in view.chain(host)]
+        backup_due = facts["backup_due"] or {}
+        if backup_due and not backup_due.get("noted"):
+            keys.append(backup_due["update"])
+        for key in keys:
+            hosts_by_update.setdefault(str(key), set()).add(host)
     servers = view.directory_servers
     for cluster in view.clusters:
         target = view.target(cluster)
-        names = (str(row["network_name"]).upper() for row in cluster.state["groups"].values())
-        if target and not all(target.is_reached_by(servers[name]) for name in names if name in servers):
-            receivers.setdefault(target.update, set()).update(cluster.members)
-    return receivers
+        virtual_servers = (str(group["network_name"]).upper() for group in cluster.state["groups"].values())
+        if target and not all(target.is_reached_by(servers[name]) for name in virtual_servers if name in servers):
+            hosts_by_update.setdefault(target.update, set()).update(cluster.members)
+    return hosts_by_update
 
 
 def directory(view: View) -> Iterator[Finding]:
     """Check that the directory could be read, if the run needs it. Exchange 5.5 has a directory of its own."""
-    needing = [
+    upgraded_clusters = [
         cluster.name
-        for cluster in view.open_clusters()
+        for cluster in view.clusters_to_update()
         for host in cluster.members
-        if host in view.open and any(update["upgrades_virtual_server"] for update in view.chain(host))
+        if host in view.hosts_to_update and any(update["upgrades_virtual_server"] for update in view.chain(host))
     ]
-    clusters = list(dict.fromkeys(needing))
-    # The requirements of cumulative updates have a gate of their own, directory_prepared.
-    inside = [host for host in view.open if not view.is_edge(host) and not view.has_only_tools(host)]
-    needed = any(view.procedure(host).active_directory for host in inside)
-    own = [] if needed else sorted({view.product(host) for host in inside})
+    clusters = list(dict.fromkeys(upgraded_clusters))
+    # The requirements of cumulative updates have a check of their own, directory_prepared.
+    domain_servers = [host for host in view.hosts_to_update if not view.is_edge(host) and not view.has_only_tools(host)]
+    is_needed = any(view.procedure(host).uses_active_directory for host in domain_servers)
+    products_with_own_directory = [] if is_needed else sorted({view.product(host) for host in domain_servers})
     remedy = view.directory_remedy or (
         "Specify a domain controller and an account that can read the Active Directory configuration "
         "(mailops_exchange_directory: uri, user, password, ca_file)."
     )
-    said = view.directory_error or "no directory is specified (mailops_exchange_directory)"
+    problem = view.directory_error or "no directory is specified (mailops_exchange_directory)"
     if view.directory is not None:
-        count, open_question = len(view.directory["servers"]), unknown_preparation_reason(view.directory)
-        if count or open_question is None:
-            yield Finding("", PASSED, f"read; Exchange servers in it: {count}")
+        server_count = len(view.directory["servers"])
+        unknown_reason = unknown_preparation_reason(view.directory)
+        if server_count or unknown_reason is None:
+            yield Finding("", PASSED, f"read; Exchange servers in it: {server_count}")
             return
-        said, remedy = open_question
+        problem, remedy = unknown_reason
     if clusters:
-        text = f"{said}; the versions of the virtual servers of {join_names(clusters)} are unknown without it"
-        yield Finding("", FAILED, text, remedy)
-    elif own:
-        has = f"Exchange {join_names(own)} has its own directory"
-        yield Finding("", PASSED, f"{said}; this run does not need it: {has}")
+        observed = f"{problem}; the versions of the virtual servers of {join_names(clusters)} are unknown without it"
+        yield Finding("", FAILED, observed, remedy)
+    elif products_with_own_directory:
+        reason = f"Exchange {join_names(products_with_own_directory)} has its own directory"
+        yield Finding("", PASSED, f"{problem}; this run does not need it: {reason}")
     elif view.directory_given:
-        yield Finding("", FAILED if inside else WARNING, said, remedy)
+        yield Finding("", FAILED if domain_servers else WARNING, problem, remedy)
     else:
-        yield Finding("", INFORMATION, f"{said}; this run does not need it", remedy)
+        yield Finding("", INFORMATION, f"{problem}; this run does not need it", remedy)

@@ -12,14 +12,23 @@ from itertools import chain
 
 from ..dag.names import wrap_keeping_names
 from ..formats.checks import CheckResult
-from .model import FAILED, INFORMATION, PASSED, RESULTS, WARNING
+from .model import FAILED, INFORMATION, PASSED, WARNING
 
 WIDTH = 110
-_RESULT, _GATE = 11, 21
-_HOST = 15
-_FEW, _BELOW = 2, 4
+_RESULT_WIDTH = 11
+_CHECK_WIDTH = 21
+_HOST_WIDTH = 15
+_MOST_LINES_IN_COLUMN = 2
+_LONG_TEXT_INDENT = 4
 """A text may have two lines in its column. A longer one starts on a line of its own, indented by four characters."""
-_OVERRIDE = "To proceed despite a failed check, list it with a reason in mailops_exchange_overrides."
+_HOW_TO_OVERRIDE = "To proceed despite a failed check, list it with a reason in mailops_exchange_overrides."
+_COUNT_LABELS = {
+    FAILED: "failed",
+    "overridden": "overridden",
+    WARNING: "with a warning",
+    INFORMATION: "informational",
+    PASSED: "passed",
+}
 
 
 def table(rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, passed_first: bool = False) -> list[str]:
@@ -27,7 +36,7 @@ def table(rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, pass
 
     ``passed_first``: findings that need action come last, just above the verdict, for terminals that show only the end.
     """
-    return list(chain.from_iterable(lines for unused, lines in parts(rows, verdict, width, passed_first=passed_first)))
+    return [line for _host, lines in parts(rows, verdict, width, passed_first=passed_first) for line in lines]
 
 
 def brief(
@@ -38,54 +47,63 @@ def brief(
     ``listed``: False for the verdict alone.
     """
     width = max(width, 80)
-    shown = _findings(rows, (WARNING, FAILED) if listed else (), width)
-    last = textwrap.wrap(f"{_verdict(rows, verdict, advice=listed)} Add -v to list all checks.", width)
-    return [*shown, ("", ["", *last] if shown else last)]
+    findings = _findings(rows, (WARNING, FAILED) if listed else (), width)
+    verdict_lines = textwrap.wrap(
+        f"{_verdict_sentence(rows, verdict, advice=listed)} Add -v to list all checks.", width
+    )
+    return [*findings, ("", ["", *verdict_lines] if findings else verdict_lines)]
 
 
 def parts(
     rows: Sequence[CheckResult], verdict: str, width: int = WIDTH, *, passed_first: bool = False
 ) -> list[tuple[str, list[str]]]:
-    """Return the same lines in parts, each with the host that it is about, or "" if it is about several."""
+    """Return the lines of the table in parts, each with the host that it is about, or "" if it is about several."""
     width = max(width, 80)
-    head = ("", [f"{'RESULT':<{_RESULT}} {'CHECK':<{_GATE}} {'HOST':<{_HOST}} OBSERVED"])
-    passed = [("", list(_passed_lines(rows, width)))]
-    order = RESULTS[-2::-1] if passed_first else RESULTS[:-1]
-    others = _findings(rows, order, width)
-    last = ("", ["", *textwrap.wrap(_verdict(rows, verdict), width)])
-    return [head, *(passed + others if passed_first else others + passed), last]
+    header = ("", [f"{'RESULT':<{_RESULT_WIDTH}} {'CHECK':<{_CHECK_WIDTH}} {'HOST':<{_HOST_WIDTH}} OBSERVED"])
+    passed = ("", list(_passed_lines(rows, width)))
+    verdict_lines = ("", ["", *textwrap.wrap(_verdict_sentence(rows, verdict), width)])
+    if passed_first:
+        return [header, passed, *_findings(rows, (INFORMATION, WARNING, FAILED), width), verdict_lines]
+    return [header, *_findings(rows, (FAILED, WARNING, INFORMATION), width), passed, verdict_lines]
 
 
 def _findings(rows: Sequence[CheckResult], results: Sequence[str], width: int) -> list[tuple[str, list[str]]]:
     """Return the parts for the rows with these results, in their order."""
-    return [
-        (hosts[0] if len(hosts) == 1 else "", list(_lines(row, hosts, width)))
-        for result in results
-        for row, hosts in _alike([row for row in rows if row["result"] == result])
-    ]
+    findings = []
+    for result in results:
+        for row, hosts in _group_by_hosts([row for row in rows if row["result"] == result]):
+            single_host = hosts[0] if len(hosts) == 1 else ""
+            findings.append((single_host, list(_row_lines(row, hosts, width))))
+    return findings
 
 
-def _alike(rows: Sequence[CheckResult]) -> list[tuple[CheckResult, list[str]]]:
+def _group_by_hosts(rows: Sequence[CheckResult]) -> list[tuple[CheckResult, list[str]]]:
     """Combine rows that differ only in their host, and return each with all of its hosts."""
     groups: dict[str, tuple[CheckResult, list[str]]] = {}
     for row in rows:
-        groups.setdefault(repr({**row, "host": bool(row["host"])}), (row, []))[1].append(row["host"] or "")
+        key = repr({**row, "host": bool(row["host"])})
+        _first_row, hosts = groups.setdefault(key, (row, []))
+        hosts.append(row["host"] or "")
     return list(groups.values())
 
 
-def _lines(row: CheckResult, hosts: Sequence[str], width: int) -> Iterator[str]:
-    several = f"{len(hosts)} hosts" if len(hosts) > 1 and len(",".join(hosts)) > _HOST else ""
+def _row_lines(row: CheckResult, hosts: Sequence[str], width: int) -> Iterator[str]:
+    """Yield the lines of a row that is the same for all these hosts."""
+    host_column = ",".join(hosts) or "-"
     texts = [row["observed"]]
-    if several:
+    if len(hosts) > 1 and len(host_column) > _HOST_WIDTH:
+        host_column = f"{len(hosts)} hosts"
         texts.append(f"on: {textwrap.shorten(', '.join(hosts), 160, placeholder=' ...')}")
-    why = f"why ({row['rule']}): " if row.get("rule") else "why: "
-    for head, text in (("overridden: ", row.get("overridden")), (why, _why(row)), ("do: ", _remedy(row))):
-        if text:
-            texts.append(head + text)
-    yield from _cells(_word(row), row["id"], several or ",".join(hosts) or "-", texts, width)
+    if row.get("overridden"):
+        texts.append(f"overridden: {row['overridden']}")
+    if why := _why(row):
+        texts.append(f"why ({row['rule']}): {why}" if row.get("rule") else f"why: {why}")
+    if remedy := _remedy(row):
+        texts.append(f"do: {remedy}")
+    yield from _format_row(_result_label(row), row["id"], host_column, texts, width)
 
 
-def _word(row: CheckResult) -> str:
+def _result_label(row: CheckResult) -> str:
     return "overridden" if row["result"] == FAILED and row["overridden"] is not None else str(row["result"])
 
 
@@ -98,40 +116,44 @@ def _remedy(row: CheckResult) -> str:
 
 
 def _passed_lines(rows: Sequence[CheckResult], width: int) -> Iterator[str]:
+    """Yield one row for each check that has passed: what it has observed, or on which hosts it has passed."""
     for gate in dict.fromkeys(row["id"] for row in rows):
         passed = [row for row in rows if row["id"] == gate and row["result"] == PASSED]
         if not passed:
             continue
-        names = textwrap.shorten(", ".join(row["host"] for row in passed if row["host"]), 160, placeholder=" ...")
-        host, text = f"{len(passed)} hosts", names
         if len(passed) == 1:
-            host, text = passed[0]["host"] or "-", passed[0]["observed"]
-        yield from _cells(PASSED, gate, host, [text], width)
+            host = passed[0]["host"] or "-"
+            text = passed[0]["observed"]
+        else:
+            host = f"{len(passed)} hosts"
+            text = textwrap.shorten(", ".join(row["host"] for row in passed if row["host"]), 160, placeholder=" ...")
+        yield from _format_row(PASSED, gate, host, [text], width)
 
 
-def _cells(result: str, gate: str, host: str, texts: Sequence[str], width: int) -> Iterator[str]:
+def _format_row(result: str, gate: str, host: str, texts: Sequence[str], width: int) -> Iterator[str]:
     """Yield a row. Long texts start below the other columns."""
-    indent = _RESULT + _GATE + _HOST + 3
-    head = f"{result:<{_RESULT}} {gate:<{_GATE}} {host:<{_HOST}} "
-    columns = [wrap_keeping_names(" ".join(text.split()), width - indent) or [""] for text in texts]
-    if any(len(lines) > _FEW for lines in columns):
-        indent = _BELOW
-        columns = [wrap_keeping_names(" ".join(text.split()), width - indent) for text in texts]
+    indent = _RESULT_WIDTH + _CHECK_WIDTH + _HOST_WIDTH + 3
+    prefix = f"{result:<{_RESULT_WIDTH}} {gate:<{_CHECK_WIDTH}} {host:<{_HOST_WIDTH}} "
+    wrapped_texts = [wrap_keeping_names(" ".join(text.split()), width - indent) or [""] for text in texts]
+    if any(len(lines) > _MOST_LINES_IN_COLUMN for lines in wrapped_texts):
+        indent = _LONG_TEXT_INDENT
+        wrapped_texts = [wrap_keeping_names(" ".join(text.split()), width - indent) for text in texts]
     # A long name also takes the space that it needs.
-    if len(head) > indent:
-        yield head.rstrip()[:width]
-        head = " " * indent
-    for part in chain.from_iterable(columns):
-        yield f"{head}{part}".rstrip()
-        head = " " * indent
+    if len(prefix) > indent:
+        yield prefix.rstrip()[:width]
+        prefix = " " * indent
+    for line in chain.from_iterable(wrapped_texts):
+        yield f"{prefix}{line}".rstrip()
+        prefix = " " * indent
 
 
-def _verdict(rows: Sequence[CheckResult], verdict: str, *, advice: bool = True) -> str:
+def _verdict_sentence(rows: Sequence[CheckResult], verdict: str, *, advice: bool = True) -> str:
     # A check counts once, whatever the number of servers.
-    counts = Counter(word for word, unused_id in {(_word(row), row["id"]) for row in rows})
-    words = {FAILED: "failed", "overridden": "overridden", WARNING: "with a warning", INFORMATION: "informational"}
-    said = ", ".join(f"{counts[key]} {word}" for key, word in {**words, PASSED: "passed"}.items() if counts[key])
-    said = f": {said}" if said else ""
+    results = {(_result_label(row), row["id"]) for row in rows}
+    counts = Counter(result for result, _check in results)
+    summary = ", ".join(f"{counts[result]} {label}" for result, label in _COUNT_LABELS.items() if counts[result])
+    summary = f": {summary}" if summary else ""
     if verdict == PASSED:
-        return f"The preflight checks passed{said}."
-    return f"The preflight checks failed{said}.{f' {_OVERRIDE}' if advice else ''}"
+        return f"The preflight checks passed{summary}."
+    sentence = f"The preflight checks failed{summary}."
+    return f"{sentence} {_HOW_TO_OVERRIDE}" if advice else sentence

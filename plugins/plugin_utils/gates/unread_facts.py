@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The finding of a gate that needs a fact which a host has not reported."""
+"""The finding of a preflight check that needs a fact which a host has not reported."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ from .model import WARNING, Finding, View
 CHECK_MANUALLY = "Check it manually before the run; the observation shows the cause."
 
 
-def unread(view: View, host: str, what: str, sentence: str) -> Finding:
+def unread_fact_warning(view: View, host: str, fact: str, sentence: str) -> Finding:
     """Return a warning that a fact is unknown, with the reason.
 
-    ``what``: the name of the fact in ``preflight_facts``. ``sentence``: what is unknown.
+    ``fact``: the name of the fact in ``preflight_facts``. ``sentence``: what is unknown.
     """
-    reason = view.facts(host)["problems"].get(what)
-    return Finding(host, WARNING, f"{sentence}{f': {reason}' if reason else ''}", CHECK_MANUALLY)
+    reason = view.facts(host)["problems"].get(fact)
+    observed = f"{sentence}: {reason}" if reason else sentence
+    return Finding(host, WARNING, observed, CHECK_MANUALLY)

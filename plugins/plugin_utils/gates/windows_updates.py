@@ -12,14 +12,14 @@ from ..updates.kinds import kind_of
 from ..updates.levels import later_hotfixes
 from .model import FAILED, PASSED, WARNING, Finding, View, join_names
 
-_SERVICES = {"wuauserv": "Windows Update", "trustedinstaller": "Windows Modules Installer"}
+_INSTALLER_SERVICES = {"wuauserv": "Windows Update", "trustedinstaller": "Windows Modules Installer"}
 """Services without which wusa.exe ends with 0x80070422 [V, sous-chefs/powershell#40]. That the second one is needed:
 [V, public scripts that repair servicing]."""
 
 
 def automatic_updates(view: View) -> Iterator[Finding]:
     """Check that no policy lets a server restart by itself, also one that only stands in for others in this run."""
-    for host in filter(view.is_modern, view.readable_hosts if view.open else ()):
+    for host in filter(view.is_modern, view.readable_hosts if view.hosts_to_update else ()):
         if view.facts(host).get("automatic_updates"):
             yield Finding(
                 host,
@@ -35,23 +35,27 @@ def automatic_updates(view: View) -> Iterator[Finding]:
 def disabled_services(view: View, host: str) -> Finding | None:
     """Return a finding if a server gets an update of Windows while a service that installs it is disabled."""
     services = view.facts(host).get("services") or {}
-    off = [name for name, each in services.items() if name.casefold() in _SERVICES and each["start_type"] == "disabled"]
-    if not off or not _due(view, host):
+    disabled = [
+        name
+        for name, service in services.items()
+        if name.casefold() in _INSTALLER_SERVICES and service["start_type"] == "disabled"
+    ]
+    if not disabled or not _windows_packages(view, host):
         return None
-    named = join_names([f"{_SERVICES[name.casefold()]} ({name})" for name in off])
-    commands = "; ".join(f"sc config {name} start= demand" for name in off)
+    service_names = join_names([f"{_INSTALLER_SERVICES[name.casefold()]} ({name})" for name in disabled])
+    commands = "; ".join(f"sc config {name} start= demand" for name in disabled)
     return Finding(
         host,
         FAILED,
-        f"Windows updates cannot be installed (0x80070422), because this is disabled: {named}",
+        f"Windows updates cannot be installed (0x80070422), because this is disabled: {service_names}",
         f"Set the start type to manual ({commands}), also in a Group Policy that sets it.",
     )
 
 
 def maybe_superseded(view: View) -> Iterator[Finding]:
     """Yield a warning for each update of Windows that is older than one that its server has."""
-    for host in view.open:
-        for update in _due(view, host):
+    for host in view.hosts_to_update:
+        for update in _windows_packages(view, host):
             if later := later_hotfixes(update, view.readable_hosts[host]["exchange"]["hotfixes"]):
                 yield Finding(
                     host,
@@ -62,7 +66,7 @@ def maybe_superseded(view: View) -> Iterator[Finding]:
                 )
 
 
-def _due(view: View, host: str) -> list[Update]:
+def _windows_packages(view: View, host: str) -> list[Update]:
     """Return the packages of Windows that a server with Exchange 2013 or later still gets."""
-    due = view.chain(host) if view.is_modern(host) else []
-    return [each for each in due if kind_of(each).has_package and not kind_of(each).of_exchange]
+    updates = view.chain(host) if view.is_modern(host) else []
+    return [update for update in updates if kind_of(update).has_package and not kind_of(update).is_for_exchange]

@@ -79,9 +79,9 @@ def _find_broken_installations(session: Session, jobs: Jobs) -> list[BrokenInsta
 
 def _how_to_finish_setup(session: Session, action: str) -> str:
     if action == "install":
-        return cumulative.broken_off(action)[1]
+        return cumulative.interrupted_setup_problem(action)[1]
     if read_entry(session, MAINTENANCE) is None:
-        return cumulative.broken_off("by hand")[1]
+        return cumulative.interrupted_setup_problem("by hand")[1]
     return "Fix the cause. In the next run with that cumulative update, Setup resumes where it stopped."
 
 

@@ -9,18 +9,18 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from ..formats.checks import CheckResult
-from ..gates.judge import PACKAGE, check_as_problem
+from ..gates.judge import PACKAGE_CHECK, check_as_problem
 from ..gates.model import FAILED, WARNING, View, join_names
 from ..gates.newest_fixes import MissingPackage, missing_newest_packages
 from ..gates.run import RELEASE_NOTES, name_to_confirm, updates_with_release_notes
-from ..gates.signed_statements import Override, Statement, of_releases
+from ..gates.signed_statements import Override, Statement, expand_releases
 from ..record.data_format import NeededConfirmation, NeededDownload, Readiness, Schedule
 from ..record.expected_outages import summarise_names
 from ..record.window_fit import describe_fit
 from ..settings.statement_text import DATED
 from ..settings.update_keys import article_number
-from ..updates.downloads import article_address, release_notes_of, to_download
-from ..updates.levels import package_given
+from ..updates.downloads import article_address, download_advice, release_notes_of
+from ..updates.levels import has_package_path
 from ..updates.problems import problem
 from ..updates.saved_progress import saved_progress
 
@@ -47,14 +47,14 @@ def assess(found: Findings) -> tuple[Readiness, list[Problem]]:
     unpackaged = list(_missing_planned_packages(found))
     downloads = _merge_downloads([*unpackaged, *missing_newest_packages(found.view)])
     confirmations = _needed_confirmations(found, downloads)
-    covered = {(RELEASE_NOTES, ""), *((PACKAGE, each.host) for each in unpackaged)}
+    covered = {(RELEASE_NOTES, ""), *((PACKAGE_CHECK, each.host) for each in unpackaged)}
     blocking = [row for row in found.checks if _stops_update(row) and (row["id"], row["host"]) not in covered]
 
     problems = [problem(summarise_names(each["hosts"]), _not_downloaded(each), each["how"]) for each in downloads]
     problems += [problem("", _not_confirmed(each), _read_notes(each)) for each in confirmations]
     problems += map(check_as_problem, blocking)
     fix = _name_checks(blocking)
-    if out := [host for host, facts in found.view.readable_hosts.items() if saved_progress(facts).out]:
+    if out := [host for host, facts in found.view.readable_hosts.items() if saved_progress(facts).out_of_service]:
         # The last lines begin with these servers, and end with the command for them.
         fix.insert(0, f"out of service: {summarise_names(out)}")
     if not found.has_plan and not any(row["rule"] for row in blocking):
@@ -109,12 +109,14 @@ def _name_checks(rows: Sequence[CheckResult]) -> list[str]:
 def _missing_planned_packages(found: Findings) -> Iterator[MissingPackage]:
     """Yield the packages for whose absence the check ``package`` has failed."""
     view = found.view
-    for host in (row["host"] for row in found.checks if row["id"] == PACKAGE and row["host"] and _has_failed(row)):
+    for host in (
+        row["host"] for row in found.checks if row["id"] == PACKAGE_CHECK and row["host"] and _has_failed(row)
+    ):
         on_server = view.readable_hosts[host]["packages"]
         for update in view.packages(host):
-            if not package_given(update) and not on_server.get(update["id"], {}).get("path"):
+            if not has_package_path(update) and not on_server.get(update["id"], {}).get("path"):
                 name = str(update["kb"] or update["title"] or update["id"])
-                yield MissingPackage(host, name, "", f"{to_download([update])} Put it into your package folder.")
+                yield MissingPackage(host, name, "", f"{download_advice([update])} Put it into your package folder.")
 
 
 def _merge_downloads(missing: Sequence[MissingPackage]) -> list[NeededDownload]:
@@ -126,7 +128,7 @@ def _merge_downloads(missing: Sequence[MissingPackage]) -> list[NeededDownload]:
 
 def _needed_confirmations(found: Findings, downloads: Sequence[NeededDownload]) -> list[NeededConfirmation]:
     """Return the unconfirmed release notes of the planned updates, and of those that a download will add."""
-    statements = [each for each in of_releases(found.statements, found.view.updates) if each.gate == RELEASE_NOTES]
+    statements = [each for each in expand_releases(found.statements, found.view.updates) if each.gate == RELEASE_NOTES]
     links = {}
     if any(row["id"] == RELEASE_NOTES and _has_failed(row) for row in found.checks):
         updates = updates_with_release_notes(found.view)

@@ -79,7 +79,9 @@ def _start_of_first_outage(row: Affected) -> float:
 def _describe_web_impact(plan: Plan, members: Sequence[str]) -> str:
     """Return what users miss without front-ends."""
     roles = {plan["turns"][host]["role"] for host in members if host in plan["turns"]}
-    has_mobile_access = any(procedure.mobile and procedure.front_end in roles for procedure in PROCEDURES.values())
+    has_mobile_access = any(
+        procedure.has_mobile_clients and procedure.front_end_role in roles for procedure in PROCEDURES.values()
+    )
     return f"no Outlook Web Access{' and no mobile access' if has_mobile_access else ''}"
 
 

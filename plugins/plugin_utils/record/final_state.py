@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from ..rolling.data_format import Plan
-from ..updates.task_updates import names as article_names
+from ..updates.task_updates import article_names
 from .data_format import ChangeRecord, EstateStatus, FinalDatabase, FinalServer, RecordedHost, RecordedStep
 from .service_gaps import Gap
 from .times import format_duration, seconds_between

@@ -29,8 +29,12 @@ def backups_due(
     to its virtual servers. Until a virtual server has taken them to the new level, they are unchanged, whatever node
     was updated. upgraded: virtual server -> whether the run has upgraded it, or None if that is unknown.
     """
-    service_packs = {str(entry["id"]): str(entry["title"]) for entry in plan["entries"] if kind_of(entry).backup_due}
-    may_keep_backups = {str(entry["title"]) for entry in plan["entries"] if not procedure_for(entry).backups_lost}
+    service_packs = {
+        str(entry["id"]): str(entry["title"]) for entry in plan["entries"] if kind_of(entry).needs_new_backup
+    }
+    may_keep_backups = {
+        str(entry["title"]) for entry in plan["entries"] if not procedure_for(entry).invalidates_backups
+    }
     title_by_server: dict[str, str] = {}
     node_titles_by_cluster: dict[str, dict[str, str]] = {}
     for step in steps:

@@ -11,7 +11,7 @@ from ..formats.host import HostFacts
 from ..rolling.data_format import Plan, Step
 from ..rolling.steps import DATABASE_MOVES, MOVES
 from ..updates.saved_progress import is_held_out, saved_progress
-from ..updates.task_updates import names as article_names
+from ..updates.task_updates import article_names
 from .data_format import ChangeRecord, FoundOutage, Location, Observed, ObservedServer, RecordedOutage, RecordedStep
 from .final_state import missing_updates_by_host
 from .schedule import turn_steps

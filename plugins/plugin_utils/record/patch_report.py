@@ -11,8 +11,8 @@ from typing import Any
 
 from ..updates.catalogue_age import describe_age
 from ..updates.patches import Row
-from ..updates.verdict import MISSING, PATCHED, WORDS
-from ..updates.windows_notices import left_out
+from ..updates.verdict import MISSING, PATCHED, VERDICT_NAMES
+from ..updates.windows_notices import describe_left_out
 from .expected_outages import summarise_names
 from .report import environment
 from .times import parse_time
@@ -59,10 +59,10 @@ def summary(rows: Sequence[Row]) -> str:
 def server_cells(row: Row) -> tuple[str, str, str, str, str, str]:
     """Return the cells of a server, in the order of ``HEADINGS``."""
     if row["state"] == "unknown":
-        return row["host"], WORDS[row["verdict"]], "", "", "", ""
+        return row["host"], VERDICT_NAMES[row["verdict"]], "", "", "", ""
     return (
         row["host"],
-        WORDS[row["verdict"]],
+        VERDICT_NAMES[row["verdict"]],
         row["exchange"],
         row["build"],
         _describe_missing(row),
@@ -126,7 +126,7 @@ def _notes_on_server(row: Row) -> list[str]:
     reasons = [reason["text"] for reason in row["reasons"]]
     # The reason already names an offered update of Exchange.
     is_named = any(reason["code"] == "offered" for reason in row["reasons"])
-    offers = [left_out(offer) for offer in row["left_out"] if not (is_named and offer["reason"] == "exchange")]
+    offers = [describe_left_out(offer) for offer in row["left_out"] if not (is_named and offer["reason"] == "exchange")]
     offers = [text for text in offers if text not in (row["doubt"] or "")]
     return list(dict.fromkeys(filter(None, [*reasons, *row["remarks"], row["source"], *offers])))
 
@@ -159,7 +159,7 @@ def _samples(gauge: str, rows: Sequence[Row]) -> Iterator[tuple[Mapping[str, Any
         host = {"host": row["host"]}
         was_read = row["state"] != "unknown"
         if gauge == "exchange_patch_verdict":
-            yield from (({**host, "verdict": verdict}, int(verdict == row["verdict"])) for verdict in WORDS)
+            yield from (({**host, "verdict": verdict}, int(verdict == row["verdict"])) for verdict in VERDICT_NAMES)
         elif gauge == "exchange_patch_verdict_reason":
             codes = dict.fromkeys(reason["code"] for reason in row["reasons"])
             yield from (({**host, "reason": code}, 1) for code in codes)

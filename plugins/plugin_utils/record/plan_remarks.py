@@ -66,7 +66,7 @@ def add_unproven_servers(
     servers = [facts["exchange"] for facts in hosts.values() if "exchange" in facts]
     if unused := unused_packages(question, servers):
         plan["notices"].append(f"No server of this run can use {describe_unused(unused)}.")
-    missing_releases = plan["newer"] if question.newest else {}
+    missing_releases = plan["newer"] if question.asks_for_newest else {}
     plan["unproven"] = sorted({*doubts_by_host, *missing_releases})
     for host, releases in missing_releases.items():
         tasks.append(f"{host}: {releases[-1]} is missing, and is not in the plan.")

@@ -13,8 +13,8 @@ from jinja2 import Environment
 
 from ..formats.checks import CheckResult
 from ..rolling.steps import title
-from ..updates.verdict import MISSING, NOT_KNOWN, PATCHED, WORDS
-from ..updates.windows_notices import left_out
+from ..updates.verdict import MISSING, NOT_KNOWN, PATCHED, VERDICT_NAMES
+from ..updates.windows_notices import describe_left_out
 from .change_outages import last_seen
 from .data_format import ChangeRecord, RecordedHost, RecordedOutage, RecordedStep, RecordedTurn, ServerLevel
 from .databases import dags_of, describe_membership, merge_databases
@@ -216,9 +216,13 @@ def _badge_and_sentence(record: ChangeRecord) -> dict[str, str]:
         return {"badge": record["outcome"], "colour": record["outcome"], "sentence": SENTENCES[record["outcome"]]}
     given = {server["verdict"] for server in verdicts}
     # WORDS begins with the worst verdict.
-    worst = next(verdict for verdict in WORDS if verdict in given)
+    worst = next(verdict for verdict in VERDICT_NAMES if verdict in given)
     colour = {PATCHED: "done", MISSING: "stopped", NOT_KNOWN: "refused"}[worst]
-    return {"badge": WORDS[worst], "colour": colour, "sentence": f"{count_verdicts(verdicts)}. Nothing was changed."}
+    return {
+        "badge": VERDICT_NAMES[worst],
+        "colour": colour,
+        "sentence": f"{count_verdicts(verdicts)}. Nothing was changed.",
+    }
 
 
 def gate_rows(gates: list[CheckResult]) -> list[CheckRow]:
@@ -352,7 +356,7 @@ def _notices(record: ChangeRecord) -> list[str]:
     further = []
     for name, host in record["hosts"].items():
         for offer in host.get("left_out") or ():
-            text = left_out(offer)
+            text = describe_left_out(offer)
             if not any(text in notice for notice in of_plan):
                 further.append(f"{name}: {text}")
     return [*of_plan, *further]

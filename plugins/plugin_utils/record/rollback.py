@@ -48,7 +48,7 @@ def describe_rollback(
     * tools: the hosts that have only the management tools.
     """
     lines = []
-    if kept and any(kind_of(update).backup_due for update in updates):
+    if kept and any(kind_of(update).needs_new_backup for update in updates):
         lines.append(
             f"{NOT_UPGRADED}: {join_names(sorted(kept), 'virtual servers')}. Their backups"
             " from before this run are still valid. Keep them for a rollback."

@@ -53,7 +53,7 @@ class ServerStates:
         is_held_by_this_run = self._states.get(host) is ServerState.HELD and host not in self.remembered
         if not (state is ServerState.INTERRUPTED and is_held_by_this_run):
             self._set_state(host, state)
-        if progress.out:
+        if progress.out_of_service:
             self._out_since[host] = timestamp_or_default(progress.since, UNKNOWN_TIME)
         else:
             self._out_since.pop(host, None)

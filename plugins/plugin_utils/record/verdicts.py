@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from ..formats.verdict import Verdict
-from ..updates.verdict import MISSING, NOT_KNOWN, PATCHED, WORDS
+from ..updates.verdict import MISSING, NOT_KNOWN, PATCHED, VERDICT_NAMES
 
 STYLES: Final = {PATCHED: "changed", MISSING: "bad", NOT_KNOWN: "warn"}
 """Verdict -> its class in the style sheet of the pages."""
@@ -21,7 +21,7 @@ def count_verdicts(verdicts: Iterable[Mapping[str, Any]]) -> str:
     counts = Counter(server["verdict"] for server in verdicts)
     noun = "server" if counts.total() == 1 else "servers"
     parts = [f"{counts[PATCHED]} of {counts.total()} {noun} patched"]
-    parts += [f"{counts[verdict]} {WORDS[verdict]}" for verdict in (MISSING, NOT_KNOWN) if counts[verdict]]
+    parts += [f"{counts[verdict]} {VERDICT_NAMES[verdict]}" for verdict in (MISSING, NOT_KNOWN) if counts[verdict]]
     return ", ".join(parts)
 
 
@@ -30,7 +30,7 @@ def verdict_rows(verdicts: Mapping[str, Verdict]) -> list[dict[str, Any]]:
     return [
         {
             "name": name,
-            "words": WORDS[server["verdict"]],
+            "words": VERDICT_NAMES[server["verdict"]],
             "style": STYLES[server["verdict"]],
             "reasons": server["reasons"],
         }

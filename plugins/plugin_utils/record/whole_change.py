@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..updates.task_updates import names as article_names
+from ..updates.task_updates import article_names
 from . import change_outages
 from .change_outages import OutageHistory, observed_server
 from .data_format import Availability, ChangeRecord, Closing, FinalServer, MailTest, RecordedHost, RecordedStep

@@ -55,7 +55,7 @@ def sign(initial: Model, plan: Plan) -> None:
     """
     plan["proof"] = {
         "scope": _make_scope(initial, plan),
-        "levels": {name: host.level.words for name, host in initial.hosts.items()},
+        "levels": {name: host.level.as_step_state for name, host in initial.hosts.items()},
     }
     plan["scope_digest"] = sha256(plan["proof"]["scope"])
     plan["digest"] = _plan_digest(plan)

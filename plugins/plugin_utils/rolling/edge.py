@@ -95,7 +95,7 @@ def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[st
 
     The organisation shows the version that the server had when it was subscribed [V, Microsoft's support pages].
     """
-    if not host.edge or not any(kind_of(draft.updates.by_id[key]).whole for key in host.missing_updates):
+    if not host.edge or not any(kind_of(draft.updates.by_id[key]).is_cumulative_update for key in host.missing_updates):
         return []
     return [
         f"{host.name}: renew the Edge subscription (New-EdgeSubscription). Until then the organization shows the "

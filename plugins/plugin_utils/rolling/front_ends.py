@@ -74,7 +74,7 @@ def check_front_ends(
     be read, the directory shows only the service pack, so the operator has to confirm a hotfix. ``exempt``: front-ends
     for which the operator has done so (option ``front_ends_done``), or that never come back (``dead_members``).
     """
-    products_with_front_ends = {name for name, procedure in PROCEDURES.items() if procedure.front_end}
+    products_with_front_ends = {name for name, procedure in PROCEDURES.items() if procedure.front_end_role}
     back_ends = [
         host
         for host in model.hosts.values()
@@ -144,7 +144,7 @@ def check_pools(
     members_to_update: dict[str, list[Host]] = {}
     for name, names in pool_members_in_run(model.hosts.values()).items():
         products = sorted({model.hosts[member].product for member in names})
-        if len(products) > 1 and not all(PROCEDURES[product].balanced for product in products):
+        if len(products) > 1 and not all(PROCEDURES[product].is_load_balanced for product in products):
             problems.add(
                 "",
                 f"The load-balanced pool {name} has members with Exchange {' and '.join(products)}: "
@@ -153,7 +153,7 @@ def check_pools(
             )
     for host in sorted(model.hosts.values(), key=lambda host: host.name):
         has_work = _has_exchange_update(host.missing_updates, updates) or host.rotation in ("out", "draining")
-        if host.pool and host.rotation and has_work and PROCEDURES[host.product].sets_together:
+        if host.pool and host.rotation and has_work and PROCEDURES[host.product].updates_pool_at_once:
             members_to_update.setdefault(host.pool, []).append(host)
     exempt_computers = {short_name(name) for name in exempt}
     for name, excluded_host in sorted(estate["inventory"].items()):
@@ -197,8 +197,10 @@ def _missing_exchange_updates(exchange: Exchange, updates: Updates) -> list[str]
     level = updates.level_of(exchange)
     return [
         str(entry["id"])
-        for entry in updates.of(str(exchange["product"]))
-        if kind_of(entry).of_exchange and levels.for_edition(entry, exchange) and not levels.has(entry, level)
+        for entry in updates.for_product(str(exchange["product"]))
+        if kind_of(entry).is_for_exchange
+        and levels.is_for_edition(entry, exchange)
+        and not levels.has_update(entry, level)
     ]
 
 
@@ -229,7 +231,7 @@ def _organization(model: Model, host: Host, directory: Mapping[str, DirectorySer
 
 
 def _has_exchange_update(keys: Sequence[str], updates: Updates) -> bool:
-    return any(kind_of(updates.by_id[key]).of_exchange for key in keys)
+    return any(kind_of(updates.by_id[key]).is_for_exchange for key in keys)
 
 
 def _check_read_front_end(
@@ -267,7 +269,7 @@ def _check_unread_front_end(
     elif service_pack and entry and int(entry["service_pack"] or 0) < int(service_pack["result"]["service_pack"]):
         problems.add(
             name,
-            f"The front-end server {name} has {levels.words_of(entry['service_pack'])} and is not part of "
+            f"The front-end server {name} has {levels.describe_service_pack(entry['service_pack'])} and is not part of "
             f"this run; {_ORDER_RULE}.",
             f"{remedy}; if it is permanently down, set mailops_exchange_dead_members: [{name}].",
             "front-ends",
@@ -313,7 +315,7 @@ def without_dead(inventory: Mapping[str, AbsentHost], dead: Iterable[str]) -> di
 
 def pools_updated_one_by_one(hosts: Iterable[Host]) -> set[str]:
     """Return the load-balanced pools whose members are updated one after the other."""
-    return {host.pool for host in hosts if host.pool and not PROCEDURES[host.product].sets_together}
+    return {host.pool for host in hosts if host.pool and not PROCEDURES[host.product].updates_pool_at_once}
 
 
 def pool_members_in_run(hosts: Iterable[Host]) -> dict[str, list[str]]:

@@ -104,7 +104,7 @@ def leave_rotation(draft: Draft, name: str) -> list[Step]:
     if host.rotation in (None, "out"):
         return []
     about_other_members = "the members of a pool are updated together"
-    if not PROCEDURES[host.product].sets_together:
+    if not PROCEDURES[host.product].updates_pool_at_once:
         about_other_members = f"the other members of {host.pool} stay in service, and are updated later"
     reason = f"No users are sent to it while it is updated; {about_other_members}."
     before = {"rotation": host.rotation}
@@ -150,7 +150,7 @@ def install_missing_updates(draft: Draft, name: str) -> list[Step]:
     restart_needs: list[str] = []
     first_install_details: StepDetails = {}
     first_kind = kind_of(draft.updates.by_id[host.missing_updates[0]] if host.missing_updates else {})
-    if host.restart_pending and first_kind.by_tasks:
+    if host.restart_pending and first_kind.installs_by_tasks:
         # What interrupted tasks have started may still be at work, and they are followed by a restart anyway.
         restart_needs.append("always")
         first_install_details = {"restart_due": True}
@@ -190,10 +190,10 @@ def _restart_after_update(draft: Draft, host: Host, key: str, restart_needs: lis
         reason = "This update needs a restart." if len(restart_needs) == 1 else "These updates need a restart."
         return _certain_restart(draft, host.name, reason, update=key)
     kind = kind_of(draft.updates.by_id[key])
-    depends_on_session = kind.as_product and PROCEDURES[host.product].session_restart
+    depends_on_session = kind.has_product_setup and PROCEDURES[host.product].restarts_after_session
     if depends_on_session and not host.cluster and is_installed_manually(draft, key):
         reason = "Only if Setup requests it, or did not run in the console session (KB 328839)."
-    elif kind.by_tasks:
+    elif kind.installs_by_tasks:
         reason = "Unless its tasks need no restart, or have had theirs."
     else:
         reason = "Only if the installer requests it."
@@ -214,7 +214,7 @@ def _must_take_effect(draft: Draft, key: str, next_key: str) -> bool:
 
     This is so if the next one requires it, or if one of the two needs a restart before and after itself.
     """
-    if any(kind_of(draft.updates.by_id[update_key]).restarts_around for update_key in (key, next_key)):
+    if any(kind_of(draft.updates.by_id[update_key]).restarts_before_and_after for update_key in (key, next_key)):
         return True
     return any(str(requirement["update"]) == key for requirement in draft.updates.by_id[next_key]["requires"])
 
@@ -228,7 +228,7 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         "armed": "An earlier run has prepared the installation.",
         "finished": "An earlier run started the installation, but the server does not have the update.",
     }.get(host.installation_phases.get(key, ""), "")
-    if host.installation_phases.get(key) == "finished" and levels.has(entry, host.level):
+    if host.installation_phases.get(key) == "finished" and levels.has_update(entry, host.level):
         reason = "The server has the update; the hook after_installation has not finished."
     if not reason and entry.get("prerequisite"):
         reason = "It is a prerequisite of another update in this run."
@@ -238,13 +238,13 @@ def install_update(draft: Draft, name: str, key: str, **extra: Any) -> Step:
         else:
             reason = "Its tasks run in maintenance mode."
         extra |= {"tasks": True, "articles": list(host.articles[key]), "changed": True}
-    level_after = draft.updates.level_after(key, host.level).words
+    level_after = draft.updates.level_after(key, host.level).as_step_state
     return draft.add_host_step(
         "install_update",
         name,
         "update",
         reason or f"The server has {host.level.description}.",
-        dict(host.level.words),
+        dict(host.level.as_step_state),
         dict(level_after),
         key,
         turn=name,
@@ -268,9 +268,9 @@ def verify_host(draft: Draft, name: str, database_minutes: int | None = None) ->
     ``database_minutes``: how long the store may upgrade its databases before that, or None if it does not.
     """
     level = draft.model.hosts[name].level
-    if security.parts(level.build):
+    if security.build_numbers(level.build):
         level = draft.updates.with_named_hotfixes(level)
-    state = dict(level.words)
+    state = dict(level.as_step_state)
     reason = "The server has to report the new build."
     details: StepDetails = {"turn": name}
     if database_minutes is not None:
@@ -321,7 +321,7 @@ def closing_steps(draft: Draft, name: str) -> list[Step]:
     host = draft.model.hosts[name]
     if host.backup_due:
         consequence = (
-            "can no longer be restored" if PROCEDURES[host.product].backups_lost else "may no longer be usable"
+            "can no longer be restored" if PROCEDURES[host.product].invalidates_backups else "may no longer be usable"
         )
         reason = f"Backups from before the service pack {consequence}."
         due = {"backup_due": host.backup_due}

@@ -78,7 +78,7 @@ def _places_of(host: str, computer: str, estate: Estate) -> set[Place]:
     elif role == "edge":
         # Only a subscription shows the site. If each site has only one server, all of them stand in for each other.
         places.add((role, ""))
-    elif own_dags or (role == "mailbox" and PROCEDURES[str(exchange["product"] or entry["product"])].member):
+    elif own_dags or (role == "mailbox" and PROCEDURES[str(exchange["product"] or entry["product"])].member_role):
         # Servers without a DAG, or alone in theirs, are updated one after the other across all sites.
         is_only_member = any(len(dags[dag_name]["members"]) == 1 for dag_name in own_dags if dag_name in dags)
         if is_only_member or not own_dags:

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 from ..formats.estate import Estate
 from ..updates.directory_requirements import (
-    Due,
-    find_due,
-    fitting,
-    newest,
+    PendingPreparation,
+    find_pending_preparation,
+    hosts_able_to_prepare,
+    most_demanding_update,
     why_no_server,
 )
 from ..updates.kinds import kind_of
@@ -32,12 +32,12 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     hosts = [
         host for host in domain_members if any(kind_of(entries[key]).prepares_directory for key in host.missing_updates)
     ]
-    update = newest(entries[key] for host in hosts for key in host.missing_updates)
-    pending = find_due(update, preparation) if update and preparation else None
+    update = most_demanding_update(entries[key] for host in hosts for key in host.missing_updates)
+    pending = find_pending_preparation(update, preparation) if update and preparation else None
     if pending is None or preparation is None:
         return {}
     servers = {host.name: estate["hosts"][host.name]["exchange"] for host in hosts}
-    able_hosts = fitting(pending, servers, preparation.get("sites", {}))
+    able_hosts = hosts_able_to_prepare(pending, servers, preparation.get("sites", {}))
     by_operator = draft.options.directory_preparation == "person"
     if not able_hosts and pending.parts and not by_operator:
         draft.notices.append(
@@ -53,7 +53,7 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
         host,
         "prepare",
         _reason(pending, by_operator=by_operator),
-        dict(pending.found),
+        dict(pending.lowest_numbers),
         pending.required_numbers,
         str(pending.update["id"]),
         by_hand=bool(by_operator and pending.parts),
@@ -62,9 +62,12 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     return {host: [step]}
 
 
-def _reason(pending: Due, *, by_operator: bool) -> str:
+def _reason(pending: PendingPreparation, *, by_operator: bool) -> str:
     if not pending.parts:
-        return f"It is prepared, but {', '.join(pending.behind)} does not show it yet; the run waits for replication."
+        return (
+            f"It is prepared, but {', '.join(pending.lagging_controllers)} does not show it yet; the run waits for "
+            "replication."
+        )
     who = "You do it manually" if by_operator else "The setup account does it"
     return (
         f"{who}, as a member of {pending.rights}, on {pending.place}. No server is updated until that has"

@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from ..formats.host import Exchange, HostFacts
 from ..formats.update import PlannedUpdate
 from ..updates.procedures import PROCEDURES
-from ..updates.security import parts
+from ..updates.security import build_numbers
 from .data_format import Order, RoleInputs, Turn
 from .model import Cluster, Model
 from .planners import planner_of
@@ -41,7 +41,7 @@ def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, 
             turn["hand_to"] = []
             turn["shells"] = []
         turn["updates"] = [entry["id"] for entry in entries if entry["product"] == product]
-        cluster = None if PROCEDURES[product].frees_nodes else model.clusters.get(str(turn["cluster"]))
+        cluster = None if PROCEDURES[product].needs_empty_node else model.clusters.get(str(turn["cluster"]))
         turn["beside"] = _peers(cluster, name) if cluster else []
 
 
@@ -66,7 +66,7 @@ def derive_role_inputs(plan: Order, initial: Model, end: Model, in_directory: Co
             host.name: {
                 "name": host.computer,
                 "service_pack": host.level.service_pack,
-                "version": host.level.build if parts(host.level.build) else host.level.service_pack,
+                "version": host.level.build if build_numbers(host.level.build) else host.level.service_pack,
             }
             for host in updated_outside_clusters
             # For an Edge Transport server the directory shows the version that it had when it was subscribed.

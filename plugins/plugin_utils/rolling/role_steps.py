@@ -219,7 +219,11 @@ def _is_setup_in_progress(update: str, facts: HostFacts) -> bool:
     """Return whether Setup runs, has ended unobserved, or has broken off."""
     installation = facts["installations"].get(update) or {}
     phase = installation.get("phase")
-    unobserved = phase in ("finished", "interrupted") and not installation.get("reported") and saved_progress(facts).out
+    unobserved = (
+        phase in ("finished", "interrupted")
+        and not installation.get("reported")
+        and saved_progress(facts).out_of_service
+    )
     return bool(
         phase in ("armed", "running")
         or unobserved

@@ -72,7 +72,7 @@ def redundant_servers_for_routing(model: Model, estate: Estate) -> list[frozense
 
 def is_mailbox_server(host: Host) -> bool:
     """Return whether a host is a Mailbox server of Exchange 2013 or later."""
-    return bool(PROCEDURES[host.product].member) and not (host.client_access or host.edge or host.tools_only)
+    return bool(PROCEDURES[host.product].member_role) and not (host.client_access or host.edge or host.tools_only)
 
 
 def _serving_elsewhere(

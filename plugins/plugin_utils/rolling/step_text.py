@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from ..updates.procedures import ADDONS
-from ..updates.task_updates import names
+from ..updates.task_updates import article_names
 from .data_format import Step
 from .model import Model
 from .steps import step_words
@@ -54,7 +54,7 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
         template = definition.get("tasks", template)
     text = template.format_map(values) + _upgrade_text(step)
     if step["step"] == "install_update" and step.get("articles"):
-        text += f": {', '.join(names(step['articles']))}"
+        text += f": {', '.join(article_names(step['articles']))}"
     if step.get("unpredictable"):
         text += ", if needed"
     return {**step, "words": text, "place": place}

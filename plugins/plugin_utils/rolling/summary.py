@@ -56,7 +56,7 @@ def summarise_plan(
         "outages": _total_outages(draft),
         "databases": database_summary.summarise_databases(initial, steps),
         "predicted": {
-            "hosts": {name: host.level.words for name, host in final.hosts.items()},
+            "hosts": {name: host.level.as_step_state for name, host in final.hosts.items()},
             "groups": {
                 f"{cluster.name}/{group.name}": _predicted_group(group)
                 for cluster in final.clusters.values()
@@ -66,7 +66,7 @@ def summarise_plan(
         },
         "final": {
             "hosts": {
-                name: {"product": _final_product(updates, initial.hosts[name]), **host.level.words}
+                name: {"product": _final_product(updates, initial.hosts[name]), **host.level.as_step_state}
                 for name, host in final.hosts.items()
             },
             "clusters": {cluster.name: _final_groups(cluster) for cluster in final.clusters.values()},
@@ -92,8 +92,8 @@ def _title(updates: Updates, installed: Collection[str], initial: Model) -> str:
     # A server without missing updates may be newer than the level that the others get.
     outdated_hosts = [host for host in initial.hosts.values() if host.missing_updates]
     builds = [host.level.build for host in outdated_hosts or initial.hosts.values()]
-    installed_updates = [update for update in updates.given if update["id"] in installed]
-    return title_of(installed_updates or updates.given, builds)
+    installed_updates = [update for update in updates.specified if update["id"] in installed]
+    return title_of(installed_updates or updates.specified, builds)
 
 
 def _follow_up_tasks(initial: Model, draft: Draft, units_with_work: Sequence[str]) -> list[str]:

@@ -54,7 +54,7 @@ def violations(model: Model, name: str) -> set[str]:
         broken.add(f"3: {', '.join(sorted(nodes_out_of_service))} of {cluster.name} are out of service together")
     for node, host_name in cluster.hosts.items():
         host = model.hosts[host_name]
-        if node in cluster.up and host.is_installer_running and PROCEDURES[host.product].frees_nodes:
+        if node in cluster.up and host.is_installer_running and PROCEDURES[host.product].needs_empty_node:
             broken.add(f"2: the Cluster service runs on {node} beside the installer")
     for group in cluster.groups.values():
         if not group.virtual_server:
@@ -146,7 +146,7 @@ def _install_update(model: Model, step: Step, updates: Updates) -> None:
     host = model.hosts[step["host"]]
     key = step["object"]
     require(host.missing_updates[:1] == (key,), step, f"the chain of the host is {list(host.missing_updates)}")
-    if host.cluster and PROCEDURES[host.product].frees_nodes:
+    if host.cluster and PROCEDURES[host.product].needs_empty_node:
         cluster = model.clusters[host.cluster]
         require(host.node not in cluster.up, step, "2: the Cluster service of the node runs")
         owners = [group.owner for group in cluster.groups.values() if group.virtual_server or group.quorum]
@@ -162,11 +162,11 @@ def _install_update(model: Model, step: Step, updates: Updates) -> None:
         host.name,
         level=updates.level_after(key, host.level),
         missing_updates=host.missing_updates[1:],
-        lacks_virtual_server_update=updates.raises(host.missing_updates[1:]),
-        missing_store_updates=updates.stores(host.missing_updates[1:]),
+        lacks_virtual_server_update=updates.upgrades_virtual_servers(host.missing_updates[1:]),
+        missing_store_updates=updates.upgrading_databases(host.missing_updates[1:]),
         installation_phases={**host.installation_phases, key: "finished"},
         restart_pending=host.restart_pending or updates.by_id[key]["restart"] == "always",
-        backup_due=key if kind_of(updates.by_id[key]).backup_due else host.backup_due,
+        backup_due=key if kind_of(updates.by_id[key]).needs_new_backup else host.backup_due,
     )
 
 

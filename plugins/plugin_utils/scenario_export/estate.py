@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any
 
 from ..formats.host import DirectoryServer, HostFacts
-from ..gates.authentication import USE
+from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts
 from ..hosts.errors import Refused
 from ..settings.spec import PREFIX
@@ -201,7 +201,9 @@ def _authentication(seen: ObservedServers) -> Written:
     if told is None:
         return {}
     certificates = [each for row in organization["servers"].values() for each in row.get("certificates") or []]
-    ends = [each["ends"] for each in certificates if each["thumbprint"] == told or USE in each["services"]]
+    ends = [
+        each["ends"] for each in certificates if each["thumbprint"] == told or SERVER_AUTHENTICATION in each["services"]
+    ]
     if not ends:
         return {"missing": True}
     now = seen.time
@@ -244,9 +246,9 @@ def _not_modelled(seen: ObservedServers) -> Iterator[str]:
     yield from (f"{name} is not in the model: {why}" for name in seen.hosts if (why := seen.missing(name)))
     for group, computers in groups.left_out(seen, Names(seen)).items():
         yield f"{group} is in the model without {', '.join(computers)}, which this run does not read."
-    for key in (each["id"] for each in seen.updates if kind_of(each).by_tasks):
+    for key in (each["id"] for each in seen.updates if kind_of(each).installs_by_tasks):
         yield f"{key}: a lab tool replaces its installer."
-    if begun := [name for name, each in seen.usable_hosts.items() if saved_progress(each).unit_begun]:
+    if begun := [name for name, each in seen.usable_hosts.items() if saved_progress(each).begun_here_or_in_dag]:
         yield f"An earlier run has left work to finish on {', '.join(begun)}: the model begins without its state files."
     unknown = sorted({number for number in _numbers(seen) if number and number not in LANGUAGES})
     if unknown:

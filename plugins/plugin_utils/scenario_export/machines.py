@@ -11,7 +11,7 @@ from typing import Any
 
 from ..formats.host import EngineBackups, HostFacts, PreflightFacts
 from ..gates import interfering
-from ..gates.concurrent_work import BACKUPS, INSTALLERS, LEFT_OVER, UNSURE_INSTALLER
+from ..gates.concurrent_work import BACKUPS, HARMLESS_FILE_RENAMES, INSTALLERS, UNSURE_INSTALLER
 from ..gates.model import preflight_facts, read_data
 from ..hosts.process_names import MODERN_INSTALLERS
 from .observed_servers import Written, hours
@@ -25,7 +25,7 @@ RESTARTS = {
     "parts of Windows are to be replaced at the next start": "servicing",
     "Windows Update has asked for it": "windows_update",
     "files are to be renamed at the next start": "renames",
-    LEFT_OVER: "left_over",
+    HARMLESS_FILE_RENAMES: "left_over",
     "an update of Windows has asked for it": "update_program",
 }
 """Reasons for a pending restart (``facts/facts.py``), and their names in the estate."""
@@ -53,7 +53,7 @@ def machine(facts: PreflightFacts) -> Written:
 def restart(facts: PreflightFacts) -> str | None:
     """Return the reason for a pending restart. One that prevents an update takes precedence over old files."""
     marks = [RESTARTS[each] for each in facts.get("pending_restart") or [] if each in RESTARTS]
-    return min(marks, key=lambda mark: mark == RESTARTS[LEFT_OVER], default=None)
+    return min(marks, key=lambda mark: mark == RESTARTS[HARMLESS_FILE_RENAMES], default=None)
 
 
 def places(facts: PreflightFacts) -> Written:
@@ -72,11 +72,11 @@ def places(facts: PreflightFacts) -> Written:
 def _processes(facts: PreflightFacts) -> Iterator[str]:
     """Yield the programs that a gate looks for, and that do not belong to a service."""
     services = facts.get("services") or {}
-    explained = set(interfering.programs(facts["processes"] or [], services))
+    explained = set(interfering.interfering_programs(facts["processes"] or [], services))
     open_files = read_data("setup.yml")["open_files"]
     for image in facts["processes"] or []:
         name = image.casefold()
-        if image in explained or name in open_files or name in _OF_ITSELF or interfering.monitors([image]):
+        if image in explained or name in open_files or name in _OF_ITSELF or interfering.running_monitors([image]):
             yield image
 
 
@@ -90,13 +90,13 @@ def services(host: HostFacts, *, modern: bool) -> dict[str, Any]:
     wanted = read_data("setup.yml")["services"]
     held, needed_by = host["interfering"]["held"], host["interfering"]["needed_by"]
     for name, each in (preflight_facts(host).get("services") or {}).items():
-        state = "running" if each["state"] in interfering.ACTIVE else "stopped"
+        state = "running" if each["state"] in interfering.ACTIVE_STATES else "stopped"
         start = _START_TYPES.get(str(each["start_type"]))
         display = str(each["display_name"])
         needs = sorted(needed for needed, others in needed_by.items() if name in others)
         if needs or interfering.interferes(name, display):
             # A service that only its dependent services keep running can be stopped.
-            refuses = (name in held and name not in needed_by) or not interfering.obeys(name, display)
+            refuses = (name in held and name not in needed_by) or not interfering.can_be_stopped(name, display)
             result[name] = service(name, display, state, start, refuses=refuses, needs=needs)
         elif modern and (
             (name in wanted["running"] and state != "running")

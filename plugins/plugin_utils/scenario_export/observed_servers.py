@@ -18,8 +18,8 @@ from ..formats.incoming import read_as
 from ..formats.organization import OrganizationFacts
 from ..formats.update import Update
 from ..gates.model import preflight_facts
-from ..updates.problems import not_read
-from ..updates.security import parts
+from ..updates.problems import why_not_read
+from ..updates.security import build_numbers
 
 Written = dict[str, Any]
 
@@ -82,7 +82,7 @@ class ObservedServers:
         """Return why a host cannot be in the estate, or "" if it can."""
         facts = self.hosts[host]
         if "exchange" not in facts or facts.get("unreachable"):
-            return not_read(facts)[0]
+            return why_not_read(facts)[0]
         if not facts["exchange"]["installed"]:
             return "it has no Exchange."
         return str(facts["cluster_problem"]) if facts["exchange"]["clustered"] and not facts["cluster"] else ""
@@ -136,7 +136,7 @@ def free(name: str, taken: Iterable[str]) -> str:
 
 def is_modern(exchange: Exchange) -> bool:
     """Return whether a server has Exchange 2013 or later, whose builds have four parts."""
-    return bool(parts(exchange["build"]))
+    return bool(build_numbers(exchange["build"]))
 
 
 def hours(value: object) -> float | None:

@@ -13,7 +13,7 @@ from ..formats.host import HostFacts, SourceFile
 from ..formats.update import Update, unknown_update
 from ..gates.model import preflight_facts
 from ..updates.kinds import kind_of
-from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, row_of
+from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, task_update_facts
 from .observed_servers import ObservedServers, Written, is_modern
 
 
@@ -25,7 +25,7 @@ def packages(seen: ObservedServers) -> dict[str, Written]:
 
 def tools(seen: ObservedServers, names: Mapping[str, str]) -> dict[str, list[str]]:
     """Return the site's own task files, each with the hosts that need it. names: those of the estate."""
-    own = [each for each in seen.updates if kind_of(each).by_tasks and each["id"] != WINDOWS_UPDATES]
+    own = [each for each in seen.updates if kind_of(each).installs_by_tasks and each["id"] != WINDOWS_UPDATES]
     modern = {name: facts for name, facts in seen.usable_hosts.items() if is_modern(facts["exchange"])}
     return {str(each["id"]): [names[name] for name in modern if is_needed(each, modern[name])] for each in own}
 
@@ -35,7 +35,7 @@ def offers(facts: HostFacts) -> Written:
 
     The run on the model has the same settings, so each update is in a category that they accept.
     """
-    row = row_of(facts, WINDOWS_UPDATES)
+    row = task_update_facts(facts, WINDOWS_UPDATES)
     articles = (
         articles_of(row)
         if row
@@ -72,7 +72,7 @@ def _package(update: Update, files: Mapping[str, SourceFile]) -> Written:
     package, result = update["package"], update["result"]
     path = str(package["path"] or package["file"] or "")
     written: Written = {"product": update["product"], "kind": _kind(update)}
-    if kind_of(update).whole:
+    if kind_of(update).is_cumulative_update:
         path = ""
     if name := re.split(r"[\\/]", path)[-1]:
         written["file"] = name
@@ -81,7 +81,7 @@ def _package(update: Update, files: Mapping[str, SourceFile]) -> Written:
     brought: dict[str, Any] = {
         key: result[key] for key in ("service_pack", "hotfix", "build") if result.get(key) is not None
     }
-    if kind_of(update).as_product and not kind_of(update).whole:
+    if kind_of(update).has_product_setup and not kind_of(update).is_cumulative_update:
         # The number of the service pack is sufficient.
         brought.pop("build", None)
     written |= brought
@@ -91,11 +91,11 @@ def _package(update: Update, files: Mapping[str, SourceFile]) -> Written:
         written["release"] = update["release"]
     if update["applies"]:
         written["os"] = list(update["applies"]["os"])
-    if kind_of(update).as_product and not update["command"]:
+    if kind_of(update).has_product_setup and not update["command"]:
         written["by_hand"] = True
     return written
 
 
 def _kind(update: Update) -> str:
     kind = kind_of(update)
-    return kind.name if kind.as_product or kind.whole else "hotfix"
+    return kind.name if kind.has_product_setup or kind.is_cumulative_update else "hotfix"

@@ -15,7 +15,7 @@ from ..exchange.maintenance.default_start_types import default_start_type
 from ..formats.host import Exchange, HostFacts, PreflightFacts, ServiceFacts
 from ..formats.incoming import read_as
 from ..formats.organization import OrganizationServer
-from ..gates.authentication import USE
+from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts, read_data
 from ..updates.procedures import PROCEDURES
 from . import machines
@@ -91,7 +91,7 @@ def _legacy_server(seen: ObservedServers, names: Names, name: str) -> Written:
         written["suite_service_pack"] = exchange["suite_service_pack"]
     entry = seen.directory_entry(exchange["computer_name"])
     said = host.get("front_end")
-    if (entry and entry["front_end"] if said is None else said) and PROCEDURES[str(exchange["product"])].front_end:
+    if (entry and entry["front_end"] if said is None else said) and PROCEDURES[str(exchange["product"])].front_end_role:
         written["role"] = "front_end"
     if exchange["clustered"] and host["cluster"] and (cluster := host["cluster"]["name"]):
         written["cluster"] = cluster
@@ -119,7 +119,7 @@ def _components(exchange: Exchange) -> dict[str, Any]:
     """Return the optional services of a version, and those that are off after its installation."""
     if is_modern(exchange):
         return {}
-    if not PROCEDURES[str(exchange["product"])].active_directory:
+    if not PROCEDURES[str(exchange["product"])].uses_active_directory:
         extra = [name for name in exchange["services"] if name.startswith("MSExchange") and name not in _CORE_55]
     else:
         extra = [name for name in _OFF_AT_FIRST if _runs(exchange["services"].get(name))]
@@ -220,7 +220,7 @@ def _certificate(told: OrganizationServer, facts: PreflightFacts, now: float) ->
     ends = [
         (datetime.fromisoformat(each["ends"]).timestamp() - now) / 3600
         for each in told.get("certificates") or []
-        if USE not in each["services"] and (each["services"] or each["thumbprint"] in bound)
+        if SERVER_AUTHENTICATION not in each["services"] and (each["services"] or each["thumbprint"] in bound)
     ]
     return hours(min(ends, default=None))
 

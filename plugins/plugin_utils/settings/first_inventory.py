@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from ..formats.host import DirectoryServer
-from ..updates.security import NEWEST
+from ..updates.security import NEWEST_SECURITY_UPDATE
 from .host_names import inventory_name, printable_text
 
 # The names of the files in the folder.
@@ -84,7 +84,7 @@ def inventory(
     if authority:
         directory["ca_file"] = AUTHORITY
     if has_modern_exchange:
-        update = (NEWEST, "or one release, such as exchange-2026-12-su")
+        update = (NEWEST_SECURITY_UPDATE, "or one release, such as exchange-2026-12-su")
     else:
         update = ("exchange2003-sp2", "the update to install")
     variables = (

@@ -12,8 +12,8 @@ from ..formats.update import Update
 from ..hosts.errors import Refused
 from ..updates.cumulative import has_update
 from ..updates.kinds import kind_of
-from ..updates.levels import package_given
-from ..updates.security import FOLDER, NEWEST, for_cumulative, is_release, newest
+from ..updates.levels import has_package_path
+from ..updates.security import ALL_IN_FOLDER, NEWEST_SECURITY_UPDATE, is_for_same_cu, is_release, newest_keys
 from .suggestions import did_you_mean, nearest
 
 _ARTICLE = re.compile(r"(?:kb|q)?(\d{5,7})")
@@ -37,12 +37,12 @@ def update_keys(written: str, catalogue: Mapping[str, Update]) -> list[str]:
     keys = [key for key, release in releases.items() if _bare(release) == bare_name]
     if is_newest(written):
         # Packages that are newer than the catalogue have no release.
-        keys = newest([entry for entry in catalogue.values() if kind_of(entry).one_of_many])
-        if bare_name == FOLDER:
+        keys = newest_keys([entry for entry in catalogue.values() if kind_of(entry).is_security_update])
+        if bare_name == ALL_IN_FOLDER:
             return _packaged_updates(catalogue, keys)
     elif not keys and (is_release(written) or _LIKE_A_RELEASE.match(bare_name)):
         release_names = sorted(set(releases.values()))
-        similar_release = nearest(written, _names_of_same_month(written, [*release_names, NEWEST]))
+        similar_release = nearest(written, _names_of_same_month(written, [*release_names, NEWEST_SECURITY_UPDATE]))
         latest_releases = ", ".join(release_names[-3:])
         remedy = f"{did_you_mean(similar_release)}The latest are {latest_releases}; a catalogue file can add others"
         raise UnknownUpdate(f"the catalogue has no update {written}", remedy=remedy)
@@ -60,17 +60,17 @@ def _packaged_updates(catalogue: Mapping[str, Update], newest_keys: Iterable[str
     If a cumulative update has no package, and no other installation media upgrade it, its newest known update (one of
     ``newest_keys``) is included, so that the missing package is reported.
     """
-    packaged = [key for key, entry in catalogue.items() if kind_of(entry).by_build and package_given(entry)]
+    packaged = [key for key, entry in catalogue.items() if kind_of(entry).is_shown_by_build and has_package_path(entry)]
     chosen = [key for key in packaged if not catalogue[key].get("instead")]
     if not chosen:
         raise Refused(
-            f"{FOLDER} stands for all updates with a package, and there is none",
+            f"{ALL_IN_FOLDER} stands for all updates with a package, and there is none",
             remedy="Put Microsoft's downloads into a folder, and specify it in mailops_exchange_catalogue",
         )
-    cumulative_updates = [catalogue[key] for key in chosen if kind_of(catalogue[key]).whole]
+    cumulative_updates = [catalogue[key] for key in chosen if kind_of(catalogue[key]).is_cumulative_update]
     for key in newest_keys:
         update = catalogue[key]
-        if any(for_cumulative(catalogue[chosen_key], _build_of(update)) for chosen_key in chosen):
+        if any(is_for_same_cu(catalogue[chosen_key], _build_of(update)) for chosen_key in chosen):
             continue
         of_same_product = [entry for entry in cumulative_updates if entry["product"] == update["product"]]
         if not any(has_update(update, _build_of(entry)) for entry in of_same_product):
@@ -123,7 +123,7 @@ def article_number(written: str) -> str:
 
 def is_newest(written: str) -> bool:
     """Return whether a name stands for the newest updates instead of a certain one."""
-    return _bare(written) in (FOLDER, _bare(NEWEST))
+    return _bare(written) in (ALL_IN_FOLDER, _bare(NEWEST_SECURITY_UPDATE))
 
 
 def _bare(key: str) -> str:

@@ -15,20 +15,20 @@ def half_installed_updates(facts: HostFacts) -> list[BrokenUpdate]:
 
 def describe_broken_update(broken: BrokenUpdate) -> tuple[str, str]:
     """Return what has happened, and how to finish the installation."""
-    what = f"The installation of {broken['update']} has broken off"
+    problem = f"The installation of {broken['update']} has broken off"
     if not broken["half_installed"]:
         return (
-            f"{what}, and may have replaced some files.",
+            f"{problem}, and may have replaced some files.",
             "The next run with that security update or a later one installs it again.",
         )
     return (
-        f"{what}: the server shows its build, but Windows Installer has logged no success.",
+        f"{problem}: the server shows its build, but Windows Installer has logged no success.",
         manual_repair_advice(broken["folder"]),
     )
 
 
 def manual_repair_advice(folder: str) -> str:
-    """Return how to finish a half-installed security update. ``folder``: that of its job."""
+    """Return how to finish a half-installed security update. ``folder``: the folder of its installation job."""
     return (
         "Run the update's package on the server, from an elevated command prompt, until it succeeds. If it "
         f"has succeeded, but the Application log no longer shows that, delete the folder {folder}."

@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from ..formats.host import Exchange
 from ..formats.update import Update
 from .kinds import kind_of
-from .security import parts
+from .security import build_numbers
 
 _QUESTIONS = {
     "diagnostic_data": "whether Exchange sends diagnostic data to Microsoft (true or false)",
@@ -28,31 +28,31 @@ _QUESTIONS = {
 CHOICES = {"diagnostic_data": (True, False), "extended_protection": (True, False, "except_ews")}
 """The possible values of each choice."""
 
-PARTS = ("schema", "organization", "domain")
+DIRECTORY_PARTS = ("schema", "organization", "domain")
 """The parts of Active Directory that setup needs prepared, in this order."""
 
 
 def has_update(update: Update, build: object) -> bool:
     """Return whether a server with that build has the update or a later one, with or without security updates."""
-    return parts(build)[:3] >= parts(update["result"]["build"])[:3]
+    return build_numbers(build)[:3] >= build_numbers(update["result"]["build"])[:3]
 
 
-def leads_from(update: Update, product: object, build: object) -> bool:
+def can_upgrade(update: Update, product: object, build: object) -> bool:
     """Return whether the update's setup upgrades a server of that product and build in place."""
     lowest = update["upgrades"].get(str(product))
-    return lowest is not None and parts(build) >= parts(lowest)
+    return lowest is not None and build_numbers(build) >= build_numbers(lowest)
 
 
 def products_after(entries: Sequence[Update], product: str) -> set[str]:
     """Return the products that a server has on its way through these updates, including its current one."""
     products = {product}
-    for entry in sorted((each for each in entries if kind_of(each).whole), key=_build):
+    for entry in sorted((update for update in entries if kind_of(update).is_cumulative_update), key=_build):
         if products & set(entry["upgrades"]):
             products.add(str(entry["product"]))
     return products
 
 
-def find_way(
+def find_upgrade_path(
     entries: Sequence[Update], product: str, build: object, *, unfinished: bool = False
 ) -> tuple[list[Update], tuple[str, str] | None]:
     """Return the shortest path of updates to the newest of ``entries``, and what prevents the next step, if anything.
@@ -60,29 +60,35 @@ def find_way(
     ``unfinished``: the setup of an update has failed halfway on the server. The same setup continues there, even if the
     server already shows its build.
     """
-    way: list[Update] = []
-    for entry in entries if unfinished else ():
-        if parts(entry["result"]["build"])[:3] == parts(build)[:3]:
-            way, product = [entry], str(entry["product"])
+    path: list[Update] = []
+    if unfinished:
+        for entry in entries:
+            if build_numbers(entry["result"]["build"])[:3] == build_numbers(build)[:3]:
+                path = [entry]
+                product = str(entry["product"])
     while True:
-        left = [entry for entry in entries if not has_update(entry, build)]
-        if not left:
-            return way, None
-        leading = [entry for entry in left if leads_from(entry, product, build)]
-        if not leading:
+        missing = [entry for entry in entries if not has_update(entry, build)]
+        if not missing:
+            return path, None
+        installable = [entry for entry in missing if can_upgrade(entry, product, build)]
+        if not installable:
             # Name the update that the server could get if it were newer.
-            own = [entry for entry in left if product in entry["upgrades"]]
-            return way, no_upgrade_path(max(own or left, key=_build), product, build)
-        step = max(leading, key=_build)
-        way.append(step)
-        product, build = str(step["product"]), step["result"]["build"]
+            for_product = [entry for entry in missing if product in entry["upgrades"]]
+            return path, no_upgrade_path(max(for_product or missing, key=_build), product, build)
+        next_update = max(installable, key=_build)
+        path.append(next_update)
+        product = str(next_update["product"])
+        build = next_update["result"]["build"]
 
 
 def is_due(entries: Sequence[Update], exchange: Exchange) -> bool:
     """Return whether a server still needs a cumulative update among ``entries``."""
-    whole = [entry for entry in entries if kind_of(entry).whole]
+    cumulative_updates = [entry for entry in entries if kind_of(entry).is_cumulative_update]
     unfinished = bool(exchange.get("unfinished_setup"))
-    return bool(find_way(whole, str(exchange["product"]), exchange["build"], unfinished=unfinished)[0])
+    path, _obstacle = find_upgrade_path(
+        cumulative_updates, str(exchange["product"]), exchange["build"], unfinished=unfinished
+    )
+    return bool(path)
 
 
 def no_upgrade_path(update: Update, product: str, build: object) -> tuple[str, str]:
@@ -99,19 +105,19 @@ def no_upgrade_path(update: Update, product: str, build: object) -> tuple[str, s
     )
 
 
-def broken_off(doing: str) -> tuple[str, str]:
+def interrupted_setup_problem(setup_mode: str) -> tuple[str, str]:
     """Return why a run cannot continue a setup that has failed halfway, and what to do.
 
-    ``doing``: upgrade, install, or by hand, which is an upgrade that no run has started.
+    ``setup_mode``: upgrade, install, or by hand, which is an upgrade that no run has started.
     """
-    if doing == "by hand":
+    if setup_mode == "by hand":
         return (
             "An Exchange upgrade that no run started was interrupted on the server: Exchange is down.",
             "Run the same Setup.exe with /Mode:Upgrade manually on the server until it completes. If it "
             "reports a disabled service, first restore the start types of the Exchange services (automatic, for "
             "those that were) and move the folder C:\\ExchangeSetupLogs away.",
         )
-    if doing == "install":
+    if setup_mode == "install":
         return (
             "An Exchange installation was interrupted on the server. Only the Setup wizard can resume it.",
             "Run Setup.exe from the same installation media manually on the server until it completes.",
@@ -122,21 +128,21 @@ def broken_off(doing: str) -> tuple[str, str]:
     )
 
 
-def unprepared_parts(wanted: Mapping[str, int], numbers: Mapping[str, int | None]) -> list[str]:
-    """Return which of ``PARTS`` are below the wanted numbers, in the order in which they are prepared."""
-    return [part for part in PARTS if (numbers.get(part) or 0) < wanted[part]]
+def unprepared_parts(required: Mapping[str, int], numbers: Mapping[str, int | None]) -> list[str]:
+    """Return which parts of the directory are below the required numbers, in the order in which they are prepared."""
+    return [part for part in DIRECTORY_PARTS if (numbers.get(part) or 0) < required[part]]
 
 
 def missing_choices(update: Update) -> tuple[str, str] | None:
     """Return which choices the operator still has to make for a setup, and where, or None if there are none."""
-    names = [name for name, chosen in update["choices"].items() if chosen is None]
-    if not names:
+    undecided = [name for name, chosen in update["choices"].items() if chosen is None]
+    if not undecided:
         return None
     return (
-        f"The setup of {update['title']} needs a decision: {', and '.join(_QUESTIONS[name] for name in names)}.",
-        f"Set {' and '.join(names)} under choices of {update['id']} in a catalogue file.",
+        f"The setup of {update['title']} needs a decision: {', and '.join(_QUESTIONS[name] for name in undecided)}.",
+        f"Set {' and '.join(undecided)} under choices of {update['id']} in a catalogue file.",
     )
 
 
 def _build(entry: Update) -> tuple[int, ...]:
-    return parts(entry["result"]["build"])
+    return build_numbers(entry["result"]["build"])

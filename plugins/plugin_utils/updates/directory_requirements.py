@@ -11,22 +11,24 @@ until the others show it, too. Commands, places and rights: [V, Microsoft's docu
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ..formats.directory import DomainController, Preparation
 from ..formats.host import Exchange
 from ..formats.update import Update
-from .cumulative import PARTS
+from .cumulative import DIRECTORY_PARTS
 from .kinds import kind_of
 
-SCHEMA_ADMINS, ENTERPRISE_ADMINS, DOMAIN_ADMINS = 518, 519, 512
-"""Last part of the security identifiers of these groups, whose names depend on the language [V, MS-DTYP]."""
+SCHEMA_ADMINS = 518
+ENTERPRISE_ADMINS = 519
+DOMAIN_ADMINS = 512
+"""Last part of the security identifiers of these three groups, whose names depend on the language [V, MS-DTYP]."""
 GROUPS = {SCHEMA_ADMINS: "Schema Admins", ENTERPRISE_ADMINS: "Enterprise Admins", DOMAIN_ADMINS: "Domain Admins"}
 METHODS = ("run", "person")
 """The ways to prepare it: a job of the run with the setup account, or an operator whom the run calls."""
 
-_FRAGILE = "Server 2025"
+_FRAGILE_WINDOWS = "Server 2025"
 """Windows of a schema master on which an extension of the schema can create duplicate values, which stops replication.
 
 KB5068861 of November 2025 and later updates repair it [V, Exchange Team Blog].
@@ -34,7 +36,7 @@ KB5068861 of November 2025 and later updates repair it [V, Exchange Team Blog].
 
 
 @dataclass(frozen=True)
-class Due:
+class PendingPreparation:
     """The remaining preparation for a cumulative update."""
 
     update: Update
@@ -43,35 +45,35 @@ class Due:
     """The parts that setup has to prepare. If empty, all are prepared and only replication is missing."""
     domains: tuple[str, ...]
     """The domains to prepare, if the part domain is among them."""
-    found: Mapping[str, int | None]
+    lowest_numbers: Mapping[str, int | None]
     """The lowest number of each part."""
-    home: str = ""
+    master_domain: str = ""
     """The domain of the schema master."""
-    site: str = ""
+    master_site: str = ""
     """The site of the schema master."""
-    master: str = ""
+    master_at_risk: str = ""
     """The name of the schema master, if its Windows needs an update before its schema is extended."""
-    behind: tuple[str, ...] = ()
+    lagging_controllers: tuple[str, ...] = ()
     """Domain controllers that do not show all numbers yet."""
-    silent: Mapping[str, str] = field(default_factory=dict)
+    unreadable_controllers: Mapping[str, str] = field(default_factory=dict)
     """Unreadable domain controllers, with the reason."""
 
     @property
     def required_numbers(self) -> dict[str, int]:
         """The number that the update requires for each part."""
-        return {part: int(numbers_needed(self.update)[part]) for part in PARTS}
+        return {part: int(numbers_needed(self.update)[part]) for part in DIRECTORY_PARTS}
 
     @property
     def needs_schema_master(self) -> bool:
-        """True if it has to be done in the domain and site of the schema master."""
+        """True if setup has to run in the domain and site of the schema master."""
         return bool({"schema", "organization"} & set(self.parts))
 
     @property
     def switches(self) -> tuple[str, ...]:
         """The switches with which setup has to be run, one run for each."""
-        others = [domain for domain in self.domains if domain != self.home]
+        other_domains = [domain for domain in self.domains if domain != self.master_domain]
         if self.needs_schema_master:
-            return ("/PrepareAD", "/PrepareAllDomains") if others else ("/PrepareAD",)
+            return ("/PrepareAD", "/PrepareAllDomains") if other_domains else ("/PrepareAD",)
         if len(self.domains) > 1:
             return ("/PrepareAllDomains",)
         return tuple(f"/PrepareDomain:{domain}" if domain else "/PrepareDomain" for domain in self.domains)
@@ -83,108 +85,137 @@ class Due:
             return ()
         if "schema" in self.parts:
             return (SCHEMA_ADMINS, ENTERPRISE_ADMINS)
-        return (ENTERPRISE_ADMINS,) if self.needs_schema_master or len(self.domains) > 1 else (DOMAIN_ADMINS,)
+        if self.needs_schema_master or len(self.domains) > 1:
+            return (ENTERPRISE_ADMINS,)
+        return (DOMAIN_ADMINS,)
 
     @property
     def rights(self) -> str:
-        """The same groups, as text."""
-        words = " and ".join(GROUPS[group] for group in self.groups)
-        return f"{words} of {self.domains[0]}" if self.groups == (DOMAIN_ADMINS,) and self.domains[0] else words
+        """The required groups, as text."""
+        names = " and ".join(GROUPS[group] for group in self.groups)
+        if self.groups == (DOMAIN_ADMINS,) and self.domains[0]:
+            return f"{names} of {self.domains[0]}"
+        return names
 
     @property
     def place(self) -> str:
-        """The place where it can be done, as text."""
+        """The computers on which setup can run, as text."""
         where = "a computer in the domain and the site of the schema master"
         if not self.needs_schema_master:
             return "any computer in the forest that can reach the domain"
-        return f"{where} ({self.home}, {self.site})" if self.home and self.site else where
+        return (
+            f"{where} ({self.master_domain}, {self.master_site})" if self.master_domain and self.master_site else where
+        )
 
     def commands(self, package: str = "") -> list[str]:
         """Return the command lines. ``package``: full path of Setup.exe, if it differs from the catalogue."""
         path = package or str(self.update["package"]["path"] or "Setup.exe")
         tenant = self.update["tenant_configuration"]
         # V: Microsoft's document on unattended setup; a hybrid organisation gives it with this switch alone.
-        more = {"/PrepareAD": f' /TenantOrganizationConfig:"{tenant}"'} if tenant else {}
-        return [f'"{path}" {switch} {self.update["licence"]}{more.get(switch, "")}' for switch in self.switches]
+        extra_arguments = {"/PrepareAD": f' /TenantOrganizationConfig:"{tenant}"'} if tenant else {}
+        return [
+            f'"{path}" {switch} {self.update["licence"]}{extra_arguments.get(switch, "")}' for switch in self.switches
+        ]
 
-    def lacks(self, groups: Iterable[int]) -> list[str]:
+    def missing_groups(self, groups: Iterable[int]) -> list[str]:
         """Return the required groups that are missing in ``groups``."""
-        held = set(groups)
-        if self.groups == (DOMAIN_ADMINS,) and ENTERPRISE_ADMINS in held:
+        memberships = set(groups)
+        if self.groups == (DOMAIN_ADMINS,) and ENTERPRISE_ADMINS in memberships:
             # Enterprise Admins are administrators of every domain.
             return []
-        return [GROUPS[group] for group in self.groups if group not in held]
+        return [GROUPS[group] for group in self.groups if group not in memberships]
 
 
-def newest(updates: Iterable[Update]) -> Update | None:
+def most_demanding_update(updates: Iterable[Update]) -> Update | None:
     """Return the cumulative update with the highest requirements, or None if none has any."""
-    asking = [update for update in updates if kind_of(update).prepares_directory and update["directory"]]
-    return max(asking, key=lambda update: [numbers_needed(update)[part] for part in PARTS], default=None)
+    with_requirements = [update for update in updates if kind_of(update).prepares_directory and update["directory"]]
+    return max(
+        with_requirements, key=lambda update: [numbers_needed(update)[part] for part in DIRECTORY_PARTS], default=None
+    )
 
 
-def find_due(update: Update, preparation: Preparation) -> Due | None:
+def find_pending_preparation(update: Update, preparation: Preparation) -> PendingPreparation | None:
     """Return the remaining preparation for an update, or None if all relevant domain controllers show that it is done.
 
     ``preparation``: as in directory_info. If it names no controllers, the one that was asked stands for all. If
     the account may not read the numbers (see ``unreadable_directory.py``), the result is None.
     """
-    master, wanted = preparation.get("master") or {}, numbers_needed(update)
-    home = str(master.get("domain") or "")
-    own = {
+    master = preparation.get("master") or {}
+    master_domain = str(master.get("domain") or "")
+    required = numbers_needed(update)
+    controllers = preparation.get("controllers") or []
+    readable = [controller for controller in controllers if controller["numbers"] is not None]
+    if not readable:
+        if preparation["unknown"]:
+            return None
+        readable = [_asked_controller(preparation, master_domain)]
+    # A domain without any number has no objects of Exchange.
+    domains = {controller["domain"] for controller in readable if _version_number(controller, "domain") is not None}
+    domains = domains or {master_domain}
+
+    def numbers(part: str, in_domains: Collection[str] = domains) -> list[int]:
+        """Return the number of a part on each controller. A domain's number only counts in these domains."""
+        relevant = [controller for controller in readable if part != "domain" or controller["domain"] in in_domains]
+        return [_version_number(controller, part) or 0 for controller in relevant]
+
+    unprepared_domains = [
+        domain for domain in sorted(domains) if max(numbers("domain", [domain]), default=0) < required["domain"]
+    ]
+    unprepared_parts = [part for part in ("schema", "organization") if max(numbers(part)) < required[part]]
+    if unprepared_domains:
+        unprepared_parts.append("domain")
+    lagging = [controller["name"] for controller in readable if _is_lagging(controller, required, domains)]
+    if not lagging and not unprepared_domains:
+        return None
+    is_master_at_risk = "schema" in unprepared_parts and _FRAGILE_WINDOWS in str(master.get("system"))
+    unreadable = [controller for controller in controllers if controller["numbers"] is None]
+    return PendingPreparation(
+        update=update,
+        parts=tuple(unprepared_parts),
+        domains=tuple(unprepared_domains),
+        lowest_numbers={part: min(numbers(part), default=0) or None for part in DIRECTORY_PARTS},
+        master_domain=master_domain,
+        master_site=str(master.get("site") or ""),
+        master_at_risk=str(master["name"]) if is_master_at_risk else "",
+        lagging_controllers=tuple(lagging),
+        unreadable_controllers={controller["name"]: str(controller["problem"]) for controller in unreadable},
+    )
+
+
+def _asked_controller(preparation: Preparation, domain: str) -> DomainController:
+    """Return the domain controller from which the directory was read."""
+    numbers = {
         "schema": preparation["schema"],
         "organization": preparation["organization"],
         "domain": preparation["domain"],
     }
-    asked: DomainController = {"name": "the one that was asked", "domain": home, "numbers": own}
-    controllers = preparation.get("controllers") or []
-    told = [each for each in controllers if each["numbers"] is not None]
-    if not told:
-        if preparation["unknown"]:
-            return None
-        told = [asked]
-    # A domain without any number has no objects of Exchange.
-    domains = {each["domain"] for each in told if _number(each, "domain") is not None} or {home}
-
-    def numbers(part: str, domain: str | None = None) -> list[int]:
-        counted = domains if part == "domain" and domain is None else {domain}
-        return [_number(each, part) or 0 for each in told if part != "domain" or each["domain"] in counted]
-
-    undone = [domain for domain in sorted(domains) if max(numbers("domain", domain), default=0) < wanted["domain"]]
-    parts = [part for part in ("schema", "organization") if max(numbers(part)) < wanted[part]]
-    behind = [each["name"] for each in told if _lacks(each, wanted, domains)]
-    if not behind and not undone:
-        return None
-    return Due(
-        update=update,
-        parts=(*parts, *(["domain"] if undone else [])),
-        domains=tuple(undone),
-        found={part: min(numbers(part), default=0) or None for part in PARTS},
-        home=home,
-        site=str(master.get("site") or ""),
-        master=str(master["name"]) if "schema" in parts and _FRAGILE in str(master.get("system")) else "",
-        behind=tuple(behind),
-        silent={each["name"]: str(each["problem"]) for each in controllers if each["numbers"] is None},
-    )
+    return {"name": "the one that was asked", "domain": domain, "numbers": numbers}
 
 
-def late(update: Update, preparation: Preparation) -> dict[str, str]:
-    """Return the relevant domain controllers that do not show it yet, each with what it shows; see ``find_due``."""
-    due = find_due(update, preparation)
-    told = {each["name"]: each for each in preparation.get("controllers") or []}
-    silent = {name: str(each["problem"]) for name, each in told.items() if each["numbers"] is None}
+def lagging_controllers(update: Update, preparation: Preparation) -> dict[str, str]:
+    """Return the relevant domain controllers that do not show the preparation yet, each with what it shows."""
+    due = find_pending_preparation(update, preparation)
+    controllers = {controller["name"]: controller for controller in preparation.get("controllers") or []}
+    unreadable = {
+        name: str(controller["problem"]) for name, controller in controllers.items() if controller["numbers"] is None
+    }
     if due is None:
-        return silent
-    return {name: _missing_numbers(due, told[name]) if name in told else "" for name in due.behind} | silent
+        return unreadable
+    lagging = {
+        name: _describe_low_numbers(due, controllers[name]) if name in controllers else ""
+        for name in due.lagging_controllers
+    }
+    return lagging | unreadable
 
 
-def _missing_numbers(due: Due, controller: DomainController) -> str:
+def _describe_low_numbers(due: PendingPreparation, controller: DomainController) -> str:
     """Return the numbers of a domain controller that are too low, as text."""
-    numbers = {part: _number(controller, part) for part in PARTS}
-    parts = [part for part in PARTS if (numbers[part] or 0) < due.required_numbers[part]]
+    numbers = {part: _version_number(controller, part) for part in DIRECTORY_PARTS}
+    parts = [part for part in DIRECTORY_PARTS if (numbers[part] or 0) < due.required_numbers[part]]
     return ", ".join(f"{part} {numbers[part] or 'none'} instead of {due.required_numbers[part]}" for part in parts)
 
 
-def counting(
+def relevant_controllers(
     controllers: Sequence[DomainController], sites: Iterable[str | None], master: str, only: Iterable[str] = ()
 ) -> list[DomainController]:
     """Return the relevant domain controllers: those from which Exchange and its setup read.
@@ -192,42 +223,54 @@ def counting(
     These are the schema master, and all in sites with Exchange servers. If such a site has no controller, any may be
     used. ``only``: names that the operator has chosen instead.
     """
-    named = {name.lower() for name in only}
-    if named:
-        return [each for each in controllers if {each["name"], each["name"].partition(".")[0]} & named]
-    used = {site for site in sites if site}
-    if used - {each["site"] for each in controllers}:
+    chosen_names = {name.lower() for name in only}
+    if chosen_names:
+        return [
+            controller
+            for controller in controllers
+            if {controller["name"], controller["name"].partition(".")[0]} & chosen_names
+        ]
+    exchange_sites = {site for site in sites if site}
+    if exchange_sites - {controller["site"] for controller in controllers}:
         return list(controllers)
-    return [each for each in controllers if each["site"] in used or each["name"] == master]
+    return [
+        controller for controller in controllers if controller["site"] in exchange_sites or controller["name"] == master
+    ]
 
 
-def fitting(due: Due, servers: Mapping[str, Exchange], sites: Mapping[str, str | None]) -> list[str]:
-    """Return the hosts of the run on which it can be done, best first.
+def hosts_able_to_prepare(
+    due: PendingPreparation, servers: Mapping[str, Exchange], sites: Mapping[str, str | None]
+) -> list[str]:
+    """Return the hosts of the run on which setup can prepare the directory, best first.
 
     A computer with only the management tools comes last, because it may lack required features of Windows. ``servers``:
     host -> ``exchange`` as in exchange_info. ``sites``: computer name in capitals -> its site.
     """
 
-    def at_home(host: str) -> bool:
-        own = servers[host]
-        return _site_of(own, sites) == due.site and str(own["domain"] or "").lower() == due.home
+    def is_near_master(host: str) -> bool:
+        exchange = servers[host]
+        return (
+            _site_of(exchange, sites) == due.master_site and str(exchange["domain"] or "").lower() == due.master_domain
+        )
 
     # An Edge Transport server has no domain.
-    members = [host for host in sorted(servers) if servers[host]["domain"]]
-    members.sort(key=lambda host: servers[host]["role"] == "tools")
-    there = [host for host in members if at_home(host)]
-    return there if due.needs_schema_master else [*there, *(host for host in members if host not in there)]
+    domain_members = [host for host in sorted(servers) if servers[host]["domain"]]
+    domain_members.sort(key=lambda host: servers[host]["role"] == "tools")
+    near_master = [host for host in domain_members if is_near_master(host)]
+    if due.needs_schema_master:
+        return near_master
+    return [*near_master, *(host for host in domain_members if host not in near_master)]
 
 
-def why_no_server(due: Due, servers: Mapping[str, Exchange], preparation: Preparation) -> str:
-    """Return why ``fitting`` has found no host. It takes a server's primary DNS suffix for its domain."""
-    domains = {due.home, *(each["domain"] for each in preparation.get("controllers", []))}
+def why_no_server(due: PendingPreparation, servers: Mapping[str, Exchange], preparation: Preparation) -> str:
+    """Return why no host can prepare the directory. A server's primary DNS suffix counts as its domain."""
+    domains = {due.master_domain, *(controller["domain"] for controller in preparation.get("controllers", []))}
     for host, exchange in sorted(servers.items()):
         suffix = str(exchange["domain"] or "").lower()
-        if suffix and suffix not in domains and _site_of(exchange, preparation.get("sites", {})) == due.site:
+        if suffix and suffix not in domains and _site_of(exchange, preparation.get("sites", {})) == due.master_site:
             return (
-                f"the run cannot tell whether {host} is in the domain {due.home}, because its primary DNS suffix is "
-                f"{suffix}, as in a disjoint namespace"
+                f"the run cannot tell whether {host} is in the domain {due.master_domain}, because its primary DNS "
+                f"suffix is {suffix}, as in a disjoint namespace"
             )
     return "no server in this run can do that"
 
@@ -236,13 +279,13 @@ def _site_of(exchange: Exchange, sites: Mapping[str, str | None]) -> str | None:
     return sites.get(str(exchange["computer_name"] or "").upper()) or exchange.get("site")
 
 
-def _number(controller: DomainController, part: str) -> int | None:
+def _version_number(controller: DomainController, part: str) -> int | None:
     return controller["numbers"][part] if controller["numbers"] else None
 
 
-def _lacks(controller: DomainController, wanted: Mapping[str, int], used: Iterable[str]) -> bool:
-    parts = [part for part in PARTS if part != "domain" or controller["domain"] in used]
-    return any((_number(controller, part) or 0) < wanted[part] for part in parts)
+def _is_lagging(controller: DomainController, required: Mapping[str, int], exchange_domains: Iterable[str]) -> bool:
+    parts = [part for part in DIRECTORY_PARTS if part != "domain" or controller["domain"] in exchange_domains]
+    return any((_version_number(controller, part) or 0) < required[part] for part in parts)
 
 
 def numbers_needed(update: Update) -> dict[str, int]:

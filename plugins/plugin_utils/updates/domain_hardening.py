@@ -16,17 +16,18 @@ from dataclasses import dataclass
 
 from ..formats.directory import DirectoryFacts, Preparation
 from ..formats.update import Update
-from .directory_requirements import find_due, newest, numbers_needed
+from .directory_requirements import find_pending_preparation, most_demanding_update, numbers_needed
 from .kinds import kind_of
-from .security import parts
+from .security import build_numbers
 
-NAME = "CVE-2022-21978"
+VULNERABILITY = "CVE-2022-21978"
 # V: Microsoft's documents write paths of Exchange like this in a command prompt. Exchange may be on any drive.
 _SETUP = r'"%ExchangeInstallPath%Bin\Setup.exe"'
-# V: the same post. Exchange 2013 only accepts the first one, versions that still get updates only the other two.
-_LICENCE, _OF_2013 = "/IAcceptExchangeServerLicenseTerms_DiagnosticDataOFF", "/IAcceptExchangeServerLicenseTerms"
-_2013 = (15, 0)
-_DONE_BY_SETUP = 16761
+# V: the same post. Exchange 2013 only accepts the plain switch, later versions only one on diagnostic data.
+_LICENCE_SWITCH = "/IAcceptExchangeServerLicenseTerms_DiagnosticDataOFF"
+_LICENCE_SWITCH_2013 = "/IAcceptExchangeServerLicenseTerms"
+_VERSION_2013 = (15, 0)
+_FIRST_HARDENING_NUMBER = 16761
 """Organisation number of Exchange 2019 CU13, the first cumulative update after May 2022 [V, CSS-Exchange].
 
 From this one on, preparing a domain also includes the hardening.
@@ -43,36 +44,40 @@ class RemainingPreparation:
     """Domains that are not hardened."""
     unknown: Mapping[str, str]
     """Domains of which it is unknown, with the reason."""
-    everywhere: bool
+    is_exchange_in_all_domains: bool
     """True if all domains of the forest have objects of Exchange."""
     hosts: tuple[str, ...]
     """Hosts of the run with its newest Exchange. Each of them can do it after its update."""
-    of_2013: bool
+    is_exchange_2013: bool
     """True if that is Exchange 2013."""
-    elsewhere: str = ""
+    newer_server: str = ""
     """A server outside the run with a newer Exchange, which then has to do it."""
 
     @property
     def commands(self) -> list[str]:
         """The command lines. Domains without objects of Exchange are left out, as Exchange is not wanted there."""
-        licence = _OF_2013 if self.of_2013 else _LICENCE
+        licence = _LICENCE_SWITCH_2013 if self.is_exchange_2013 else _LICENCE_SWITCH
         domains = self.domains or tuple(self.unknown)
-        switches = ["/PrepareAllDomains"] if self.everywhere else [f"/PrepareDomain:{name}" for name in domains]
+        switches = (
+            ["/PrepareAllDomains"]
+            if self.is_exchange_in_all_domains
+            else [f"/PrepareDomain:{name}" for name in domains]
+        )
         return [f"{_SETUP} {switch} {licence}" for switch in switches]
 
     @property
     def rights(self) -> str:
         """The group of which the account has to be a member."""
         domains = self.domains or tuple(self.unknown)
-        alone = not self.everywhere and len(domains) == 1
-        return f"Domain Admins of {domains[0]}" if alone else "Enterprise Admins"
+        is_single_domain = not self.is_exchange_in_all_domains and len(domains) == 1
+        return f"Domain Admins of {domains[0]}" if is_single_domain else "Enterprise Admins"
 
     @property
-    def how(self) -> str:
+    def instructions(self) -> str:
         """The commands with place and rights, as text that follows a verb."""
         where = "a server that has the update"
-        if self.elsewhere:
-            where = f"{self.elsewhere}, if it has a security update of May 2022 or later"
+        if self.newer_server:
+            where = f"{self.newer_server}, if it has a security update of May 2022 or later"
         return (
             f"{' and '.join(self.commands)} (once, as a member of {self.rights}, in a command prompt with Run as"
             f" administrator, on {where})"
@@ -89,31 +94,37 @@ def remaining_preparation(
     """
     if not directory or not (preparation := directory["preparation"]):
         return None
-    own = {
-        host: parts(chain[-1]["result"]["build"]) for host, each in chains.items() if (chain := _modern_updates(each))
-    }
-    domains = [each for each in preparation.get("domains", []) if each["exchange"] is not False]
+    final_builds = {}
+    for host, chain in chains.items():
+        if modern_updates := _modern_updates(chain):
+            final_builds[host] = build_numbers(modern_updates[-1]["result"]["build"])
     # The run prepares the directory for its cumulative updates first, which may include the hardening.
-    done = _hardened_by_run(preparation, [update for chain in chains.values() for update in chain])
-    due = tuple(each["name"] for each in domains if each["hardened"] is False and each["name"] not in done)
-    unknown = {each["name"]: str(each["problem"]) for each in domains if each["hardened"] is None}
-    unknown = {name: problem for name, problem in unknown.items() if name not in done}
-    if not own or not (due or unknown):
+    hardened_by_run = _hardened_by_run(preparation, [update for chain in chains.values() for update in chain])
+    unhardened = []
+    unknown = {}
+    for domain in preparation.get("domains", []):
+        if domain["exchange"] is False or domain["name"] in hardened_by_run:
+            continue
+        if domain["hardened"] is False:
+            unhardened.append(domain["name"])
+        elif domain["hardened"] is None:
+            unknown[domain["name"]] = str(domain["problem"])
+    if not final_builds or not (unhardened or unknown):
         return None
-    line = max(build[:2] for build in own.values())
-    others = {
-        str(each.get("name")): parts(each["full_build"])[:2]
-        for each in directory["servers"].values()
-        if each["role"] != "edge"
+    newest_version = max(build[:2] for build in final_builds.values())
+    versions_in_directory = {
+        str(server.get("name")): build_numbers(server["full_build"])[:2]
+        for server in directory["servers"].values()
+        if server["role"] != "edge"
     }
-    newer = {name: build for name, build in others.items() if build > line}
+    newer_servers = {name: version for name, version in versions_in_directory.items() if version > newest_version}
     return RemainingPreparation(
-        domains=due,
+        domains=tuple(unhardened),
         unknown=unknown,
-        everywhere=all(each["exchange"] is not False for each in preparation["domains"]),
-        hosts=tuple(host for host, build in sorted(own.items()) if build[:2] == line),
-        of_2013=line == _2013 and not newer,
-        elsewhere=max(newer, key=lambda name: newer[name], default=""),
+        is_exchange_in_all_domains=all(domain["exchange"] is not False for domain in preparation["domains"]),
+        hosts=tuple(host for host, build in sorted(final_builds.items()) if build[:2] == newest_version),
+        is_exchange_2013=newest_version == _VERSION_2013 and not newer_servers,
+        newer_server=max(newer_servers, key=lambda name: newer_servers[name], default=""),
     )
 
 
@@ -122,21 +133,26 @@ def preparation_reminders(directory: DirectoryFacts | None, chains: Mapping[str,
     remaining = remaining_preparation(directory, chains)
     if remaining is None or not remaining.domains:
         return []
-    names = " and ".join(remaining.domains)
+    domains = " and ".join(remaining.domains)
     return [
-        f"{host}: {NAME} stays unfixed in {names} until somebody has run {remaining.how}." for host in remaining.hosts
+        f"{host}: {VULNERABILITY} stays unfixed in {domains} until somebody has run {remaining.instructions}."
+        for host in remaining.hosts
     ]
 
 
 def _modern_updates(chain: Updates) -> list[Update]:
-    return [update for update in chain if kind_of(update).by_build]
+    return [update for update in chain if kind_of(update).is_shown_by_build]
 
 
 def _hardened_by_run(preparation: Preparation, updates: Updates) -> set[str]:
     """Return the domains that the run hardens by preparing them for a cumulative update."""
-    update = newest(updates)
-    does = update is not None and numbers_needed(update)["organization"] >= _DONE_BY_SETUP
-    due = find_due(update, preparation) if update and does else None
+    update = most_demanding_update(updates)
+    if update is None or numbers_needed(update)["organization"] < _FIRST_HARDENING_NUMBER:
+        return set()
+    due = find_pending_preparation(update, preparation)
     if due is None or not due.parts:
         return set()
-    return {*due.domains, *([due.home] if due.needs_schema_master else [])}
+    domains = set(due.domains)
+    if due.needs_schema_master:
+        domains.add(due.master_domain)
+    return domains

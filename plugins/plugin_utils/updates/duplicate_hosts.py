@@ -22,7 +22,7 @@ REMEDY = (
 )
 
 
-def identity(exchange: Exchange | None) -> tuple[str, str] | None:
+def computer_identity(exchange: Exchange | None) -> tuple[str, str] | None:
     """Return computer name and domain of a server from exchange_info, or None without a name.
 
     Two domains may each have a computer with the same name.
@@ -37,19 +37,21 @@ def same_computers(hosts: Mapping[str, HostFacts]) -> list[tuple[list[str], str]
 
     ``hosts``: inventory name -> its data, with ``exchange`` if it was read.
     """
-    names: dict[tuple[str, str], list[str]] = {}
+    names_by_computer: dict[tuple[str, str], list[str]] = {}
     for name, facts in sorted(hosts.items()):
-        computer = identity(facts.get("exchange"))
-        if computer:
-            names.setdefault(computer, []).append(name)
-    return [
-        (several, f"{', '.join(several[:-1])} and {several[-1]} are the same computer, {computer}")
-        for (computer, unused_domain), several in sorted(names.items())
-        if len(several) > 1
-    ]
+        if computer := computer_identity(facts.get("exchange")):
+            names_by_computer.setdefault(computer, []).append(name)
+    duplicates = []
+    for (computer_name, _domain), names in sorted(names_by_computer.items()):
+        if len(names) > 1:
+            sentence = f"{', '.join(names[:-1])} and {names[-1]} are the same computer, {computer_name}"
+            duplicates.append((names, sentence))
+    return duplicates
 
 
-def elsewhere(inventory: Mapping[str, AbsentHost], hosts: Mapping[str, HostFacts]) -> dict[str, AbsentHost]:
+def other_computers(inventory: Mapping[str, AbsentHost], hosts: Mapping[str, HostFacts]) -> dict[str, AbsentHost]:
     """Return the hosts that are not in the run, without further names of computers that are."""
-    here = {identity(facts.get("exchange")) for facts in hosts.values()} - {None}
-    return {name: row for name, row in inventory.items() if identity(row["exchange"]) not in here}
+    computers_in_run = {computer_identity(facts.get("exchange")) for facts in hosts.values()} - {None}
+    return {
+        name: host for name, host in inventory.items() if computer_identity(host["exchange"]) not in computers_in_run
+    }

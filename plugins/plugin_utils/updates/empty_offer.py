@@ -15,12 +15,12 @@ from typing import NamedTuple
 from ..formats.host import HostFacts
 from .catalogue_age import last_patch_tuesday
 from .question import Question
-from .task_updates import WINDOWS_UPDATES, articles_of, left_out_of, row_of
+from .task_updates import WINDOWS_UPDATES, articles_of, left_out_offers, task_update_facts
 from .windows_builds import build_decides
 
 
 class EmptyOffer(NamedTuple):
-    """The build and the age of Windows on such a server."""
+    """The description of a server to which nothing is offered: the build and the age of its Windows."""
 
     text: str
     doubtful: bool
@@ -29,24 +29,32 @@ class EmptyOffer(NamedTuple):
 
 def has_searched(facts: HostFacts) -> bool:
     """Return whether Windows Update has answered in this run."""
-    answer = row_of(facts, WINDOWS_UPDATES).get("answer")
+    answer = task_update_facts(facts, WINDOWS_UPDATES).get("answer")
     return bool(answer and not answer.get("problem"))
 
 
 def empty_offer(facts: HostFacts, question: Question) -> EmptyOffer | None:
-    """Return it for a server, or None if this run has not searched, or has found updates to install."""
-    row, exchange = row_of(facts, WINDOWS_UPDATES), facts["exchange"]
+    """Describe a server to which nothing is offered. Return None without a search, or if it has found updates."""
+    row = task_update_facts(facts, WINDOWS_UPDATES)
+    exchange = facts["exchange"]
     if not has_searched(facts) or articles_of(row):
         return None
-    updated, tuesday = exchange.get("windows_updated"), str(last_patch_tuesday(question.today))
+    updated_on = exchange.get("windows_updated")
+    tuesday = str(last_patch_tuesday(question.today))
     build = exchange.get("windows_build") or exchange["os"].get("build")
-    offers = f"Windows Update offers nothing{' that is selected' if left_out_of(row) else ''}."
+    nothing_offered = (
+        "Windows Update offers nothing that is selected." if left_out_offers(row) else "Windows Update offers nothing."
+    )
     if build_decides(exchange, question):
-        return EmptyOffer(f"{offers} Windows has build {build}.", doubtful=False)
-    if updated and updated >= tuesday:
-        return EmptyOffer(f"{offers} Windows has build {build}, and was last updated on {updated}.", doubtful=False)
+        return EmptyOffer(f"{nothing_offered} Windows has build {build}.", doubtful=False)
+    if updated_on and updated_on >= tuesday:
+        return EmptyOffer(
+            f"{nothing_offered} Windows has build {build}, and was last updated on {updated_on}.", doubtful=False
+        )
     age = "shows no date of an installed update"
-    if updated:
-        age = f"was last updated on {updated}, before the Patch Tuesday of {tuesday}"
+    if updated_on:
+        age = f"was last updated on {updated_on}, before the Patch Tuesday of {tuesday}"
     advice = "Check the approvals in WSUS or Configuration Manager."
-    return EmptyOffer(f"{offers} That is no proof: Windows has build {build}, and {age}. {advice}", doubtful=True)
+    return EmptyOffer(
+        f"{nothing_offered} That is no proof: Windows has build {build}, and {age}. {advice}", doubtful=True
+    )

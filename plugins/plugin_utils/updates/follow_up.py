@@ -20,7 +20,7 @@ from .missing_releases import missing_updates, newer_updates
 from .offered import unknown_updates
 from .question import Question
 from .serviced import describe_left_out_cu
-from .task_updates import names
+from .task_updates import article_names
 from .verdict import windows_doubts
 
 Entries = Mapping[str, Update]
@@ -31,19 +31,24 @@ HEALTH_CHECKER = "Run Microsoft's HealthChecker.ps1 (https://aka.ms/ExchangeHeal
 def follow_up_tasks(exchange: Exchange, keys: Sequence[str], catalogue: Entries) -> list[str]:
     """Return what an administrator has to do after these updates of a server. ``exchange``: its data before them."""
     entries = [catalogue[key] for key in keys]
-    builds = [entry["result"]["build"] for entry in entries if kind_of(entry).by_build]
+    builds = [entry["result"]["build"] for entry in entries if kind_of(entry).is_shown_by_build]
     # A security update contains the earlier ones that the server has left out.
-    skipped = [entry for build in builds for entry in _between(catalogue, exchange["build"], build)]
-    texts = dict.fromkeys(filter(None, (entry["afterwards"] for entry in (*skipped, *entries))))
-    return [*texts, *([HEALTH_CHECKER] if builds and exchange["role"] != "tools" else [])]
+    skipped = [entry for build in builds for entry in _security_updates_between(catalogue, exchange["build"], build)]
+    texts = [entry["afterwards"] for entry in (*skipped, *entries) if entry["afterwards"]]
+    tasks = list(dict.fromkeys(texts))
+    if builds and exchange["role"] != "tools":
+        tasks.append(HEALTH_CHECKER)
+    return tasks
 
 
-def _between(catalogue: Entries, before: object, after: object) -> Iterator[Update]:
+def _security_updates_between(catalogue: Entries, old_build: object, new_build: object) -> Iterator[Update]:
     """Yield the security updates that come with a new build. The server may have had a release for its former CU."""
-    known = [entry for entry in catalogue.values() if kind_of(entry).one_of_many]
-    had = {entry["release"] or entry["id"] for entry in known if security.has_update(entry, before)}
-    for entry in known:
-        if security.has_update(entry, after) and (entry["release"] or entry["id"]) not in had:
+    security_updates = [entry for entry in catalogue.values() if kind_of(entry).is_security_update]
+    earlier_releases = {
+        entry["release"] or entry["id"] for entry in security_updates if security.has_update(entry, old_build)
+    }
+    for entry in security_updates:
+        if security.has_update(entry, new_build) and (entry["release"] or entry["id"]) not in earlier_releases:
             yield entry
 
 
@@ -54,20 +59,24 @@ def still_lacking(
 
     ``final``: ``product`` and ``build`` of each host after the plan. ``facts``: their data before it.
     """
-    lacks: dict[str, list[str]] = {}
-    hosts: dict[str, list[str]] = {}
-    for name, level in sorted(final.items()):
-        releases, how = newer_updates(catalogue, str(level["product"]), level["build"])
+    missing_by_host: dict[str, list[str]] = {}
+    hosts_by_notice: dict[str, list[str]] = {}
+    for host, level in sorted(final.items()):
+        releases, how_to_get = newer_updates(catalogue, str(level["product"]), level["build"])
         if releases:
-            lacks[name] = releases
-            hosts.setdefault(f"there is a newer update: {releases[-1]}. {how}", []).append(name)
-        data = (facts or {}).get(name)
+            missing_by_host[host] = releases
+            hosts_by_notice.setdefault(f"there is a newer update: {releases[-1]}. {how_to_get}", []).append(host)
+        host_facts = (facts or {}).get(host)
+        if not host_facts:
+            continue
+        build = host_facts["exchange"]["build"]
         # After a cumulative update, the server needs other packages than those that it is offered now.
-        if data and security.parts(build := data["exchange"]["build"])[:3] == security.parts(level["build"])[:3]:
-            for each in unknown_updates(data, missing_updates(catalogue, build)):
-                lacks.setdefault(name, []).append(each.name)
-                hosts.setdefault(each.to_get, []).append(name)
-    return lacks, [f"{', '.join(some)}: {text}" for text, some in hosts.items()]
+        if security.build_numbers(build)[:3] == security.build_numbers(level["build"])[:3]:
+            for offered in unknown_updates(host_facts, missing_updates(catalogue, build)):
+                missing_by_host.setdefault(host, []).append(offered.name)
+                hosts_by_notice.setdefault(offered.to_get, []).append(host)
+    notices = [f"{', '.join(hosts)}: {notice}" for notice, hosts in hosts_by_notice.items()]
+    return missing_by_host, notices
 
 
 def unproven_servers(
@@ -77,27 +86,31 @@ def unproven_servers(
 
     ``updated``: the hosts that the plan updates. They may get the repair, so only the preflight checks warn of these.
     """
-    texts = {}
-    for name, facts in sorted(hosts.items()):
-        if "exchange" in facts:
-            texts[name] = [text for _code, text in windows_doubts(facts, question)]
-            texts[name] += [] if name in updated else describe_harm(question.harms, facts)
-    return {name: some for name, some in texts.items() if some}
+    doubts_by_host = {}
+    for host, facts in sorted(hosts.items()):
+        if "exchange" not in facts:
+            continue
+        doubts = [text for _code, text in windows_doubts(facts, question)]
+        if host not in updated:
+            doubts += describe_harm(question.harms, facts)
+        if doubts:
+            doubts_by_host[host] = doubts
+    return doubts_by_host
 
 
 def exchange_doubts(exchange: Exchange, final: FinalLevel, question: Question) -> list[str]:
     """Return why a server may lack security fixes of Exchange after a plan. ``exchange``: its data before it."""
-    after: Exchange = {**exchange, "product": final["product"], "build": final["build"]}
-    doubts = _catalogue_doubts(after, question)
-    changes_cu = security.parts(exchange["build"])[:3] != security.parts(after["build"])[:3]
-    if changes_cu and (loss := find_loss(str(exchange["build"]), str(after["build"]), question)):
+    exchange_after: Exchange = {**exchange, "product": final["product"], "build": final["build"]}
+    doubts = _catalogue_doubts(exchange_after, question)
+    changes_cu = security.build_numbers(exchange["build"])[:3] != security.build_numbers(exchange_after["build"])[:3]
+    if changes_cu and (loss := find_loss(str(exchange["build"]), str(exchange_after["build"]), question)):
         doubts.insert(0, f"{loss.what}. {loss.remedy}")
     return doubts
 
 
 def _catalogue_doubts(exchange: Exchange, question: Question) -> list[str]:
     """Return why the newest update in the catalogue may not be enough for a server, if a run asks for the newest."""
-    if not question.newest:
+    if not question.asks_for_newest:
         return []
     doubts = []
     product = str(exchange["product"])
@@ -110,13 +123,17 @@ def _catalogue_doubts(exchange: Exchange, question: Question) -> list[str]:
 
 def unapproved_articles(approved: Mapping[str, Any], plan: Mapping[str, Any]) -> list[str]:
     """Return, for each server, the KB articles of a plan that the approved one has not listed."""
-    then, now = (
-        {(step["host"], step["object"]): names(step["articles"]) for step in each["steps"] if "articles" in step}
-        for each in (approved, plan)
-    )
-    new = {where: [name for name in articles if name not in then.get(where, ())] for where, articles in now.items()}
-    return [
-        f"{host}: {key} now includes {', '.join(articles)}, which the approved plan did not list."
-        for (host, key), articles in new.items()
-        if articles
-    ]
+    approved_articles = _articles_by_step(approved)
+    sentences = []
+    for (host, key), articles in _articles_by_step(plan).items():
+        new = [article for article in articles if article not in approved_articles.get((host, key), ())]
+        if new:
+            sentences.append(f"{host}: {key} now includes {', '.join(new)}, which the approved plan did not list.")
+    return sentences
+
+
+def _articles_by_step(plan: Mapping[str, Any]) -> dict[tuple[str, str], list[str]]:
+    """Return the KB articles that a plan lists, by host and key of the update."""
+    return {
+        (step["host"], step["object"]): article_names(step["articles"]) for step in plan["steps"] if "articles" in step
+    }

@@ -55,15 +55,17 @@ class Guide:
 
 def with_published(catalogue: Mapping[str, Update], guide: Guide | None) -> dict[str, Update]:
     """Return the catalogue with the published updates and KB numbers that it lacks. None of them has a package."""
-    known = dict(catalogue)
-    keys = {entry["result"]["build"]: key for key, entry in known.items() if kind_of(entry).one_of_many}
+    entries = dict(catalogue)
+    key_by_build = {
+        entry["result"]["build"]: key for key, entry in entries.items() if kind_of(entry).is_security_update
+    }
     for update in guide.exchange if guide else ():
-        if key := keys.get(update.build):
-            known[key] = {**known[key], "kb": known[key]["kb"] or update.kb}
+        if key := key_by_build.get(update.build):
+            entries[key] = {**entries[key], "kb": entries[key]["kb"] or update.kb}
             continue
         # An update that is released again may keep its KB article.
-        key = f"{update.key}-{update.build}" if update.key in known else update.key
-        known[key] = {
+        key = f"{update.key}-{update.build}" if update.key in entries else update.key
+        entries[key] = {
             **unknown_update(key),
             "title": f"Security update {update.kb} for {update.cumulative_update}",
             "kind": "hotfix",
@@ -72,4 +74,4 @@ def with_published(catalogue: Mapping[str, Update], guide: Guide | None) -> dict
             "kb": update.kb,
             "result": {"build": update.build},
         }
-    return known
+    return entries

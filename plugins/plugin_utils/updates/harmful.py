@@ -15,12 +15,12 @@ from typing import Any, NotRequired, TypedDict
 from ..formats.articles import Article
 from ..formats.host import HostFacts
 from ..formats.update import Update
-from .security import MODERN, version_tuple
+from .security import MODERN_PRODUCTS, version_tuple
 
-_Builds = TypedDict("_Builds", {"from": str}, total=False)
+_FirstHarmfulBuild = TypedDict("_FirstHarmfulBuild", {"from": str}, total=False)
 
 
-class HarmfulUpdate(_Builds):  # pylint: disable=inherit-non-class
+class HarmfulUpdate(_FirstHarmfulBuild):  # pylint: disable=inherit-non-class
     """A KB article that does harm, ``from`` one build ``until`` the first one without the problem."""
 
     until: str
@@ -43,13 +43,13 @@ class Harm(TypedDict):
     meanwhile: NotRequired[Workaround]
 
 
-def number(build: object) -> tuple[int, ...]:
+def comparable_build_numbers(build: object) -> tuple[int, ...]:
     """Return a build as numbers: ``20348.5870`` -> (20348, 5870), or () for anything else."""
     numbers = version_tuple(build)
     return numbers if len(numbers) in (2, 4) else ()
 
 
-def of_server(
+def harm_on_server(
     harms: Mapping[str, Harm], builds: Sequence[object], articles: Collection[str], registry: Mapping[str, Any]
 ) -> Iterator[tuple[str, str]]:
     """Yield what harms a server now, and the remedy. ``builds``: those of its Windows and its Exchange, if known.
@@ -57,47 +57,57 @@ def of_server(
     ``articles``: the installed updates of Windows. ``registry``: registry values, by their names in small letters. A
     server with the workaround is left out.
     """
-    known = [number(build) for build in builds]
+    server_builds = [comparable_build_numbers(build) for build in builds]
     for harm in harms.values():
         if _has_workaround(harm, registry):
             continue
         for article, update in harm["updates"].items():
-            until = number(update["until"])
-            mine = next((each for each in known if each[:-1] == until[:-1]), None)
-            there = article in articles
-            if mine is not None:
-                there = mine < until and (there or (bool(update.get("from")) and mine >= number(update["from"])))
-            if there:
-                yield f"it has {article} and {harm['harm']}", _way_out(harm, update)
+            if _is_affected(update, server_builds, is_listed=article in articles):
+                yield f"it has {article} and {harm['harm']}", _remedy(harm, update)
+
+
+def _is_affected(update: HarmfulUpdate, server_builds: Sequence[tuple[int, ...]], *, is_listed: bool) -> bool:
+    """Return whether a server has a harmful update and no repair. ``is_listed``: Windows lists it as installed."""
+    repaired_build = comparable_build_numbers(update["until"])
+    comparable_build = next((build for build in server_builds if build[:-1] == repaired_build[:-1]), None)
+    if comparable_build is None:
+        return is_listed
+    if comparable_build >= repaired_build:
+        return False
+    return is_listed or (bool(update.get("from")) and comparable_build >= comparable_build_numbers(update["from"]))
 
 
 def describe_harm(harms: Mapping[str, Harm], facts: HostFacts, *, only_windows: bool = False) -> list[str]:
     """Return a sentence with its remedy for each update that harms a server now. ``facts``: its data."""
     exchange = facts["exchange"]
-    if exchange["product"] not in MODERN or exchange["role"] == "tools":
+    if exchange["product"] not in MODERN_PRODUCTS or exchange["role"] == "tools":
         return []
     builds = [exchange.get("windows_build"), None if only_windows else exchange["build"]]
-    harm = of_server(harms, builds, exchange["hotfixes"], facts.get("against_harm", {}))
-    return [f"{what[:1].upper()}{what[1:]}. {remedy}" for what, remedy in harm]
+    findings = harm_on_server(harms, builds, exchange["hotfixes"], facts.get("against_harm", {}))
+    return [f"{problem[:1].upper()}{problem[1:]}. {remedy}" for problem, remedy in findings]
 
 
-def of_run(harms: Mapping[str, Harm], updates: Sequence[Update | Article]) -> Iterator[tuple[str, str]]:
-    """Yield the same for updates that a server will get."""
+def harm_from_updates(harms: Mapping[str, Harm], updates: Sequence[Update | Article]) -> Iterator[tuple[str, str]]:
+    """Yield what will harm a server after these updates, and the remedy."""
     articles = {str(update["kb"]) for update in updates}
     for harm in harms.values():
         for article, update in harm["updates"].items():
             if article in articles and update.get("repaired_by") not in articles:
-                yield f"this run installs {article}, with which a server {harm['harm']}", _way_out(harm, update)
+                yield f"this run installs {article}, with which a server {harm['harm']}", _remedy(harm, update)
 
 
 def _has_workaround(harm: Harm, registry: Mapping[str, Any]) -> bool:
-    seen = harm.get("meanwhile", {}).get("registry")
-    return seen is not None and registry.get(str(seen["value"]).lower()) == seen["data"]
+    expected = harm.get("meanwhile", {}).get("registry")
+    return expected is not None and registry.get(str(expected["value"]).lower()) == expected["data"]
 
 
-def _way_out(harm: Harm, update: HarmfulUpdate) -> str:
-    ways = [f"Install {update['repaired_by']} or a later update"] if update.get("repaired_by") else []
-    meanwhile = str(harm.get("meanwhile", {}).get("do") or "")
-    ways += [f"{'until then ' if ways else ''}{meanwhile}"] if meanwhile else []
-    text = "; ".join(ways) or "See the update's KB article"
-    return f"{text[:1].upper()}{text[1:]}."
+def _remedy(harm: Harm, update: HarmfulUpdate) -> str:
+    repair = update.get("repaired_by")
+    workaround = str(harm.get("meanwhile", {}).get("do") or "")
+    if repair and workaround:
+        return f"Install {repair} or a later update; until then {workaround}."
+    if repair:
+        return f"Install {repair} or a later update."
+    if workaround:
+        return f"{workaround[:1].upper()}{workaround[1:]}."
+    return "See the update's KB article."

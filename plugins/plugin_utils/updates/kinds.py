@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from ..formats.update import Update
-from .security import MODERN, parts
+from .security import MODERN_PRODUCTS, build_numbers
 
 _ADMINISTRATOR = "a local administrator"
 _RESTORE = "To roll back, restore the server and its databases from backup."
@@ -27,48 +27,48 @@ class Kind:
 
     name: str
     """The name of the kind in catalogues and plans."""
-    told_by: Literal["service_pack", "version", "build", "hotfix", "tasks", "restart"] = "hotfix"
+    shown_by: Literal["service_pack", "version", "build", "hotfix", "tasks", "restart"] = "hotfix"
     """The property of a server that shows the update; the entry's ``result`` contains its value.
 
     ``service_pack``: its number. ``version``: the first three parts of the build, which identify a cumulative update.
     ``build``: all four parts. ``hotfix``: the number of the hotfix, as Windows lists it. Without a ``result``:
     ``tasks``: the update's own task files and its state file. ``restart``: whether Windows waits for one.
     """
-    of_exchange: bool = True
+    is_for_exchange: bool = True
     """False for updates of Windows."""
-    new_level: bool = False
+    is_service_pack: bool = False
     """True if it contains its predecessors, and brings a new level, for which hotfixes are made and reinstalled."""
-    for_level: bool = False
+    is_exchange_patch: bool = False
     """True if it is made for one level of Exchange and keeps that level. The directory does not show it."""
-    whole: bool = False
+    is_cumulative_update: bool = False
     """True for a complete version on a medium, whose Setup.exe replaces the installed version.
 
     It may lead to another product, and may need another update of its kind first.
     """
-    one_of_many: bool = False
+    is_security_update: bool = False
     """True if there is a separate package for each cumulative update, of which a server gets its own."""
 
     # Setup
     rights: str = f"{_ADMINISTRATOR} and Exchange Full Administrator"
     """The rights that the setup account needs."""
-    by_system: bool = True
+    installs_as_system: bool = True
     """True if Windows' own account can install it where no domain account can log on.
 
     These are Edge Transport servers and computers with only the management tools. The setup of a cumulative update is
     meant for an administrator [V, Microsoft's document on unattended setup]; no source says whether the system account
     can run it.
     """
-    elevated: bool = False
+    needs_elevated_prompt: bool = False
     """True if an operator has to start it from an elevated command prompt."""
-    as_product: bool = False
+    has_product_setup: bool = False
     """True if its setup is like that of the product itself.
 
     Such a setup always writes a log. It may need an operator, or a restart after a session of Terminal Services: see
-    ``attended`` and ``session_restart`` of a procedure.
+    ``attended_setup_source`` and ``restarts_after_session`` of a procedure.
     """
-    needs_stopped: bool = False
+    needs_services_stopped: bool = False
     """True if the services of Exchange 5.5 have to be stopped first. A hotfix stops them itself."""
-    restarts_around: bool = False
+    restarts_before_and_after: bool = False
     """True if it refuses to start while a restart is pending, and is followed by a restart [V]."""
     stops_services: bool = False
     """True if it disables Exchange's services, and leaves them disabled if it fails [V]. They are saved before."""
@@ -84,23 +84,23 @@ class Kind:
     """
 
     # Result
-    judged_by: Literal["installer", "setup"] = "installer"
+    result_source: Literal["installer", "setup"] = "installer"
     """The source of its result: the ``installer``, by exit code, log and version, or the log of Exchange's ``setup``.
 
     The exit code of Exchange's setup does not show the result.
     """
-    resumes: bool = False
+    resumes_if_interrupted: bool = False
     """True if an interrupted setup continues when it is started again."""
-    repeats: bool = False
+    repeats_if_interrupted: bool = False
     """True if an interrupted setup is started again as long as the server shows the previous version.
 
     Windows Installer rolls back or resumes what was started [V, the blog of its makers on suspended installations].
     """
-    own_log: bool = True
+    writes_own_log: bool = True
     """True if its installer also writes a log that is named after its number [V, the bulletins]."""
-    backup_due: bool = False
+    needs_new_backup: bool = False
     """True if older backups are useless afterwards, so that new ones are due."""
-    brings_parts: bool = False
+    brings_components: bool = False
     """True if it contains newer versions of components with a setup of their own.
 
     These are Active Directory Connector, and the add-ons of Exchange 5.5.
@@ -116,146 +116,152 @@ class Kind:
 
     # Rollback, see ``rollback.py``
     removal: str = "There is no uninstall: {each}."
-    """A sentence on its removal. ``{each}`` stands for the text below of each update."""
-    each: str = "{them} cannot be removed{there}"
-    """``{them}``: titles. ``{there}``: servers (" from mbx1"). ``{how}``: ``removal`` of the product's procedure."""
+    """A sentence on its removal. ``{each}`` stands for the next field, filled in for each update."""
+    removal_clause: str = "{them} cannot be removed{there}"
+    """The part of that sentence for some updates.
+
+    ``{them}``: their titles. ``{there}``: the servers (" from mbx1"). ``{how}``: ``removal`` of the procedure.
+    """
     restoring: str = ""
     """The rollback if it cannot be removed, as a sentence."""
-    lost: str = ""
+    rollback_losses: str = ""
     """The consequences of such a rollback, as a sentence."""
 
     @property
-    def by_build(self) -> bool:
+    def is_shown_by_build(self) -> bool:
         """True if a build of four parts shows the update, as since Exchange 2013."""
-        return self.told_by in ("version", "build")
+        return self.shown_by in ("version", "build")
 
     @property
-    def by_tasks(self) -> bool:
+    def installs_by_tasks(self) -> bool:
         """True if task files install the update."""
-        return self.told_by == "tasks"
+        return self.shown_by == "tasks"
 
     @property
     def only_restarts(self) -> bool:
         """True if nothing is installed, so that there is nothing to roll back."""
-        return self.told_by == "restart"
+        return self.shown_by == "restart"
 
     @property
     def has_package(self) -> bool:
         """True if the update has a package, an installer and release notes."""
-        return not (self.by_tasks or self.only_restarts)
+        return not (self.installs_by_tasks or self.only_restarts)
 
 
 _SERVICE_PACK = Kind(
     name="service_pack",
-    told_by="service_pack",
-    new_level=True,
-    as_product=True,
-    needs_stopped=True,
-    own_log=False,
-    backup_due=True,
-    brings_parts=True,
+    shown_by="service_pack",
+    is_service_pack=True,
+    has_product_setup=True,
+    needs_services_stopped=True,
+    writes_own_log=False,
+    needs_new_backup=True,
+    brings_components=True,
     cluster55="in_place",
     # V, KB 328839
     restoring="To roll back, on each server: remove Exchange, reinstall it at its previous level (with its previous"
     " hotfixes), and restore every database from the last full backup before the service pack.",
-    lost="Mail received after that backup is lost.",
+    rollback_losses="Mail received after that backup is lost.",
 )
 _CUMULATIVE_UPDATE = Kind(
     name="cumulative_update",
-    told_by="version",
-    whole=True,
+    shown_by="version",
+    is_cumulative_update=True,
     # V, Microsoft's document on installing cumulative updates, also of what cannot be removed.
     rights=f"{_ADMINISTRATOR} and a member of Organization Management",
-    by_system=False,
-    restarts_around=True,
+    installs_as_system=False,
+    restarts_before_and_after=True,
     stops_services=True,
     replaces_configuration=True,
     prepares_directory=True,
     replaced_packages="all",
-    judged_by="setup",
-    resumes=True,
-    own_log=False,
+    result_source="setup",
+    resumes_if_interrupted=True,
+    writes_own_log=False,
     removal=(
         "There is no uninstall: {each}. The uninstall that Windows offers removes Exchange itself, with everything "
         "on the server."
     ),
     restoring=_RESTORE,
-    lost="The Active Directory changes of its Setup remain, and servers with the previous version work with them.",
+    rollback_losses=(
+        "The Active Directory changes of its Setup remain, and servers with the previous version work with them."
+    ),
 )
 _HOTFIX = Kind(
     name="hotfix",
-    for_level=True,
+    is_exchange_patch=True,
     cluster55="offline",
     # V, the bulletins, which name the uninstaller of each (MS06-029 and others)
     removal="{each}; this collection does not do it.",
-    each="{them} can be removed {how}",
+    removal_clause="{them} can be removed {how}",
 )
 _SECURITY_UPDATE = Kind(
     # Catalogues call it a hotfix, too: its build tells the two apart.
     name="hotfix",
-    told_by="build",
-    for_level=True,
-    one_of_many=True,
+    shown_by="build",
+    is_exchange_patch=True,
+    is_security_update=True,
     rights=_ADMINISTRATOR,
-    elevated=True,
+    needs_elevated_prompt=True,
     stops_services=True,
-    repeats=True,
+    repeats_if_interrupted=True,
     replaced_packages="exchange",
     changes_directory=False,
     # V, rafaelpfister.ch on the security update of November 2026: Microsoft's questions and answers to it say so.
     removal="{each}: Microsoft advises against it.",
-    each="{them} should not be uninstalled{there}",
+    removal_clause="{them} should not be uninstalled{there}",
     restoring=_RESTORE,
 )
 _WINDOWS_HOTFIX = Kind(
     name="windows_hotfix",
-    of_exchange=False,
+    is_for_exchange=False,
     rights=_ADMINISTRATOR,
     changes_directory=False,
     # V, Microsoft's articles on cumulative updates of Windows, such as KB5065425
     removal="{each}; this collection does not do it.",
-    each=(
+    removal_clause=(
         "{them} can be removed if the update's KB article says so: in Control Panel, or with DISM (/Online "
         "/Remove-Package) for a Windows cumulative update"
     ),
 )
 _TASKS = Kind(
     name="tasks",
-    told_by="tasks",
-    of_exchange=False,
+    shown_by="tasks",
+    is_for_exchange=False,
     changes_directory=False,
     removal="{each}; this collection does not do it.",
-    each="{them}: what is installed can be removed if its KB article or the tool's manual says so",
+    removal_clause="{them}: what is installed can be removed if its KB article or the tool's manual says so",
 )
-_RESTART = Kind(name="restart", told_by="restart", of_exchange=False, changes_directory=False)
+_RESTART = Kind(name="restart", shown_by="restart", is_for_exchange=False, changes_directory=False)
 KINDS = (_SERVICE_PACK, _CUMULATIVE_UPDATE, _SECURITY_UPDATE, _HOTFIX, _WINDOWS_HOTFIX, _TASKS, _RESTART)
-"""All kinds, the heaviest first."""
+"""All kinds. The one that changes most on a server comes first, and is called the heaviest."""
 _BY_NAME = {kind.name: kind for kind in KINDS if kind is not _SECURITY_UPDATE}
 _UNKNOWN = Kind(name="")
 
-NAMES = tuple(dict.fromkeys(kind.name for kind in KINDS))
+KIND_NAMES = tuple(dict.fromkeys(kind.name for kind in KINDS))
 """The values of ``kind`` in a catalogue, in the same order."""
 
 
 def kind_of(update: Mapping[str, Any]) -> Kind:
     """Return the kind of an update. It may be an entry of the catalogue, also an incomplete one, or of a plan."""
     name = update.get("kind")
-    if name in (None, _SECURITY_UPDATE.name) and _is_modern(update):
+    if name in (None, _SECURITY_UPDATE.name) and _is_for_modern_exchange(update):
         return _SECURITY_UPDATE
     return _BY_NAME.get(str(name), _UNKNOWN)
 
 
-def heaviest(updates: Iterable[Update]) -> str:
+def heaviest_kind(updates: Iterable[Update]) -> str:
     """Return the name of the heaviest kind among some updates, which is also that of their run."""
-    return min((kind_of(update).name for update in updates), key=NAMES.index)
+    return min((kind_of(update).name for update in updates), key=KIND_NAMES.index)
 
 
-def tells_build(update: Mapping[str, Any]) -> bool:
+def has_four_part_build(update: Mapping[str, Any]) -> bool:
     """Return whether an entry of the catalogue brings a build of four parts, as since Exchange 2013."""
     result = update.get("result")
-    return isinstance(result, Mapping) and bool(parts(result.get("build")))
+    return isinstance(result, Mapping) and bool(build_numbers(result.get("build")))
 
 
-def _is_modern(update: Mapping[str, Any]) -> bool:
+def _is_for_modern_exchange(update: Mapping[str, Any]) -> bool:
     """Return whether a hotfix is for Exchange 2013 or later. In a plan, only its product shows that."""
-    return tells_build(update) or ("result" not in update and "kind" in update and update.get("product") in MODERN)
+    is_from_plan = "result" not in update and "kind" in update
+    return has_four_part_build(update) or (is_from_plan and update.get("product") in MODERN_PRODUCTS)

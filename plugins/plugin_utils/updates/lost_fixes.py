@@ -12,16 +12,18 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from . import security
-from .catalogue_age import REFRESH, last_patch_tuesday
-from .downloads import to_download
-from .levels import package_given
+from .catalogue_age import REFRESH_CATALOGUE, last_patch_tuesday
+from .downloads import download_advice
+from .levels import has_package_path
 from .missing_releases import missing_updates, security_updates
 from .question import Question
-from .security import parts
+from .security import build_numbers
 
-_ADD_IT = f"Specify {security.NEWEST} after the cumulative update in mailops_exchange_update."
-_GET_IT = f"Put the newest security update for the new cumulative update into the package folder. {_ADD_IT}"
-_Months = dict[tuple[int, ...], str]
+_SPECIFY_NEWEST = f"Specify {security.NEWEST_SECURITY_UPDATE} after the cumulative update in mailops_exchange_update."
+_DOWNLOAD_NEWEST = (
+    f"Put the newest security update for the new cumulative update into the package folder. {_SPECIFY_NEWEST}"
+)
+_MonthByBuild = dict[tuple[int, ...], str]
 
 
 class Loss(NamedTuple):
@@ -35,41 +37,45 @@ class Loss(NamedTuple):
 
 def find_loss(before: str, after: str, question: Question) -> Loss | None:
     """Return what a server loses if a run takes it from one build to that of another CU, or None."""
-    months = _months(question)
+    months = _release_months(question)
     has_unknown_fixes = _is_newer_than_known(before, months)
-    fixed_until = max((month for build, month in months.items() if _contains(before, build)), default="")
+    fixed_until = max((month for build, month in months.items() if _build_includes(before, build)), default="")
     missing = missing_updates(question.catalogue, after)
-    missing_months = [months.get(parts(entry["result"]["build"])) for entry in missing]
+    missing_months = [months.get(build_numbers(entry["result"]["build"])) for entry in missing]
     if missing and (has_unknown_fixes or any(month and month <= fixed_until for month in missing_months)):
-        what = f"build {before} has fixes of a security update that build {after}, with which this run ends, lacks"
-        remedy = _ADD_IT if package_given(missing[-1]) else f"{to_download(missing[-1:])} {_ADD_IT}"
-        return Loss(what, remedy, is_expected=True)
+        problem = f"build {before} has fixes of a security update that build {after}, with which this run ends, lacks"
+        remedy = (
+            _SPECIFY_NEWEST if has_package_path(missing[-1]) else f"{download_advice(missing[-1:])} {_SPECIFY_NEWEST}"
+        )
+        return Loss(problem, remedy, is_expected=True)
     if not has_unknown_fixes:
         return None
-    what = f"build {before} has a hotfix or security update that is newer than the catalogue"
+    problem = f"build {before} has a hotfix or security update that is newer than the catalogue"
     if question.guide and question.guide.checked >= last_patch_tuesday(question.today):
         # Most hotfix updates are not in the Security Update Guide.
-        return Loss(f"{what}, and build {after} may lack its fixes", _GET_IT, is_expected=False)
-    remedy = f"{_GET_IT} {REFRESH}"
+        return Loss(f"{problem}, and build {after} may lack its fixes", _DOWNLOAD_NEWEST, is_expected=False)
+    remedy = f"{_DOWNLOAD_NEWEST} {REFRESH_CATALOGUE}"
     if _is_newer_than_known(after, months):
-        return Loss(f"{what}, and build {after} may lack its fixes", remedy, is_expected=False)
-    return Loss(f"{what}, and this run ends with the older fixes of build {after}", remedy, is_expected=True)
+        return Loss(f"{problem}, and build {after} may lack its fixes", remedy, is_expected=False)
+    return Loss(f"{problem}, and this run ends with the older fixes of build {after}", remedy, is_expected=True)
 
 
-def _months(question: Question) -> _Months:
+def _release_months(question: Question) -> _MonthByBuild:
     """Return build -> month for the updates whose release is known. It is empty for a hotfix update."""
-    months = {parts(update.build): update.month for update in question.guide.exchange} if question.guide else {}
+    months = {build_numbers(update.build): update.month for update in question.guide.exchange} if question.guide else {}
     for entry in security_updates(question.catalogue):
         if entry["release"]:
-            months[parts(entry["result"]["build"])] = "" if security.is_hotfix_update(entry) else security.month(entry)
+            months[build_numbers(entry["result"]["build"])] = (
+                "" if security.is_hotfix_update(entry) else security.release_month(entry)
+            )
     return months
 
 
-def _contains(build: str, other: tuple[int, ...]) -> bool:
-    return parts(build)[:3] == other[:3] and parts(build) >= other
+def _build_includes(build: str, other: tuple[int, ...]) -> bool:
+    return build_numbers(build)[:3] == other[:3] and build_numbers(build) >= other
 
 
-def _is_newer_than_known(build: str, months: _Months) -> bool:
+def _is_newer_than_known(build: str, months: _MonthByBuild) -> bool:
     """Return whether a build follows all releases for its CU. If there are none, those for all CUs count."""
-    of_its_cu = [known for known in months if known[:3] == parts(build)[:3]]
-    return parts(build) > max(of_its_cu or months, default=())
+    of_its_cu = [known for known in months if known[:3] == build_numbers(build)[:3]]
+    return build_numbers(build) > max(of_its_cu or months, default=())

@@ -13,12 +13,19 @@ from __future__ import annotations
 from ..formats.host import Exchange
 from .cumulative import has_update, products_after
 from .kinds import kind_of
-from .paid_updates import left_without
+from .paid_updates import no_contract_reason
 from .procedures import procedure_of
-from .security import LOOKED_AT, MODERN, choose, is_newer_than_updates, parts, unfit
+from .security import (
+    CHECK_ONLY,
+    MODERN_PRODUCTS,
+    build_numbers,
+    is_newer_than_updates,
+    newest_for_build,
+    wrong_cu_problem,
+)
 from .updates import Updates
 
-_INSTEAD = {
+_ADVICE_BY_ROLE = {
     "edge": "Set up a new Edge Transport server with it and subscribe that, then uninstall Exchange here.",
     "client_access": "Set up newer servers and send the clients there, then uninstall Exchange here.",
     "tools": "Uninstall the management tools here, and install the new version.",
@@ -31,31 +38,31 @@ def not_upgraded_reason(updates: Updates, product: str, build: object, role: str
     ``build``: the server's build after the run. If the run also has the newest cumulative update of the server's own
     product, nothing is reported, unless other servers are upgraded to another product.
     """
-    whole = [entry for entry in updates.given if kind_of(entry).whole]
-    if not whole or product not in MODERN:
+    cumulative_updates = [entry for entry in updates.specified if kind_of(entry).is_cumulative_update]
+    if not cumulative_updates or product not in MODERN_PRODUCTS:
         return None
-    newest = max(whole, key=lambda entry: parts(entry["result"]["build"]))
-    if has_update(newest, build) or str(newest["product"]) in products_after(whole, product):
+    newest = max(cumulative_updates, key=lambda entry: build_numbers(entry["result"]["build"]))
+    if has_update(newest, build) or str(newest["product"]) in products_after(cumulative_updates, product):
         return None
-    own = any(str(entry["product"]) == product for entry in whole)
-    if own and set(newest["upgrades"]) <= {str(newest["product"])}:
+    has_own_cu = any(str(entry["product"]) == product for entry in cumulative_updates)
+    if has_own_cu and set(newest["upgrades"]) <= {str(newest["product"])}:
         return None
-    instead = _INSTEAD.get(str(role)) or procedure_of(product).succeeded
-    return f"stays on Exchange {product.upper()}. It cannot be upgraded in place to {newest['title']}. {instead}"
+    advice = _ADVICE_BY_ROLE.get(str(role)) or procedure_of(product).successor_advice
+    return f"stays on Exchange {product.upper()}. It cannot be upgraded in place to {newest['title']}. {advice}"
 
 
-def why_left(updates: Updates, exchange: Exchange, build: object) -> str | None:
+def why_left_behind(updates: Updates, exchange: Exchange, build: object) -> str | None:
     """Return why a server gets no update, or less than others, and what to do, or None if that is as expected.
 
     ``exchange``: the data of exchange_info. ``build``: see ``not_upgraded_reason``.
     """
     product = str(exchange["product"])
-    return (
-        not_upgraded_reason(updates, product, build, exchange["role"])
-        or left_without(updates.given, product, build)
-        or " ".join(_unfit(updates, exchange, build) or ())
-        or None
-    )
+    if reason := not_upgraded_reason(updates, product, build, exchange["role"]):
+        return reason
+    if reason := no_contract_reason(updates.specified, product, build):
+        return reason
+    problem_and_remedy = _wrong_cu_problem(updates, exchange, build)
+    return " ".join(problem_and_remedy) if problem_and_remedy else None
 
 
 def unserved_reason(updates: Updates, exchange: Exchange) -> tuple[str, str] | None:
@@ -63,20 +70,28 @@ def unserved_reason(updates: Updates, exchange: Exchange) -> tuple[str, str] | N
 
     That stops no other server. But if no server of a run can get anything, the run is refused.
     """
-    product, build = str(exchange["product"]), exchange["build"]
+    product = str(exchange["product"])
+    build = exchange["build"]
     if not has_no_update_for(updates, product):
-        return _unfit(updates, exchange, build)
+        return _wrong_cu_problem(updates, exchange, build)
     reason = not_upgraded_reason(updates, product, build, exchange["role"])
     return (f"The server {reason}", "Specify an update that applies to this server.") if reason else None
 
 
-def _unfit(updates: Updates, exchange: Exchange, build: object) -> tuple[str, str] | None:
+def _wrong_cu_problem(updates: Updates, exchange: Exchange, build: object) -> tuple[str, str] | None:
     """Return why none of the security updates is for a server's cumulative update, and what to do, or None."""
-    made = [entry for entry in updates.of(str(exchange["product"])) if kind_of(entry).one_of_many]
+    security_updates = [
+        entry for entry in updates.for_product(str(exchange["product"])) if kind_of(entry).is_security_update
+    ]
     # The newest cumulative update may not have any security update yet.
-    if not made or made[0].get(LOOKED_AT) or choose(made, build) or is_newer_than_updates(made, build):
+    if (
+        not security_updates
+        or security_updates[0].get(CHECK_ONLY)
+        or newest_for_build(security_updates, build)
+        or is_newer_than_updates(security_updates, build)
+    ):
         return None
-    return unfit(made, build, exchange["cumulative_update"])
+    return wrong_cu_problem(security_updates, build, exchange["cumulative_update"])
 
 
 def has_no_update_for(updates: Updates, product: str) -> bool:
@@ -84,10 +99,14 @@ def has_no_update_for(updates: Updates, product: str) -> bool:
 
     Such a server is newer (``is_newer``) or stays on its version (``not_upgraded_reason``).
     """
-    return product in MODERN and not updates.of(product) and any(kind_of(entry).whole for entry in updates.given)
+    return (
+        product in MODERN_PRODUCTS
+        and not updates.for_product(product)
+        and any(kind_of(entry).is_cumulative_update for entry in updates.specified)
+    )
 
 
 def is_newer(updates: Updates, product: str, build: object) -> bool:
     """Return whether a server is newer than all cumulative updates of a run that has none for its product."""
-    whole = [entry for entry in updates.given if kind_of(entry).whole]
-    return has_no_update_for(updates, product) and all(has_update(each, build) for each in whole)
+    cumulative_updates = [entry for entry in updates.specified if kind_of(entry).is_cumulative_update]
+    return has_no_update_for(updates, product) and all(has_update(entry, build) for entry in cumulative_updates)

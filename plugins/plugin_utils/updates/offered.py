@@ -17,21 +17,24 @@ from ..formats.host import HostFacts
 from ..formats.update import Update
 from .downloads import catalog_search
 from .missing_releases import release_name
-from .task_updates import WINDOWS_UPDATES, in_full, row_of
+from .task_updates import WINDOWS_UPDATES, full_title, task_update_facts
 
 
-class Unknown(NamedTuple):
-    """Such an update: its KB number or else its title, the address of its download, and a sentence with both."""
+class UnknownUpdate(NamedTuple):
+    """An offered update that the catalogue does not know."""
 
     name: str
+    """Its KB number, or else its title."""
     link: str
+    """The address of its download."""
     to_get: str
+    """A sentence that names it, and says where to download it."""
 
 
 def exchange_offers(facts: HostFacts) -> list[Offer]:
-    """Return them for a server, if this run has searched. Those on the reject list are left out."""
+    """Return Exchange's updates that this run's search has found for a server, without rejected ones."""
     # What an earlier run has saved may have been installed since.
-    offers = (row_of(facts, WINDOWS_UPDATES).get("answer") or {}).get("left_out") or ()
+    offers = (task_update_facts(facts, WINDOWS_UPDATES).get("answer") or {}).get("left_out") or ()
     return [offer for offer in offers if offer["reason"] == "exchange"]
 
 
@@ -40,17 +43,17 @@ def download_of(offer: Offer, facts: HostFacts) -> str:
     return catalog_search(offer["kb"], str(facts["exchange"]["product"]))
 
 
-def unknown_updates(facts: HostFacts, missing: Sequence[Update]) -> list[Unknown]:
-    """Return those that are not among ``missing``, the security updates that the server lacks by the catalogue."""
-    counted = {entry["kb"] for entry in missing}
+def unknown_updates(facts: HostFacts, missing: Sequence[Update]) -> list[UnknownUpdate]:
+    """Return the offered updates that are not among ``missing``, which the server lacks by the catalogue."""
+    known_articles = {entry["kb"] for entry in missing}
     # An offer has no build, and cannot be compared with an update without an article or newer than the collection.
-    unsure = [release_name(entry) for entry in missing if not (entry["kb"] and entry["release"])]
-    doubt = f" {unsure[-1]} may already contain it." if unsure else ""
-    result = []
+    not_comparable = [release_name(entry) for entry in missing if not (entry["kb"] and entry["release"])]
+    doubt = f" {not_comparable[-1]} may already contain it." if not_comparable else ""
+    unknown = []
     for offer in exchange_offers(facts):
-        if counted.isdisjoint(offer["kbs"]):
+        if known_articles.isdisjoint(offer["kbs"]):
             link = download_of(offer, facts)
-            text = f"Windows Update offers {in_full(offer)}."
+            text = f"Windows Update offers {full_title(offer)}."
             text += f" Download it into your package folder: {link} (the .msp).{doubt}"
-            result.append(Unknown(offer["kb"] or offer["title"], link, text))
-    return result
+            unknown.append(UnknownUpdate(offer["kb"] or offer["title"], link, text))
+    return unknown

@@ -16,25 +16,25 @@ from typing import Final
 from ..formats.update import Update
 from . import security
 from .kinds import kind_of
-from .levels import package_given
+from .levels import has_package_path
 from .procedures import procedure_of
 
-OUT_OF_REACH: Final = "out_of_reach"
-"""Key of an entry that is such an update and has no package."""
+NEEDS_CONTRACT: Final = "out_of_reach"
+"""Key of an entry whose update needs a paid contract, and which has no package."""
 
 
 def needs_contract(update: Update) -> bool:
-    """Return whether an entry of the catalogue is such an update and has no package."""
-    if not kind_of(update).one_of_many or package_given(update):
+    """Return whether an update was only released to paying customers, and has no package here."""
+    if not kind_of(update).is_security_update or has_package_path(update):
         return False
-    until = procedure_of(str(update["product"])).supported_until
-    return bool(until) and security.month(update) > until[:7]
+    end_of_support = procedure_of(str(update["product"])).supported_until
+    return bool(end_of_support) and security.release_month(update) > end_of_support[:7]
 
 
-def left_without(entries: Sequence[Update], product: str, build: object) -> str | None:
+def no_contract_reason(entries: Sequence[Update], product: str, build: object) -> str | None:
     """Return why a server gets no update although the run has one for it, and what to do, or None if that is not so."""
-    own = security.choose([entry for entry in entries if kind_of(entry).one_of_many], build)
-    if own is None or not own.get(OUT_OF_REACH) or security.has_update(own, build):
+    newest = security.newest_for_build([entry for entry in entries if kind_of(entry).is_security_update], build)
+    if newest is None or not newest.get(NEEDS_CONTRACT) or security.has_update(newest, build):
         return None
     return no_more_updates_message(product)
 
@@ -42,9 +42,9 @@ def left_without(entries: Sequence[Update], product: str, build: object) -> str 
 def no_more_updates_message(product: str) -> str:
     """Return the message on a server whose updates are no longer available."""
     procedure = procedure_of(product)
-    until = procedure.supported_until
+    end_of_support = procedure.supported_until
     return (
-        f"gets no update. Support for Exchange {product} ended on {until}; later updates needed a paid contract, "
-        f"which has also ended. {procedure.succeeded} If you have the package of its last update, put it into the "
-        "folder specified in mailops_exchange_catalogue."
+        f"gets no update. Support for Exchange {product} ended on {end_of_support}; later updates needed a paid "
+        f"contract, which has also ended. {procedure.successor_advice} If you have the package of its last update, put "
+        "it into the folder specified in mailops_exchange_catalogue."
     )

@@ -10,7 +10,7 @@ from ..formats.host import HostFacts
 from ..formats.rules import Name
 
 
-def not_read(facts: HostFacts | None) -> tuple[str, str]:
+def why_not_read(facts: HostFacts | None) -> tuple[str, str]:
     """Return why a host was not read, and what to do, in the words of the original error.
 
     ``facts``: the host's data with ``unreachable`` and ``remedy``. It is empty if the host has dropped out of the run
@@ -20,14 +20,17 @@ def not_read(facts: HostFacts | None) -> tuple[str, str]:
     if not reason:
         return "an earlier task failed for it", "Follow the message of that task."
     # Ansible puts these words before the message of the connection.
-    said = str(reason if isinstance(reason, str) else "it returned nothing").removeprefix("Task failed: ")
-    again = "Fix this, or remove the host from this run."
-    return said, (facts and facts.get("remedy")) or again
+    message = reason if isinstance(reason, str) else "it returned nothing"
+    remedy = facts.get("remedy") if facts else None
+    return message.removeprefix("Task failed: "), remedy or "Fix this, or remove the host from this run."
 
 
 def problem(host: str, what: str, remedy: str, rule: Name | None = None) -> dict[str, str]:
     """Return a problem of ``host`` ("": of none in particular). ``rule``: the rule that it breaks, if any."""
-    return {"host": host, "what": what, "remedy": remedy, **({"rule": rule} if rule else {})}
+    row = {"host": host, "what": what, "remedy": remedy}
+    if rule:
+        row["rule"] = rule
+    return row
 
 
 class NoPlan(Exception):
@@ -61,13 +64,13 @@ class Problems:
         """Raise NoPlan with all problems, sorted by host, if there are any."""
         if not self.found:
             return
-        problems = sorted(self.found, key=lambda each: (each["host"], each["what"]))
+        problems = sorted(self.found, key=lambda row: (row["host"], row["what"]))
         first = problems[0]
-        where = f"{first['host']}: " if first["host"] else ""
+        host_prefix = f"{first['host']}: " if first["host"] else ""
         if len(problems) == 1:
-            raise NoPlan(f"No plan can be made. {where}{first['what']}", first["remedy"], problems)
+            raise NoPlan(f"No plan can be made. {host_prefix}{first['what']}", first["remedy"], problems)
         raise NoPlan(
-            f"No plan can be made: {len(problems)} problems were found. The first: {where}{first['what']}",
+            f"No plan can be made: {len(problems)} problems were found. The first: {host_prefix}{first['what']}",
             "See `problems` for what to do about each.",
             problems,
         )

@@ -36,9 +36,9 @@ class Question:
     def updates(self) -> Updates:
         """The specified updates as the planner takes them. A server with a later one has them, too."""
         entries = with_required(self.catalogue, self.keys)
-        return Updates([{**entry, security.LOOKED_AT: True} for entry in entries], Problems())
+        return Updates([{**entry, security.CHECK_ONLY: True} for entry in entries], Problems())
 
     @property
-    def newest(self) -> bool:
+    def asks_for_newest(self) -> bool:
         """True if the question is for the newest updates of Exchange."""
-        return not self.keys or security.asks_for_newest(self.updates.given)
+        return not self.keys or security.asks_for_newest(self.updates.specified)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The rollback of updates, in the same words for gate, plan and record.
+"""The rollback of updates, in the same words for preflight check, plan and record.
 
 The texts for each kind of update are in ``kinds.py``, and additions for its product in ``procedures.py``.
 """
@@ -16,9 +16,9 @@ from ..formats.update import PlannedUpdate, Update
 from .kinds import KINDS, Kind, kind_of
 from .procedures import procedure_for
 
-_MANY = 6
+_MOST_NAMES = 6
 """More hosts than this are counted instead of named."""
-_DIRECTORY = (
+_DIRECTORY_CHANGES_REMAIN = (
     "The service pack's changes to Active Directory can only be undone by restoring the system state of the domain "
     "controllers."
 )
@@ -40,12 +40,12 @@ class RollbackPlan:
     @property
     def short(self) -> str:
         """The text without the losses."""
-        return _sentences(self.removal, self.restoring)
+        return _join_sentences(self.removal, self.restoring)
 
     @property
     def lines(self) -> list[str]:
         """The complete text as lines of a list."""
-        return list(filter(None, (self.removal, _sentences(self.restoring, self.lost), self.backups)))
+        return list(filter(None, (self.removal, _join_sentences(self.restoring, self.lost), self.backups)))
 
 
 def rollback_plans(
@@ -58,54 +58,65 @@ def rollback_plans(
     ``updates``: entries of the catalogue or of a plan. ``hosts``: key of an update -> hosts that get it, or None if
     unknown. Updates that no host gets are left out. ``tools``: the hosts with only the management tools.
     """
-    known = hosts or {}
-    servers = {str(each["id"]): sorted(set(known.get(str(each["id"]), ())) - set(tools)) for each in updates}
-    kinds: dict[Kind, list[Update | PlannedUpdate]] = {}
+    hosts_by_update = hosts or {}
+    servers_by_update = {}
+    updates_by_kind: dict[Kind, list[Update | PlannedUpdate]] = {}
     for update in updates:
-        if (hosts is None or servers[str(update["id"])]) and not kind_of(update).only_restarts:
-            kinds.setdefault(kind_of(update), []).append(update)
-    ways = [_way(kind, kinds[kind], servers) for kind in KINDS if kind in kinds]
-    alone = sorted({host for names in known.values() for host in names} & set(tools))
-    return [*ways, *([_of_tools(alone)] if alone else [])]
+        key = str(update["id"])
+        servers_by_update[key] = sorted(set(hosts_by_update.get(key, ())) - set(tools))
+        may_be_installed = hosts is None or bool(servers_by_update[key])
+        if may_be_installed and not kind_of(update).only_restarts:
+            updates_by_kind.setdefault(kind_of(update), []).append(update)
+    plans = [
+        _rollback_of_kind(kind, updates_by_kind[kind], servers_by_update) for kind in KINDS if kind in updates_by_kind
+    ]
+    updated_hosts = {host for names in hosts_by_update.values() for host in names}
+    if updated_tools := sorted(updated_hosts & set(tools)):
+        plans.append(_rollback_of_tools(updated_tools))
+    return plans
 
 
-def _way(kind: Kind, updates: Sequence[Update | PlannedUpdate], servers: Mapping[str, Sequence[str]]) -> RollbackPlan:
-    said: dict[str, list[str]] = {}
+def _rollback_of_kind(
+    kind: Kind, updates: Sequence[Update | PlannedUpdate], servers: Mapping[str, Sequence[str]]
+) -> RollbackPlan:
+    titles_by_template: dict[str, list[str]] = {}
     for update in updates:
         names = servers[str(update["id"])]
-        there = f" from {join_names(names, 'servers')}" if names else ""
-        words = kind.each.replace("{there}", there).replace("{how}", procedure_for(update).removal)
-        said.setdefault(words, []).append(str(update["title"] or update["id"]))
-    each = "; ".join(words.replace("{them}", _and(titles)) for words, titles in said.items())
-    removal, procedures = kind.removal.replace("{each}", each), [procedure_for(update) for update in updates]
-    if not kind.backup_due:
-        return RollbackPlan(removal, kind.restoring, kind.lost)
-    directory = _DIRECTORY if any(each.active_directory for each in procedures) else ""
-    useless = "cannot be restored to" if any(each.backups_lost for each in procedures) else "may be unusable on"
+        from_servers = f" from {join_names(names, 'servers')}" if names else ""
+        template = kind.removal_clause.replace("{there}", from_servers).replace("{how}", procedure_for(update).removal)
+        titles_by_template.setdefault(template, []).append(str(update["title"] or update["id"]))
+    clauses = [template.replace("{them}", _join_with_and(titles)) for template, titles in titles_by_template.items()]
+    removal = kind.removal.replace("{each}", "; ".join(clauses))
+    if not kind.needs_new_backup:
+        return RollbackPlan(removal, kind.restoring, kind.rollback_losses)
+    procedures = [procedure_for(update) for update in updates]
+    directory = _DIRECTORY_CHANGES_REMAIN if any(procedure.uses_active_directory for procedure in procedures) else ""
+    are_backups_lost = any(procedure.invalidates_backups for procedure in procedures)
+    useless = "cannot be restored to" if are_backups_lost else "may be unusable on"
     return RollbackPlan(
         removal,
         kind.restoring,
-        _sentences(kind.lost, directory),
+        _join_sentences(kind.rollback_losses, directory),
         f"Backups from before the service pack {useless} a server that has it, and new ones cannot be restored to a"
         " server without it.",
     )
 
 
-def _of_tools(hosts: Sequence[str]) -> RollbackPlan:
+def _rollback_of_tools(hosts: Sequence[str]) -> RollbackPlan:
     return RollbackPlan(
         f"On {join_names(hosts, 'computers')} only the management tools are updated: to roll back, uninstall them"
         " and reinstall the previous version."
     )
 
 
-def join_names(names: Sequence[str], what: str) -> str:
-    """Return the names separated by commas, or their number with ``what`` if there are too many."""
-    return ", ".join(names) if len(names) <= _MANY else f"{len(names)} {what}"
+def join_names(names: Sequence[str], plural_noun: str) -> str:
+    """Return the names separated by commas, or their number with ``plural_noun`` if there are too many."""
+    return ", ".join(names) if len(names) <= _MOST_NAMES else f"{len(names)} {plural_noun}"
 
 
-def _sentences(*sentences: str) -> str:
+def _join_sentences(*sentences: str) -> str:
     return " ".join(filter(None, sentences))
 
 
-def _and(names: Sequence[str]) -> str:
+def _join_with_and(names: Sequence[str]) -> str:
     return names[0] if len(names) == 1 else f"{', '.join(names[:-1])} and {names[-1]}"

@@ -15,13 +15,16 @@ from .procedures import PROCEDURES
 
 SETUP_AT_WORK: Final = "setup_at_work"
 """Key of the data of a server on which an installer works, and which reports little else (``words``, ``computer``)."""
-BEGUN = frozenset({"armed", "running", "finished"})
+BEGUN_PHASES = frozenset({"armed", "running", "finished"})
 """Phases of an installation that an earlier run has started. Its requirements were checked at that time."""
-UNDER_WAY = BEGUN | {"interrupted"}
+UNDER_WAY_PHASES = BEGUN_PHASES | {"interrupted"}
 """Phases of an installation that this collection has started."""
-STARTED = UNDER_WAY - {"armed"}
+INSTALLER_STARTED_PHASES = UNDER_WAY_PHASES - {"armed"}
 """Phases in which the installer itself has started."""
-_WITH_SERVICES = (*(each.observed for each in PROCEDURES.values() if each.observed), "interfering")
+_KEYS_WITH_SERVICES = (
+    *(procedure.facts_key for procedure in PROCEDURES.values() if procedure.facts_key),
+    "interfering",
+)
 """Parts of the data of a server in which a run has saved the services that it stopped there."""
 
 
@@ -37,12 +40,12 @@ class SavedProgress:
     """True if that maintenance keeps it from accepting mail, whether or not it is offline, too."""
     partly_returned: bool = False
     """True if it serves users again, although that maintenance has not ended. To take it out again is a new outage."""
-    out: bool = False
-    """True if a run keeps the server out of service, or out of its load-balanced set."""
+    out_of_service: bool = False
+    """True if a run keeps the server out of service, or out of its load-balanced pool."""
     since: float | None = None
     """Beginning of the maintenance (epoch seconds), or None if that is unknown."""
     policy: str | None = None
-    """Activation policy that a member of an availability group had before the maintenance."""
+    """Activation policy that a member of a DAG had before the maintenance."""
     installing: bool = False
     """True if an installation was started and is not completed.
 
@@ -61,8 +64,8 @@ class SavedProgress:
 
     False for a server that is in service again (``facts/leftovers.py``), as its next update is a new one.
     """
-    unit_begun: bool = False
-    """The same, or a run has begun with its availability group. Maybe it has changed nothing on this member."""
+    begun_here_or_in_dag: bool = False
+    """True if ``begun`` is, or a run has begun with its DAG. Maybe it has changed nothing on this member."""
 
     @property
     def unfinished(self) -> bool:
@@ -72,7 +75,7 @@ class SavedProgress:
 
 def parts_with_services(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """Return the parts of a server's facts in which a run has saved the services that it stopped there."""
-    return [facts.get(name) or {} for name in _WITH_SERVICES]
+    return [facts.get(name) or {} for name in _KEYS_WITH_SERVICES]
 
 
 def is_in_maintenance(facts: Mapping[str, object]) -> bool:
@@ -82,37 +85,44 @@ def is_in_maintenance(facts: Mapping[str, object]) -> bool:
 
 def saved_progress(facts: HostFacts) -> SavedProgress:
     """Return the progress on a server. ``facts``: the data that ``host_info`` returns for it."""
-    maintenance, rows = facts.get("maintenance") or {}, facts["installations"].values()
-    saved = parts_with_services(facts)
-    stopped_services = any(part.get("note") or part.get("optimizer") for part in saved)
-    phases = {row.get("phase") for row in rows if not row.get("reported")}
-    serves, work = bool(facts.get("in_service")), facts.get("unfinished_work")
-    phases = set() if serves else phases
-    begun = not serves and bool(maintenance or phases & UNDER_WAY or stopped_services or facts["note"])
+    maintenance = facts.get("maintenance") or {}
+    installations = facts["installations"].values()
+    stopped_services = any(part.get("note") or part.get("optimizer") for part in parts_with_services(facts))
+    is_back_in_service = bool(facts.get("in_service"))
+    phases = set()
+    if not is_back_in_service:
+        phases = {installation.get("phase") for installation in installations if not installation.get("reported")}
+    installing = not phases.isdisjoint(UNDER_WAY_PHASES)
+    begun = not is_back_in_service and bool(maintenance or installing or stopped_services or facts["note"])
+    unfinished_work = facts.get("unfinished_work")
+    installer_wants_restart = any(installation.get("restart_pending") for installation in installations)
+    windows_wants_restart = bool(unfinished_work and unfinished_work["restart_pending"])
     partly_returned = bool(maintenance.get("partly_returned"))
     refuses_mail = bool(maintenance.get("offline") or maintenance.get("leaving"))
     return SavedProgress(
         in_maintenance=is_in_maintenance(facts),
         offline=bool(maintenance.get("offline")),
         refuses_mail=refuses_mail,
-        out=refuses_mail or is_held_out(facts["rotation"] or {}),
+        out_of_service=refuses_mail or is_held_out(facts["rotation"] or {}),
         partly_returned=partly_returned,
         since=maintenance.get("since"),
         policy=maintenance.get("policy"),
-        installing=not phases.isdisjoint(UNDER_WAY),
-        installer_started="running" in phases if partly_returned else not phases.isdisjoint(STARTED),
-        restart_pending=any(row.get("restart_pending") for row in rows) or bool(work and work["restart_pending"]),
+        installing=installing,
+        installer_started="running" in phases if partly_returned else not phases.isdisjoint(INSTALLER_STARTED_PHASES),
+        restart_pending=installer_wants_restart or windows_wants_restart,
         not_recovered=tuple(_not_recovered(facts)),
         stopped_services=stopped_services,
         begun=begun,
-        unit_begun=begun or bool(facts["dag_note"]),
+        begun_here_or_in_dag=begun or bool(facts["dag_note"]),
     )
 
 
 def _not_recovered(facts: HostFacts) -> Iterator[str]:
-    unwell, groups = facts["unwell"], facts["cluster"]["groups"] if facts["cluster"] else {}
-    if unwell and unwell.get("no_mail"):
-        yield from (*unwell["services"], *unwell["databases"])
+    """Yield the services, databases and virtual servers that have not come back since an update."""
+    unhealthy = facts["unwell"]
+    if unhealthy and unhealthy.get("no_mail"):
+        yield from (*unhealthy["services"], *unhealthy["databases"])
+    groups = facts["cluster"]["groups"] if facts["cluster"] else {}
     if facts["note"] and "exchange" in facts:
         # An earlier run has left these offline on this node.
         node = str(facts["exchange"]["computer_name"]).upper()
@@ -120,11 +130,15 @@ def _not_recovered(facts: HostFacts) -> Iterator[str]:
 
 
 def is_held_out(rotation: Rotation) -> bool:
-    """Return whether a run keeps a front-end out of its load-balanced set."""
+    """Return whether a run keeps a front-end out of its load-balanced pool."""
     return bool(rotation.get("held")) and rotation["state"] in ("out", "draining")
 
 
 def offline_virtual_servers(groups: Mapping[str, GroupFacts]) -> list[str]:
     """Return the virtual servers among the groups of a cluster that are completely or partly offline."""
-    states = ("offline", "partially_online")
-    return [name for name, row in sorted(groups.items()) if row.get("virtual_server") and row["state"] in states]
+    offline_states = ("offline", "partially_online")
+    return [
+        name
+        for name, group in sorted(groups.items())
+        if group.get("virtual_server") and group["state"] in offline_states
+    ]

@@ -17,19 +17,19 @@ from typing import Final
 
 from ..formats.update import Update
 
-MODERN = ("2013", "2016", "2019", "se")
+MODERN_PRODUCTS = ("2013", "2016", "2019", "se")
 """The products since Exchange 2013."""
-NEWEST = "exchange-newest-su"
+NEWEST_SECURITY_UPDATE = "exchange-newest-su"
 """The name for the newest security update of each cumulative update."""
-LOOKED_AT: Final = "looked_at"
+CHECK_ONLY: Final = "looked_at"
 """Key of an entry for which a run only checks whether servers have it."""
 OR_NEWER: Final = "or_newer"
 """Key of an entry that was chosen as the newest known one. A server may have a newer one."""
-SERVED: Final = "served"
+LAST_UPDATE_BY_CU: Final = "served"
 """Key of an entry: the last security update in the catalogue for each cumulative update (15.2.1258 -> its key)."""
-FOLDER = "newest"
+ALL_IN_FOLDER = "newest"
 """The name for all updates with a package in the catalogue's folder."""
-_RELEASE = re.compile(r"exchange-(20\d\d)-(0[1-9]|1[0-2])-(su|hu)(?:-v(\d))?")
+_RELEASE = re.compile(r"exchange-(?P<year>20\d\d)-(?P<month>0[1-9]|1[0-2])-(?P<kind>su|hu)(?:-v(?P<version>\d))?")
 _MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),
     *("August", "September", "October", "November", "December"),
@@ -38,17 +38,17 @@ _MONTHS = (
 
 def version_tuple(text: object) -> tuple[int, ...]:
     """Return a version as numbers: ``6.5.7638.1`` -> (6, 5, 7638, 1), or () for anything else."""
-    return _numbers(text) if isinstance(text, str) else ()
+    return _parse_version(text) if isinstance(text, str) else ()
 
 
 @lru_cache(maxsize=1024)
-def _numbers(text: str) -> tuple[int, ...]:
+def _parse_version(text: str) -> tuple[int, ...]:
     """Return the cached numbers, because each task needs all builds of the catalogue several times."""
     pieces = text.split(".")
     return tuple(map(int, pieces)) if all(part.isdecimal() and part.isascii() for part in pieces) else ()
 
 
-def parts(build: object) -> tuple[int, ...]:
+def build_numbers(build: object) -> tuple[int, ...]:
     """Return a build of four parts as numbers: ``15.2.1748.55`` -> (15, 2, 1748, 55), or () for anything else."""
     numbers = version_tuple(build)
     return numbers if len(numbers) == 4 else ()
@@ -56,13 +56,13 @@ def parts(build: object) -> tuple[int, ...]:
 
 def is_release(name: str) -> bool:
     """Return whether a name stands for the packages of several cumulative updates: ``exchange-2026-10-su``."""
-    return name == NEWEST or _RELEASE.fullmatch(name) is not None
+    return name == NEWEST_SECURITY_UPDATE or _RELEASE.fullmatch(name) is not None
 
 
 def is_hotfix_update(entry: Update) -> bool:
     """Return whether an entry's release is a hotfix update, and not a security update."""
     match = _RELEASE.fullmatch(entry["release"] or "")
-    return match is not None and match[3] == "hu"
+    return match is not None and match["kind"] == "hu"
 
 
 def asks_for_newest(entries: Iterable[Update]) -> bool:
@@ -70,49 +70,54 @@ def asks_for_newest(entries: Iterable[Update]) -> bool:
     return any(entry.get(OR_NEWER) for entry in entries)
 
 
-def words_of_release(name: str) -> str:
+def describe_release(name: str) -> str:
     """Return a release as text: ``exchange-2026-09-su-v2`` -> security update of September 2026, version 2."""
     match = _RELEASE.fullmatch(name)
     if match is None:
         return name
-    kind = "security" if match[3] == "su" else "hotfix"
-    version = f", version {match[4]}" if match[4] else ""
-    return f"{kind} update of {_MONTHS[int(match[2]) - 1]} {match[1]}{version}"
+    kind = "security" if match["kind"] == "su" else "hotfix"
+    version = f", version {match['version']}" if match["version"] else ""
+    return f"{kind} update of {_MONTHS[int(match['month']) - 1]} {match['year']}{version}"
 
 
-def for_cumulative(update: Update, build: object) -> bool:
+def is_for_same_cu(update: Update, build: object) -> bool:
     """Return whether the package is for the cumulative update of a server with that build."""
-    return parts(update["result"]["build"])[:3] == parts(build)[:3]
+    return build_numbers(update["result"]["build"])[:3] == build_numbers(build)[:3]
 
 
 def has_update(update: Update, build: object) -> bool:
     """Return whether a server with that build has the update, or a later one for the same cumulative update."""
-    return for_cumulative(update, build) and parts(build) >= parts(update["result"]["build"])
+    return is_for_same_cu(update, build) and build_numbers(build) >= build_numbers(update["result"]["build"])
 
 
-def newest(entries: Sequence[Update]) -> list[str]:
+def newest_keys(entries: Sequence[Update]) -> list[str]:
     """Return the keys of the newest package for each cumulative update that still gets some.
 
     An older cumulative update without a package in its product's latest release gets no more, and is left out. Entries
     without a release are newer than the catalogue, or custom ones.
     """
-    last: dict[tuple[int, ...], Update] = {}
-    reached: dict[str, str] = {}
-    latest: dict[str, tuple[int, ...]] = {}
+    newest_by_cu: dict[tuple[int, ...], Update] = {}
+    last_release_by_product: dict[str, str] = {}
+    last_cu_by_product: dict[str, tuple[int, ...]] = {}
     for entry in entries:
-        build, product = parts(entry["result"]["build"]), str(entry["product"])
-        if build[:3] not in last or build > parts(last[build[:3]]["result"]["build"]):
-            last[build[:3]] = entry
-        reached[product] = max(reached.get(product, ""), _release_date(entry))
-        latest[product] = max(latest.get(product, ()), build[:3] if _release_date(entry) else ())
-    return [
-        str(entry["id"])
-        for build, entry in last.items()
-        if _release_date(entry) in ("", reached[str(entry["product"])]) or build == latest[str(entry["product"])]
-    ]
+        build = build_numbers(entry["result"]["build"])
+        cu = build[:3]
+        if cu not in newest_by_cu or build > build_numbers(newest_by_cu[cu]["result"]["build"]):
+            newest_by_cu[cu] = entry
+        if release := _release_date(entry):
+            product = str(entry["product"])
+            last_release_by_product[product] = max(last_release_by_product.get(product, ""), release)
+            last_cu_by_product[product] = max(last_cu_by_product.get(product, ()), cu)
+    keys = []
+    for cu, entry in newest_by_cu.items():
+        release = _release_date(entry)
+        product = str(entry["product"])
+        if not release or release == last_release_by_product[product] or cu == last_cu_by_product[product]:
+            keys.append(str(entry["id"]))
+    return keys
 
 
-def month(entry: Update) -> str:
+def release_month(entry: Update) -> str:
     """Return the month of an entry's release as 2026-10, or "" if it has none."""
     return _release_date(entry)[:7]
 
@@ -120,38 +125,39 @@ def month(entry: Update) -> str:
 def _release_date(entry: Update) -> str:
     """Return an entry's release without its kind, so that later ones are greater."""
     match = _RELEASE.fullmatch(str(entry["release"] or ""))
-    return f"{match[1]}-{match[2]}-{match[4] or 1}" if match else ""
+    return f"{match['year']}-{match['month']}-{match['version'] or 1}" if match else ""
 
 
-def choose(entries: Sequence[Update], build: object) -> Update | None:
+def newest_for_build(entries: Sequence[Update], build: object) -> Update | None:
     """Return the newest of several security updates that is for a server with that build, or None.
 
     Each contains its predecessors, so the newest one is enough.
     """
-    own = [entry for entry in entries if for_cumulative(entry, build)]
-    return max(own, key=lambda entry: parts(entry["result"]["build"]), default=None)
+    for_its_cu = [entry for entry in entries if is_for_same_cu(entry, build)]
+    return max(for_its_cu, key=lambda entry: build_numbers(entry["result"]["build"]), default=None)
 
 
-def unfit(entries: Sequence[Update], build: object, cumulative: str | None) -> tuple[str, str]:
+def wrong_cu_problem(entries: Sequence[Update], build: object, cumulative: str | None) -> tuple[str, str]:
     """Return why none of the updates is for a server, and what to do. ``cumulative``: name of its cumulative update."""
     made_for = sorted({str(entry["cumulative_update"]) for entry in entries})
-    alone = len(entries) == 1
-    names = " and ".join(dict.fromkeys(str((not alone and entry["release"]) or entry["id"]) for entry in entries))
-    own = (entries[0].get(SERVED) or {}).get(_cumulative_part(build))
-    return (
-        f"{names} is for {' and '.join(made_for)}; the server has {cumulative or 'another one'} (build {build}).",
-        "Install a newer cumulative update on the server first"
-        + (f", or also specify the last security update for its current one: {own}." if own else "."),
-    )
+    if len(entries) == 1:
+        names = str(entries[0]["id"])
+    else:
+        names = " and ".join(dict.fromkeys(str(entry["release"] or entry["id"]) for entry in entries))
+    problem = f"{names} is for {' and '.join(made_for)}; the server has {cumulative or 'another one'} (build {build})."
+    remedy = "Install a newer cumulative update on the server first"
+    if last_for_its_cu := (entries[0].get(LAST_UPDATE_BY_CU) or {}).get(_cu_of_build(build)):
+        remedy += f", or also specify the last security update for its current one: {last_for_its_cu}"
+    return problem, f"{remedy}."
 
 
 def last_packages(entries: Sequence[Update]) -> dict[str, str]:
-    """Return the last of these security updates for each cumulative update, in the form of ``SERVED``."""
-    by_build = sorted(entries, key=lambda entry: parts(entry["result"]["build"]))
-    return {_cumulative_part(entry["result"]["build"]): str(entry["id"]) for entry in by_build}
+    """Return the last of these security updates for each cumulative update, as in ``LAST_UPDATE_BY_CU``."""
+    by_build = sorted(entries, key=lambda entry: build_numbers(entry["result"]["build"]))
+    return {_cu_of_build(entry["result"]["build"]): str(entry["id"]) for entry in by_build}
 
 
-def _cumulative_part(build: object) -> str:
+def _cu_of_build(build: object) -> str:
     """Return the part of a build that identifies the cumulative update: ``15.2.1748.55`` -> ``15.2.1748``."""
     return str(build).rpartition(".")[0]
 
@@ -159,20 +165,24 @@ def _cumulative_part(build: object) -> str:
 def is_newer_than_updates(entries: Sequence[Update], build: object) -> bool:
     """Return whether a server's cumulative update is newer than all that these updates are for, and has none yet.
 
-    If it has some (``SERVED``), the operator has chosen the wrong updates, and the server lacks its own.
+    If the catalogue has some for it, the operator has chosen the wrong updates, and the server lacks its own.
     """
-    newer = all(parts(build)[:3] > parts(entry["result"]["build"])[:3] for entry in entries)
-    return newer and not any(_cumulative_part(build) in (entry.get(SERVED) or ()) for entry in entries)
+    is_newer = all(build_numbers(build)[:3] > build_numbers(entry["result"]["build"])[:3] for entry in entries)
+    return is_newer and not any(_cu_of_build(build) in (entry.get(LAST_UPDATE_BY_CU) or ()) for entry in entries)
 
 
 def newer_update_installed(update: Update, build: object) -> tuple[str, str] | None:
     """Return a problem if the server already has a newer security update, or None.
 
-    A newer one is accepted if the run only checks for updates (``LOOKED_AT``) or has chosen the newest (``OR_NEWER``).
+    A newer one is accepted if the run only checks for updates (``CHECK_ONLY``) or has chosen the newest (``OR_NEWER``).
     """
-    if parts(build) <= parts(update["result"]["build"]) or update.get(LOOKED_AT) or update.get(OR_NEWER):
+    if (
+        build_numbers(build) <= build_numbers(update["result"]["build"])
+        or update.get(CHECK_ONLY)
+        or update.get(OR_NEWER)
+    ):
         return None
     return (
         f"The server already has build {build}, which is newer than {update['id']} ({update['result']['build']}).",
-        f"Remove the server from this run, or specify {NEWEST}.",
+        f"Remove the server from this run, or specify {NEWEST_SECURITY_UPDATE}.",
     )

@@ -75,15 +75,15 @@ def server_state(host: str, facts: HostFacts) -> ServerState:
     if facts.get("unreachable") and not facts.get(SETUP_AT_WORK):
         return ServerState.UNREACHABLE
     progress = saved_progress(facts)
-    if not progress.out and facts.get("manual_maintenance"):
+    if not progress.out_of_service and facts.get("manual_maintenance"):
         return ServerState.MANUAL_MAINTENANCE
     holder = _state_by_lock(host, facts)
-    if not progress.out and not progress.not_recovered:
+    if not progress.out_of_service and not progress.not_recovered:
         is_blocked = facts["dag_note"] is not None and bool(facts["dag_note"].get("policy"))
         return ServerState.ACTIVATION_BLOCKED if is_blocked and not holder else ServerState.IN_SERVICE
     if holder:
         return holder
-    if not progress.out:
+    if not progress.out_of_service:
         return ServerState.NOT_RECOVERED
     if obstacle := state_by_obstacle(facts.get("unfinished_work")):
         return obstacle

@@ -14,26 +14,26 @@ from datetime import timedelta
 from ..formats.host import Exchange
 from .kinds import kind_of
 from .question import Question
-from .security import parts
+from .security import build_numbers
 
 SERVICED_CUS = 2
-_UNTIL_TWO_MORE = timedelta(days=183)
+_SURELY_SERVICED_FOR = timedelta(days=183)
 """For so long, the newest CU is taken to be one of the last two [I, the dates in cumulative_updates.yml]."""
 
 
 def count_later_cus(exchange: Exchange, question: Question) -> int:
     """Return how many later CUs of a server's product are known, also from packages and published builds."""
-    known = {
-        parts(entry["result"]["build"])[:3]
+    known_cus = {
+        build_numbers(entry["result"]["build"])[:3]
         for entry in question.catalogue.values()
-        if kind_of(entry).by_build and entry["product"] == exchange["product"]
+        if kind_of(entry).is_shown_by_build and entry["product"] == exchange["product"]
     }
-    return sum(cu > parts(exchange["build"])[:3] for cu in known)
+    return sum(cu > build_numbers(exchange["build"])[:3] for cu in known_cus)
 
 
 def is_surely_serviced(exchange: Exchange, question: Question) -> bool:
     """Return whether a server's CU is serviced, whatever Microsoft has released since the catalogue's date."""
-    is_recent = question.checked is None or question.today - question.checked <= _UNTIL_TWO_MORE
+    is_recent = question.checked is None or question.today - question.checked <= _SURELY_SERVICED_FOR
     return is_recent and not count_later_cus(exchange, question)
 
 
@@ -48,9 +48,9 @@ def describe_left_out_cu(exchange: Exchange, question: Question) -> str | None:
     if not of_product:
         return None
     month = max(update.month for update in of_product)
-    own_cu = parts(exchange["build"])[:3]
-    last = [update for update in of_product if update.month == month]
-    if any(parts(update.build)[:3] <= own_cu for update in last):
+    own_cu = build_numbers(exchange["build"])[:3]
+    of_last_month = [update for update in of_product if update.month == month]
+    if any(build_numbers(update.build)[:3] <= own_cu for update in of_last_month):
         return None
-    served = " and ".join(sorted({update.cumulative_update for update in last}))
-    return f"Microsoft has published the fixes of {month} only for {served}: install a newer cumulative update."
+    serviced_names = " and ".join(sorted({update.cumulative_update for update in of_last_month}))
+    return f"Microsoft has published the fixes of {month} only for {serviced_names}: install a newer cumulative update."

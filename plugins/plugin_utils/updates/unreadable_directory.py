@@ -13,7 +13,7 @@ from collections.abc import Iterable
 
 from ..formats.directory import DirectoryFacts
 
-_PLACES = {
+_ATTRIBUTE_BY_PART = {
     "schema": "rangeUpper of ms-Exch-Schema-Version-Pt in the schema",
     "organization": "objectVersion of the organization",
     "domain": "objectVersion of Microsoft Exchange System Objects in the domain",
@@ -21,7 +21,7 @@ _PLACES = {
 READER = "the account that reads the directory"
 
 
-def without_exchange() -> tuple[str, str]:
+def no_exchange_problem() -> tuple[str, str]:
     """Return the problem that the forest has no Exchange organisation, or that the account cannot see it."""
     return (
         "the directory was read, and its forest has no Exchange organization (CN=Microsoft Exchange,CN=Services in "
@@ -31,11 +31,11 @@ def without_exchange() -> tuple[str, str]:
     )
 
 
-def unreadable(parts: Iterable[str], user: str = READER) -> tuple[str, str]:
+def unreadable_problem(parts: Iterable[str], user: str = READER) -> tuple[str, str]:
     """Return the problem that an account may not read how far parts of Active Directory are prepared."""
-    places = " and ".join(_PLACES[part] for part in parts)
+    attributes = " and ".join(_ATTRIBUTE_BY_PART[part] for part in parts)
     return (
-        f"{user} may not read {places}",
+        f"{user} may not read {attributes}",
         "Use another account to read the directory (mailops_exchange_directory: user, password), or give this one "
         "the right to read all properties there. To check manually, open ADSI Edit as an Exchange administrator.",
     )
@@ -47,6 +47,6 @@ def unknown_preparation_reason(directory: DirectoryFacts) -> tuple[str, str] | N
     ``directory``: as directory_info returns it.
     """
     if directory.get("exchange") is False:
-        return without_exchange()
+        return no_exchange_problem()
     unknown = directory["preparation"]["unknown"] if directory["preparation"] else None
-    return unreadable(unknown) if unknown else None
+    return unreadable_problem(unknown) if unknown else None

@@ -18,17 +18,19 @@ from .question import Question
 def unused_packages(question: Question, servers: Collection[Exchange]) -> list[Update]:
     """Return the updates whose package fits no server, neither now nor after a cumulative update of the run."""
     builds = [server["build"] for server in servers]
-    builds += [entry["result"]["build"] for entry in question.updates.given if kind_of(entry).whole]
+    builds += [entry["result"]["build"] for entry in question.updates.specified if kind_of(entry).is_cumulative_update]
 
     def fits(entry: Update) -> bool:
-        if kind_of(entry).one_of_many:
-            return any(security.for_cumulative(entry, build) for build in builds)
+        if kind_of(entry).is_security_update:
+            return any(security.is_for_same_cu(entry, build) for build in builds)
         # A cumulative update of the run may fit only after another one.
-        is_planned = kind_of(entry).whole and entry["id"] in question.keys
+        is_planned = kind_of(entry).is_cumulative_update and entry["id"] in question.keys
         return is_planned or any(levels.applies(entry, server) for server in servers)
 
-    local = [entry for entry in question.catalogue.values() if (entry["package"]["path"] or "").startswith("/")]
-    return [entry for entry in local if servers and not fits(entry)]
+    on_control_node = [
+        entry for entry in question.catalogue.values() if (entry["package"]["path"] or "").startswith("/")
+    ]
+    return [entry for entry in on_control_node if servers and not fits(entry)]
 
 
 def describe_unused(entries: Iterable[Update]) -> str:

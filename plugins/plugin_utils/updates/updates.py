@@ -14,7 +14,7 @@ from typing import Any
 from ..formats.host import DirectoryServer, Exchange
 from ..formats.update import Update
 from . import cumulative, levels, security
-from .kinds import heaviest, kind_of
+from .kinds import heaviest_kind, kind_of
 from .levels import WINDOWS, Level
 from .problems import Problems
 from .task_updates import PENDING_RESTART
@@ -29,13 +29,13 @@ def with_required(known: Mapping[str, Update], keys: Iterable[str], *, packaged:
     """
     updates: dict[str, Update] = {key: {**known[key], "prerequisite": False} for key in keys}
     # The list grows during the loop, so that prerequisites of prerequisites are found, too.
-    waiting = list(updates)
-    for key in waiting:
-        for need in known[key]["requires"]:
-            wanted = str(need["update"])
-            if wanted not in updates and (not packaged or levels.package_given(known[wanted])):
-                updates[wanted] = {**known[wanted], "prerequisite": True}
-                waiting.append(wanted)
+    keys_to_visit = list(updates)
+    for key in keys_to_visit:
+        for requirement in known[key]["requires"]:
+            required_key = str(requirement["update"])
+            if required_key not in updates and (not packaged or levels.has_package_path(known[required_key])):
+                updates[required_key] = {**known[required_key], "prerequisite": True}
+                keys_to_visit.append(required_key)
     return list(updates.values())
 
 
@@ -46,14 +46,19 @@ def title_of(entries: Iterable[Update], builds: Iterable[object] | None = None) 
     """
     entries = list(entries)
     if builds is not None:
-        there = [*builds, *(entry["result"]["build"] for entry in entries if kind_of(entry).whole)]
-        entries = [
-            entry
-            for entry in entries
-            if not kind_of(entry).one_of_many or any(security.for_cumulative(entry, build) for build in there)
-        ] or entries
-    titles = (security.words_of_release(str(each["release"] or "")) or each["title"] for each in entries)
-    return ", then ".join(dict.fromkeys(str(title)[:1].upper() + str(title)[1:] for title in titles))
+        entries = _for_builds(entries, builds) or entries
+    titles = [str(security.describe_release(str(entry["release"] or "")) or entry["title"]) for entry in entries]
+    return ", then ".join(dict.fromkeys(title[:1].upper() + title[1:] for title in titles))
+
+
+def _for_builds(entries: Sequence[Update], builds: Iterable[object]) -> list[Update]:
+    """Leave out the security updates that fit none of these builds, and no cumulative update among the entries."""
+    all_builds = [*builds, *(entry["result"]["build"] for entry in entries if kind_of(entry).is_cumulative_update)]
+    return [
+        entry
+        for entry in entries
+        if not kind_of(entry).is_security_update or any(security.is_for_same_cu(entry, build) for build in all_builds)
+    ]
 
 
 @dataclass(frozen=True)
@@ -81,16 +86,16 @@ class Updates:
     def __init__(self, entries: Sequence[Update], problems: Problems) -> None:
         """Check the entries of the catalogue. ``prerequisite`` marks those that the operator has not named."""
         self.entries = tuple(entries)
-        self.given = tuple(entry for entry in entries if not entry.get("prerequisite"))
+        self.specified = tuple(entry for entry in entries if not entry.get("prerequisite"))
         self.by_id: dict[str, Update] = {str(entry["id"]): entry for entry in entries}
         if any(entry["product"] == WINDOWS for entry in entries):
             self.by_id.setdefault(PENDING_RESTART, restart_entry())
         for entry in entries:
             levels.check_update(entry, problems)
-        if not self.given:
+        if not self.specified:
             problems.add("", "No update was specified.", "Specify at least one update from the catalogue.")
-        for number, entry in enumerate(self.given):
-            if any(entry["id"] == other["id"] for other in self.given[:number]):
+        for index, entry in enumerate(self.specified):
+            if any(entry["id"] == other["id"] for other in self.specified[:index]):
                 problems.add("", f"The update {entry['id']} is specified twice.", "Specify each update once.")
         self._check_order(problems)
 
@@ -99,11 +104,11 @@ class Updates:
 
         Service packs of a suite are left out, because they are for other servers or contain more.
         """
-        packs = [entry for entry in self.given if kind_of(entry).new_level and not entry["edition"]]
-        for number, entry in enumerate(packs):
-            for later in packs[number + 1 :]:
-                numbers = [str(each["result"].get("service_pack")) for each in (entry, later)]
-                if entry["product"] == later["product"] and numbers[0] >= numbers[1]:
+        service_packs = [entry for entry in self.specified if kind_of(entry).is_service_pack and not entry["edition"]]
+        for index, entry in enumerate(service_packs):
+            for later in service_packs[index + 1 :]:
+                is_contained = str(entry["result"].get("service_pack")) >= str(later["result"].get("service_pack"))
+                if entry["product"] == later["product"] and is_contained:
                     problems.add(
                         "",
                         f"{later['id']} is specified after {entry['id']}, which contains it.",
@@ -113,13 +118,13 @@ class Updates:
     @cached_property
     def own_hotfixes(self) -> frozenset[str]:
         """The hotfixes of Exchange in this run."""
-        return frozenset(levels.hotfix_of(entry) for entry in self.entries if kind_of(entry).for_level)
+        return frozenset(levels.hotfix_number(entry) for entry in self.entries if kind_of(entry).is_exchange_patch)
 
     def level_of(self, exchange: Exchange) -> Level:
         """Return the level of a server, including the suite if one of the updates is for it."""
-        entries = self.of(str(exchange["product"]))
-        suite = any(levels.is_suite(entry) and levels.for_edition(entry, exchange) for entry in entries)
-        level = Level.of(exchange, suite=suite)
+        entries = self.for_product(str(exchange["product"]))
+        has_suite_update = any(levels.is_suite(entry) and levels.is_for_edition(entry, exchange) for entry in entries)
+        level = Level.of(exchange, suite=has_suite_update)
         return level if all(kind_of(entry).has_package for entry in entries) else self.with_named_hotfixes(level)
 
     def with_named_hotfixes(self, level: Level) -> Level:
@@ -127,54 +132,54 @@ class Updates:
 
         Windows no longer lists a cumulative update once a later one has taken effect [I, wazuh/wazuh#14134].
         """
-        named = {each for entry in self.entries for each in (entry["kb"], entry["result"].get("hotfix"))}
+        named = {hotfix for entry in self.entries for hotfix in (entry["kb"], entry["result"].get("hotfix"))}
         return replace(level, hotfixes=level.hotfixes & named)
 
     @property
     def keys(self) -> list[str]:
         """The keys of the updates that the operator named."""
-        return [str(entry["id"]) for entry in self.given]
+        return [str(entry["id"]) for entry in self.specified]
 
     @property
     def kind(self) -> str:
         """The heaviest kind among the updates. It is also the kind of the run."""
-        return heaviest(self.given)
+        return heaviest_kind(self.specified)
 
     @property
     def title(self) -> str:
         """The titles of the run's updates, as text."""
-        return title_of(self.given)
+        return title_of(self.specified)
 
-    def of(self, product: str) -> list[Update]:
+    def for_product(self, product: str) -> list[Update]:
         """Return the named updates for hosts with this product, including those of Windows.
 
         They include updates of products to which cumulative updates of the run upgrade this one. Updates without a
         package are for Exchange 2013 and later.
         """
-        products = cumulative.products_after(self.given, product) | {WINDOWS}
-        entries = [entry for entry in self.given if str(entry["product"]) in products]
-        return [entry for entry in entries if kind_of(entry).has_package or product in security.MODERN]
+        products = cumulative.products_after(self.specified, product) | {WINDOWS}
+        entries = [entry for entry in self.specified if str(entry["product"]) in products]
+        return [entry for entry in entries if kind_of(entry).has_package or product in security.MODERN_PRODUCTS]
 
-    def own(self, product: str) -> list[str]:
+    def keys_of_product(self, product: str) -> list[str]:
         """Return the keys of all updates of a product, including prerequisites."""
         return [key for key, entry in self.by_id.items() if str(entry["product"]) == product]
 
     def service_pack(self, product: str) -> Update | None:
         """Return the last service pack among the updates of a product."""
-        packs = [entry for entry in self.of(product) if kind_of(entry).new_level]
+        packs = [entry for entry in self.for_product(product) if kind_of(entry).is_service_pack]
         return packs[-1] if packs else None
 
     def hotfixes(self, product: str) -> list[str]:
         """Return the keys of the product's hotfixes among the updates. The directory does not show them."""
-        return [str(entry["id"]) for entry in self.of(product) if kind_of(entry).for_level]
+        return [str(entry["id"]) for entry in self.for_product(product) if kind_of(entry).is_exchange_patch]
 
     def target(self, product: str) -> Target | None:
         """Return the level to which virtual servers of a product are upgraded, or None if they are not."""
         target = None
-        for entry in self.of(product):
+        for entry in self.for_product(product):
             if not levels.upgrades_virtual_servers(entry):
                 continue
-            if kind_of(entry).new_level:
+            if kind_of(entry).is_service_pack:
                 target = Target(str(entry["id"]), int(entry["result"]["service_pack"]), None)
             else:
                 pack = target.service_pack if target else None
@@ -186,13 +191,13 @@ class Updates:
 
         ``version``: ``service_pack`` and ``build`` before the upgrade.
         """
-        result = {"service_pack": version["service_pack"], "build": version["build"]}
-        for entry in self.of(product):
-            if self.raises([str(entry["id"])]):
-                brings = entry["result"]
-                result["service_pack"] = int(brings.get("service_pack", result["service_pack"]))
-                result["build"] = brings.get("build", result["build"])
-        return result
+        new_version = {"service_pack": version["service_pack"], "build": version["build"]}
+        for entry in self.for_product(product):
+            if self.upgrades_virtual_servers([str(entry["id"])]):
+                update_result = entry["result"]
+                new_version["service_pack"] = int(update_result.get("service_pack", new_version["service_pack"]))
+                new_version["build"] = update_result.get("build", new_version["build"])
+        return new_version
 
     def database_minutes(self, chain: Iterable[str]) -> int | None:
         """Return the minutes for the upgrade of the databases after these updates, or None if there is none.
@@ -203,11 +208,11 @@ class Updates:
         minutes = [int(self.by_id[key]["database_minutes"]) for key in chain if self.by_id[key]["databases"]]
         return max(minutes, default=None)
 
-    def stores(self, chain: Iterable[str]) -> frozenset[str]:
+    def upgrading_databases(self, chain: Iterable[str]) -> frozenset[str]:
         """Return the updates after which an older store can no longer mount the databases."""
         return frozenset(key for key in chain if self.by_id[key]["databases"])
 
-    def raises(self, chain: Sequence[str]) -> bool:
+    def upgrades_virtual_servers(self, chain: Sequence[str]) -> bool:
         """Return whether virtual servers have to be upgraded after one of these updates."""
         return any(levels.upgrades_virtual_servers(self.by_id[key]) for key in chain)
 

@@ -9,7 +9,7 @@ The terminal, the pages, the metrics, the change record and the exit code of ``v
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from ..formats.host import HostFacts
 from ..formats.update import Update
@@ -23,49 +23,65 @@ from .harmful import describe_harm
 from .kinds import kind_of
 from .missing_releases import missing_releases, outdated_cumulative_update, release_name
 from .offered import download_of, exchange_offers
-from .paid_updates import left_without
-from .problems import Problems, not_read
+from .paid_updates import no_contract_reason
+from .problems import Problems, why_not_read
 from .question import Question
 from .saved_progress import SETUP_AT_WORK, saved_progress
 from .serviced import SERVICED_CUS, count_later_cus, describe_left_out_cu, is_surely_serviced
-from .task_updates import WINDOWS_UPDATES, articles_of, in_full, left_out_of, names, row_of
+from .task_updates import WINDOWS_UPDATES, article_names, articles_of, full_title, left_out_offers, task_update_facts
 from .windows_builds import describe_old_windows
 
-PATCHED, MISSING, NOT_KNOWN = "patched", "missing", "not_known"
-WORDS: Final = {MISSING: "missing something", NOT_KNOWN: "not known", PATCHED: "patched"}
+PATCHED = "patched"
+MISSING = "missing"
+NOT_KNOWN = "not_known"
+VERDICT_NAMES: Final = {MISSING: "missing something", NOT_KNOWN: "not known", PATCHED: "patched"}
 """Each verdict as people read it. The first one that a server's reasons have is its verdict."""
+
+
+class Effect(NamedTuple):
+    """The verdict to which a reason leads, and whether ``verify`` fails because of it."""
+
+    verdict: str
+    fails: bool
+
+
 REASONS: Final = {
-    "unfinished": (MISSING, True),
-    "specified": (MISSING, True),
-    "restart": (MISSING, True),
-    "offered": (MISSING, True),
-    "newer": (MISSING, True),
-    "category": (MISSING, True),
-    "unavailable": (MISSING, False),
-    "unread": (NOT_KNOWN, True),
-    "unchecked": (NOT_KNOWN, True),
-    "no_check": (NOT_KNOWN, False),
-    "empty_offer": (NOT_KNOWN, False),
-    "old_windows": (NOT_KNOWN, False),
-    "harmful": (NOT_KNOWN, False),
-    "old_catalogue": (NOT_KNOWN, False),
-    "old_cu": (NOT_KNOWN, False),
+    "unfinished": Effect(MISSING, fails=True),
+    "specified": Effect(MISSING, fails=True),
+    "restart": Effect(MISSING, fails=True),
+    "offered": Effect(MISSING, fails=True),
+    "newer": Effect(MISSING, fails=True),
+    "category": Effect(MISSING, fails=True),
+    "unavailable": Effect(MISSING, fails=False),
+    "unread": Effect(NOT_KNOWN, fails=True),
+    "unchecked": Effect(NOT_KNOWN, fails=True),
+    "no_check": Effect(NOT_KNOWN, fails=False),
+    "empty_offer": Effect(NOT_KNOWN, fails=False),
+    "old_windows": Effect(NOT_KNOWN, fails=False),
+    "harmful": Effect(NOT_KNOWN, fails=False),
+    "old_catalogue": Effect(NOT_KNOWN, fails=False),
+    "old_cu": Effect(NOT_KNOWN, fails=False),
 }
-"""Code of a reason -> its verdict, and whether ``verify`` fails. docs/verify.md explains each."""
+"""Code of a reason -> its effect. docs/verify.md explains each."""
 _Reasons = Iterator[tuple[str, str]]
 
 
 def judge(facts: HostFacts | None, question: Question, failures: Sequence[Reason] = ()) -> Verdict:
     """Return the verdict on a server. ``facts``: its data. ``failures``: what other checks have against it."""
     if facts and is_read(facts):
-        own = [*_of_earlier_run(facts), *_of_specified(facts, question), *_of_exchange(facts, question)]
-        own += _of_windows(facts, question)
+        findings = [
+            *_earlier_run_reasons(facts),
+            *_specified_update_reasons(facts, question),
+            *_exchange_reasons(facts, question),
+            *_windows_reasons(facts, question),
+        ]
     else:
-        own = [("unread", _why_unread(facts))]
-    reasons = [*(Reason(code=code, text=text) for code, text in own), *failures]
+        findings = [("unread", _why_unread(facts))]
+    reasons = [*(Reason(code=code, text=text) for code, text in findings), *failures]
     effects = [REASONS[reason["code"]] for reason in reasons]
-    verdict = next((each for each in WORDS if any(effect[0] == each for effect in effects)), PATCHED)
-    return {"verdict": verdict, "fails": any(fails for _verdict, fails in effects), "reasons": reasons}
+    verdicts = {effect.verdict for effect in effects}
+    worst_verdict = next((verdict for verdict in VERDICT_NAMES if verdict in verdicts), PATCHED)
+    return {"verdict": worst_verdict, "fails": any(effect.fails for effect in effects), "reasons": reasons}
 
 
 def is_read(facts: HostFacts) -> bool:
@@ -96,11 +112,17 @@ def windows_doubts(facts: HostFacts, question: Question) -> _Reasons:
     offer = empty_offer(facts, question)
     if offer and offer.doubtful and _asks_windows_update(question):
         yield "empty_offer", offer.text
-    old = describe_old_windows(facts["exchange"], question)
+    old_windows = describe_old_windows(facts["exchange"], question)
     # A site's own patch tool stands for its Windows updates.
-    is_asked = not question.keys or any(kind_of(entry).by_tasks for entry in question.updates.given)
-    if old and is_asked and not any(kind_of(entry).by_tasks for entry in needed_updates(facts, question)):
-        yield "old_windows", old
+    asks_for_windows = not question.keys or any(
+        kind_of(entry).installs_by_tasks for entry in question.updates.specified
+    )
+    if (
+        old_windows
+        and asks_for_windows
+        and not any(kind_of(entry).installs_by_tasks for entry in needed_updates(facts, question))
+    ):
+        yield "old_windows", old_windows
 
 
 def _asks_windows_update(question: Question) -> bool:
@@ -108,27 +130,27 @@ def _asks_windows_update(question: Question) -> bool:
 
 
 def _why_unread(facts: HostFacts | None) -> str:
-    if facts and (busy := facts.get(SETUP_AT_WORK)):
-        return f"{busy['words'][:1].upper()}{busy['words'][1:]}"
+    if facts and (running_setup := facts.get(SETUP_AT_WORK)):
+        return f"{running_setup['words'][:1].upper()}{running_setup['words'][1:]}"
     if facts and facts.get("exchange") and not facts.get("unreachable"):
         return "Exchange is not installed."
-    return f"It could not be read: {not_read(facts)[0].rstrip('.')}."
+    return f"It could not be read: {why_not_read(facts)[0].rstrip('.')}."
 
 
-def _of_earlier_run(facts: HostFacts) -> _Reasons:
+def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
     """Yield what an interrupted run has left."""
-    state = saved_progress(facts)
+    progress = saved_progress(facts)
     if facts["exchange"].get("unfinished_setup"):
         yield "unfinished", "Exchange Setup has broken off on it."
     for broken in facts.get("broken_updates", ()):
         yield "unfinished", " ".join(describe_broken_update(broken))
-    if state.in_maintenance:
+    if progress.in_maintenance:
         yield "unfinished", "Its maintenance mode has not ended."
-    if state.stopped_services:
+    if progress.stopped_services:
         yield "unfinished", "A run has left services stopped."
 
 
-def _of_specified(facts: HostFacts, question: Question) -> _Reasons:
+def _specified_update_reasons(facts: HostFacts, question: Question) -> _Reasons:
     """Yield the specified updates that a server needs, and those for which that is unknown."""
     problems = Problems()
     needed = needed_updates(facts, question, problems)
@@ -136,41 +158,46 @@ def _of_specified(facts: HostFacts, question: Question) -> _Reasons:
         yield "restart", "A restart is pending, without which its Windows updates are not in effect."
         needed = [entry for entry in needed if not kind_of(entry).only_restarts]
     for entry in needed:
-        articles = names(articles_of(row_of(facts, entry["id"]))) or list(filter(None, [entry["kb"]]))
-        yield "specified", f"It needs {release_name(entry)}{': ' * bool(articles)}{', '.join(articles)}."
-    reported = [describe_broken_update(broken)[0] for broken in facts.get("broken_updates", ())]
-    yield from (("unchecked", problem["what"]) for problem in problems.found if problem["what"] not in reported)
+        articles = article_names(articles_of(task_update_facts(facts, entry["id"]))) or list(
+            filter(None, [entry["kb"]])
+        )
+        article_list = f": {', '.join(articles)}" if articles else ""
+        yield "specified", f"It needs {release_name(entry)}{article_list}."
+    already_reported = [describe_broken_update(broken)[0] for broken in facts.get("broken_updates", ())]
+    yield from (("unchecked", problem["what"]) for problem in problems.found if problem["what"] not in already_reported)
     level = question.updates.level_of(facts["exchange"])
-    for entry in question.updates.of(str(facts["exchange"]["product"])):
-        row = row_of(facts, entry["id"])
-        unproven = kind_of(entry).by_tasks and entry not in needed and not row.get("answer")
-        if unproven and levels.applies(entry, facts["exchange"]) and not levels.has(entry, level):
+    for entry in question.updates.for_product(str(facts["exchange"]["product"])):
+        row = task_update_facts(facts, entry["id"])
+        has_no_answer = kind_of(entry).installs_by_tasks and entry not in needed and not row.get("answer")
+        if has_no_answer and levels.applies(entry, facts["exchange"]) and not levels.has_update(entry, level):
             why = "its check has not answered in this run" if entry["check"] else "it has no check"
             yield "no_check", f"It is unknown whether the server needs {entry['id']}: {why}."
 
 
-def _of_exchange(facts: HostFacts, question: Question) -> _Reasons:
+def _exchange_reasons(facts: HostFacts, question: Question) -> _Reasons:
     """Yield the updates of Exchange that were asked for, but that no run would install."""
-    exchange, product = facts["exchange"], str(facts["exchange"]["product"])
-    outdated = outdated_cumulative_update(question.catalogue, exchange)
-    if not question.newest:
-        releases = [entry for entry in question.updates.of(product) if kind_of(entry).one_of_many]
-        if outdated and releases and not security.choose(releases, exchange["build"]):
-            yield "unavailable", outdated
-        elif left_without(releases, product, exchange["build"]):
+    exchange = facts["exchange"]
+    product = str(exchange["product"])
+    outdated_cu = outdated_cumulative_update(question.catalogue, exchange)
+    if not question.asks_for_newest:
+        releases = [entry for entry in question.updates.for_product(product) if kind_of(entry).is_security_update]
+        if outdated_cu and releases and not security.newest_for_build(releases, exchange["build"]):
+            yield "unavailable", outdated_cu
+        elif no_contract_reason(releases, product, exchange["build"]):
             yield "unavailable", "The specified update needs a paid contract, and its package is missing."
         return
     needed = needed_updates(facts, question)
-    at_hand = {entry["kb"] for entry in needed if levels.package_given(entry)}
-    for offer in (each for each in exchange_offers(facts) if at_hand.isdisjoint(each["kbs"])):
-        yield "offered", f"Windows Update offers {in_full(offer)}: {download_of(offer, facts)}"
+    articles_with_package = {entry["kb"] for entry in needed if levels.has_package_path(entry)}
+    for offer in exchange_offers(facts):
+        if articles_with_package.isdisjoint(offer["kbs"]):
+            yield "offered", f"Windows Update offers {full_title(offer)}: {download_of(offer, facts)}"
     missing = missing_releases(question.catalogue, exchange)
-    if outdated:
-        yield "newer", outdated
+    if outdated_cu:
+        yield "newer", outdated_cu
     elif missing and missing[-1]["id"] not in [entry["id"] for entry in needed]:
         article = f": {missing[-1]['kb']}" if missing[-1]["kb"] else ""
         yield "newer", f"It lacks {release_name(missing[-1])}{article}."
-    if not outdated and (left_out := describe_left_out_cu(exchange, question)):
+    if not outdated_cu and (left_out := describe_left_out_cu(exchange, question)):
         # One month's fixes may not concern a cumulative update that is still serviced.
         is_retired = count_later_cus(exchange, question) >= SERVICED_CUS
         yield "newer" if is_retired else "old_cu", left_out
@@ -182,10 +209,12 @@ def _of_exchange(facts: HostFacts, question: Question) -> _Reasons:
         yield "old_catalogue", f"The catalogue does not know the Patch Tuesday of {tuesday}, and {why}."
 
 
-def _of_windows(facts: HostFacts, question: Question) -> _Reasons:
+def _windows_reasons(facts: HostFacts, question: Question) -> _Reasons:
     """Yield why a server may lack Windows updates, although there are none to install."""
     is_asked = _asks_windows_update(question)
-    if is_asked and (doubt := windows_notices.doubts(left_out_of(row_of(facts, WINDOWS_UPDATES)))):
+    if is_asked and (
+        doubt := windows_notices.doubtful_offers_problem(left_out_offers(task_update_facts(facts, WINDOWS_UPDATES)))
+    ):
         yield "category", " ".join(doubt)
     yield from windows_doubts(facts, question)
     if is_asked and empty_offer(facts, question):

@@ -36,10 +36,10 @@ def needs_restart_first(facts: HostFacts) -> bool:
     """Return whether a run has to add a restart. An installation that a run has begun has its own."""
     if not facts.get("windows_restart"):
         return False
-    state = saved_progress(facts)
-    return not (state.restart_pending or state.installing)
+    progress = saved_progress(facts)
+    return not (progress.restart_pending or progress.installing)
 
 
 def restart_entry() -> Update:
-    """Return that restart as an update, so that preflight checks and plan treat it like ``pending-restart``."""
+    """Return the restart as an update, so that preflight checks and plan treat it like ``pending-restart``."""
     return {**unknown_update(PENDING_RESTART), "title": "Pending restart", "kind": "restart", "product": WINDOWS}

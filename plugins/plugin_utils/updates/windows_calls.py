@@ -13,11 +13,18 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ..formats.articles import Article, Offer
-from .task_updates import article_of, in_full, read_articles
-from .windows_offers import EXCHANGE, REJECT, Entry, Selection, one_line, pattern_for
+from .task_updates import article_of, full_title, read_articles
+from .windows_offers import EXCHANGE_TITLE_PATTERN, REJECT_SETTING, Entry, Selection, one_line, pattern_for
 
-SEARCHED, DOWNLOADED, INSTALLED = "searched", "downloaded", "installed"
-CALL, RETRY, RESTART, END = "call", "retry", "restart", "end"
+# The values of the option ``state`` of win_updates.
+SEARCHED = "searched"
+DOWNLOADED = "downloaded"
+INSTALLED = "installed"
+# What follows a call: another call at once, one after a pause, a restart, or nothing.
+CALL = "call"
+RETRY = "retry"
+RESTART = "restart"
+END = "end"
 PAUSES = (30.0, 60.0, 120.0, 240.0, 480.0)
 """Seconds before each repetition of a call that has failed. Four failures in a row were reported [V,
 ansible.windows#274]."""
@@ -26,17 +33,17 @@ ATTEMPTS = 2
 MOST_CALLS = 40
 ASKS_FOR_RESTART = "Windows Update has asked for it"
 """The reason for a pending restart during which win_updates neither downloads nor installs [V, its source]."""
-_NOTHING = "^$"
+_MATCHES_NOTHING = "^$"
 """A search selects nothing, because win_updates accepts the license terms of what it selects [V, its source]."""
 _NOT_SELECTED = "Windows Update offers it, but win_updates has not selected it by its title"
-_HISTORY = "Look for the cause in the server's Windows Update history."
-_NO_TASK = "Failed to start new win_updates task with Task Scheduler"
+_SEE_HISTORY = "Look for the cause in the server's Windows Update history."
+_TASK_NOT_STARTED = "Failed to start new win_updates task with Task Scheduler"
 """Message of win_updates [V, its source]. With become it needs no scheduled task [V, its documentation]."""
 
 
 def remedy_for_start(reason: str) -> str:
     """Return the remedy if a call has failed because win_updates cannot start its task, and otherwise ""."""
-    if _NO_TASK not in reason:
+    if _TASK_NOT_STARTED not in reason:
         return ""
     return (
         "win_updates cannot start its scheduled task on the server. Repair the Task Scheduler, or let the module work"
@@ -50,11 +57,13 @@ class Calls:
     """The calls of one step on one server, across its restarts. All fields are plain values."""
 
     goal: str
+    """The state that the updates should reach: searched, downloaded or installed."""
     state: str = SEARCHED
     """Argument of the call that is made next, or whose result is taken."""
     asked: list[Article] = field(default_factory=list)
     """Updates that this call selects."""
     made: int = 0
+    """Calls that have had a result."""
     failures: int = 0
     """Calls that have failed in a row."""
     attempts: dict[str, int] = field(default_factory=dict)
@@ -86,9 +95,9 @@ class Calls:
 
     def begin(self, planned: Sequence[Article], selection: Selection) -> None:
         """Let the first call select what the plan lists, unless only a search can tell what to install with it."""
-        by_title = any(not Entry(text).numbers for text in selection.reject)
-        searches = self.goal == INSTALLED and by_title and selection.alongside()
-        self.select([] if searches else selection.still_selected(planned))
+        rejects_by_title = any(not Entry(text).numbers for text in selection.reject)
+        must_search_first = self.goal == INSTALLED and rejects_by_title and selection.alongside()
+        self.select([] if must_search_first else selection.still_selected(planned))
 
     def select(self, articles: Sequence[Article]) -> None:
         """Let the next call download or install these updates. Without any, it searches."""
@@ -98,25 +107,32 @@ class Calls:
     def arguments(self, selection: Selection) -> dict[str, Any]:
         """Return the arguments of the next call."""
         alongside = selection.alongside(self.offers) if self.state == INSTALLED and not self.attempts else []
-        accepted = [*map(pattern_for, self.asked), *alongside] or [_NOTHING]
-        return {"state": self.state, "category_names": ["*"], "accept_list": accepted, "reject_list": [EXCHANGE]}
+        accepted = [*map(pattern_for, self.asked), *alongside] or [_MATCHES_NOTHING]
+        return {
+            "state": self.state,
+            "category_names": ["*"],
+            "accept_list": accepted,
+            "reject_list": [EXCHANGE_TITLE_PATTERN],
+        }
 
     def fail(self, problem: str, remedy: str) -> str:
         """End with a problem."""
-        self.problem, self.remedy = problem, remedy
+        self.problem = problem
+        self.remedy = remedy
         return END
 
     def has_failed(self, result: Mapping[str, Any]) -> bool:
         """Return whether the call itself has failed: not one of its updates, and not because of a pending restart."""
         rows = (result.get("updates") or {}).values()
-        explained = any("failure_hresult_code" in row for row in rows) or (rows and result.get("reboot_required"))
-        return bool(result.get("unreachable") or (result.get("failed") and not explained))
+        has_other_cause = any("failure_hresult_code" in row for row in rows) or (rows and result.get("reboot_required"))
+        return bool(result.get("unreachable") or (result.get("failed") and not has_other_cause))
 
     def take_failure(self, reason: str) -> str:
-        """Take a call that has failed, and return what follows."""
+        """Count a call that has failed, and return what follows."""
         self.failures += 1
         if self.state == INSTALLED:
-            self.unconfirmed, self.changed = read_articles([*self.unconfirmed, *self.asked]), True
+            self.unconfirmed = read_articles([*self.unconfirmed, *self.asked])
+            self.changed = True
         if self.failures <= len(PAUSES):
             return RETRY
         remedy = remedy_for_start(reason) or (
@@ -126,65 +142,80 @@ class Calls:
         return self.fail(f"Windows Update has failed {self.failures} times in a row: {reason}", remedy)
 
     def take(self, result: Mapping[str, Any], selection: Selection, marks: Sequence[str] = ()) -> str:
-        """Take a result, and return what follows. ``marks``: why the registry says that a restart is pending."""
-        self.made, self.failures, self.offers = self.made + 1, 0, selection.offers(result)
+        """Evaluate a result, and return what follows. ``marks``: the registry's reasons for a pending restart."""
+        self.made += 1
+        self.failures = 0
+        self.offers = selection.offers(result)
         for setting, text in selection.unmatched_entries(self.offers):
-            if setting == REJECT and Entry(text).pattern is None:
-                what = f"{text!r} in {setting} is no KB number, title or regular expression"
-                return self.fail(what, "Correct it. A part of a title needs no * around it.")
+            if setting == REJECT_SETTING and Entry(text).pattern is None:
+                problem = f"{text!r} in {setting} is no KB number, title or regular expression"
+                return self.fail(problem, "Correct it. A part of a title needs no * around it.")
         if self.goal == SEARCHED:
             return END
-        done, failed = self._count(result)
-        missing = [each for each in self.to_install if each not in done]
-        to_try = [each for each in missing if self.attempts.get(each["title"], 0) < ATTEMPTS]
+        done, failed = self._count_attempts(result)
+        missing = [article for article in self.to_install if article not in done]
+        to_try = [article for article in missing if self.attempts.get(article["title"], 0) < ATTEMPTS]
         if self.goal == DOWNLOADED:
             # Whatever else is missing, the installation downloads it.
-            return self._end(failed) if any(each not in to_try for each in failed) or not failed else RETRY
-        blocked = bool(result.get("reboot_required"))
-        if self._needs_restart([*marks, *[ASKS_FOR_RESTART] * blocked], blocked=blocked, more=bool(to_try)):
-            self.may_restart_again, self.changed, self.restarted = self.changed, False, True
+            if failed and all(article in to_try for article in failed):
+                return RETRY
+            return self._end(failed)
+        is_blocked = bool(result.get("reboot_required"))
+        restart_reasons = [*marks, ASKS_FOR_RESTART] if is_blocked else marks
+        if self._needs_restart(restart_reasons, is_blocked=is_blocked, has_more_to_try=bool(to_try)):
+            self.may_restart_again = self.changed
+            self.changed = False
+            self.restarted = True
             self.select([])
             return RESTART
-        if to_try and blocked:
-            what = "Windows Update installs nothing while it waits for a restart, and a restart has not changed that"
-            return self.fail(what, _HISTORY)
+        if to_try and is_blocked:
+            problem = "Windows Update installs nothing while it waits for a restart, and a restart has not changed that"
+            return self.fail(problem, _SEE_HISTORY)
         if not (to_try or done):
             return self._end(missing)
         if self.made >= MOST_CALLS:
-            return self.fail(f"Windows Update is not finished after {MOST_CALLS} calls", _HISTORY)
+            return self.fail(f"Windows Update is not finished after {MOST_CALLS} calls", _SEE_HISTORY)
         # Some updates are offered only when others have taken effect. So the last call is one that installs nothing.
         self.select(to_try)
         return RETRY if failed and to_try else CALL
 
-    def _count(self, result: Mapping[str, Any]) -> tuple[list[Article], list[Article]]:
+    def _count_attempts(self, result: Mapping[str, Any]) -> tuple[list[Article], list[Article]]:
         """Count the attempts of a call. Return the wanted updates that it has installed, and those that have failed."""
         rows = list((result.get("updates") or {}).values())
         with_error = (row for row in rows if "failure_hresult_code" in row)
         errors = {article_of(row)["title"]: one_line(row.get("failure_msg") or "") for row in with_error}
-        installed, offered = read_articles([row for row in rows if row.get("installed")]), read_articles(self.offers)
-        done = [each for each in self.to_install if each in installed]
+        installed = read_articles([row for row in rows if row.get("installed")])
+        offered = read_articles(self.offers)
+        done = [article for article in self.to_install if article in installed]
         if self.state == INSTALLED:
             selected = read_articles(rows)
-            errors |= {each["title"]: _NOT_SELECTED for each in self.asked if each not in selected}
-        failed = [each for each in self.to_install if each["title"] in errors]
-        for title in (each["title"] for each in (*done, *failed)):
-            self.attempts[title], self.errors[title] = self.attempts.get(title, 0) + 1, errors.get(title, "")
-        gone = [each for each in self.unconfirmed if each not in offered]
-        self.installed = read_articles([*self.installed, *gone, *installed])
+            errors |= {article["title"]: _NOT_SELECTED for article in self.asked if article not in selected}
+        failed = [article for article in self.to_install if article["title"] in errors]
+        for article in (*done, *failed):
+            title = article["title"]
+            self.attempts[title] = self.attempts.get(title, 0) + 1
+            self.errors[title] = errors.get(title, "")
+        no_longer_offered = [article for article in self.unconfirmed if article not in offered]
+        self.installed = read_articles([*self.installed, *no_longer_offered, *installed])
         self.changed |= bool(done)
         return done, failed
 
-    def _needs_restart(self, marks: Sequence[str], *, blocked: bool, more: bool) -> bool:
+    def _needs_restart(self, marks: Sequence[str], *, is_blocked: bool, has_more_to_try: bool) -> bool:
         """Return whether to restart. A mark that has survived a restart counts only if Windows Update cannot go on."""
         if self.restarted:
-            self.survived, self.restarted = sorted(set(marks)), False
-        return bool({*marks} - {*self.survived}) or (blocked and (self.changed or (more and self.may_restart_again)))
+            self.survived = sorted(set(marks))
+            self.restarted = False
+        if set(marks) - set(self.survived):
+            return True
+        return is_blocked and (self.changed or (has_more_to_try and self.may_restart_again))
 
     def _end(self, missing: Sequence[Article]) -> str:
         """End, with a problem if updates are missing."""
         if not missing:
             return END
-        self.installed = [each for each in self.installed if each not in missing]
-        again = "it was installed twice, and is offered again: Windows may have rolled it back"
-        what = "; ".join(f"{in_full(each)}: {self.errors.get(each['title']) or again}" for each in missing)
-        return self.fail(what, f"{_HISTORY} To go on without an update, add its KB number to {REJECT}.")
+        self.installed = [article for article in self.installed if article not in missing]
+        offered_again = "it was installed twice, and is offered again: Windows may have rolled it back"
+        problem = "; ".join(
+            f"{full_title(article)}: {self.errors.get(article['title']) or offered_again}" for article in missing
+        )
+        return self.fail(problem, f"{_SEE_HISTORY} To go on without an update, add its KB number to {REJECT_SETTING}.")

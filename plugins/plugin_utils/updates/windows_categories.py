@@ -12,8 +12,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-SECURITY, CRITICAL, ROLLUPS = "Security Updates", "Critical Updates", "Update Rollups"
-DEFINITIONS, UPGRADES = "Definition Updates", "Upgrades"
+SECURITY = "Security Updates"
+CRITICAL = "Critical Updates"
+ROLLUPS = "Update Rollups"
+DEFINITIONS = "Definition Updates"
+UPGRADES = "Upgrades"
 
 # In the order German, French, Spanish, Italian, Portuguese, Dutch, Polish, Russian, Japanese, Chinese, Korean.
 _TRANSLATIONS = {
@@ -42,19 +45,26 @@ _TRANSLATIONS = {
 }
 
 
-def fold(name: str) -> str:
+def comparable_name(name: str) -> str:
     """Return a name without its blanks and capitals, so that SecurityUpdates equals Security Updates."""
     return "".join(name.split()).casefold()
 
 
-_KNOWN = {fold(name): own for own, names in _TRANSLATIONS.items() for name in (own, *names.split(",")) if name}
-_VERIFIED = frozenset(map(fold, (SECURITY, CRITICAL, "Mise à jour de la sécurité", "Mise à jour critique")))
+_ENGLISH_BY_NAME = {
+    comparable_name(name): english
+    for english, translations in _TRANSLATIONS.items()
+    for name in (english, *translations.split(","))
+    if name
+}
+_ENGLISH_OR_FRENCH = frozenset(
+    map(comparable_name, (SECURITY, CRITICAL, "Mise à jour de la sécurité", "Mise à jour critique"))
+)
 """Names by which a server shows that it uses English or French, whose names here are not from memory."""
 
 
 def classification(name: str) -> str | None:
     """Return the English name of a classification in any known language, or None, as for the name of a product."""
-    return _KNOWN.get(fold(name))
+    return _ENGLISH_BY_NAME.get(comparable_name(name))
 
 
 def may_be_selected(selected: Iterable[str], on_server: Iterable[str]) -> bool:
@@ -64,6 +74,8 @@ def may_be_selected(selected: Iterable[str], on_server: Iterable[str]) -> bool:
     another name there. In English and French, the names of all that can be selected are known.
     """
     names = list(on_server)
-    if any(fold(name) in _VERIFIED for name in names):
+    if any(comparable_name(name) in _ENGLISH_OR_FRENCH for name in names):
         return False
-    return bool({*map(classification, selected)} - {None, *map(classification, names)})
+    selected_classifications = {classification(name) for name in selected} - {None}
+    recognized_classifications = {classification(name) for name in names}
+    return bool(selected_classifications - recognized_classifications)

@@ -10,27 +10,29 @@ from typing import Final
 
 from ..formats.articles import Offer
 from ..formats.host import HostFacts
-from .task_updates import KEY, WINDOWS_UPDATES, in_full, left_out_of, row_of
-from .windows_offers import ACCEPT, CATEGORIES, DOUBTFUL, REJECT, why
+from .task_updates import KEY, WINDOWS_UPDATES, full_title, left_out_offers, task_update_facts
+from .windows_offers import ACCEPT_SETTING, CATEGORIES_SETTING, DOUBTFUL_REASONS, REJECT_SETTING, why_left_out
 
-SURVIVED: Final = "survived_restart"
+SURVIVED_RESTART: Final = "survived_restart"
 """Key of the data of a server with the reasons for a pending restart that its last restart has not removed."""
 Hosts = Mapping[str, HostFacts]
 
 
-def left_out(offer: Offer) -> str:
+def describe_left_out(offer: Offer) -> str:
     """Return the sentence for an update that is offered and not installed."""
-    return f"{in_full(offer)} is left out: {why(offer)}."
+    return f"{full_title(offer)} is left out: {why_left_out(offer)}."
 
 
-def doubts(offers: Iterable[Offer]) -> tuple[str, str] | None:
+def doubtful_offers_problem(offers: Iterable[Offer]) -> tuple[str, str] | None:
     """Return the updates that may have been left out by mistake, and what to do, or None."""
-    doubtful = [left_out(offer) for offer in offers if offer["reason"] in DOUBTFUL]
-    remedy = f"Write {CATEGORIES} as the server names the categories, or add unwanted updates to {REJECT}."
+    doubtful = [describe_left_out(offer) for offer in offers if offer["reason"] in DOUBTFUL_REASONS]
+    remedy = (
+        f"Write {CATEGORIES_SETTING} as the server names the categories, or add unwanted updates to {REJECT_SETTING}."
+    )
     return (" ".join(doubtful), remedy) if doubtful else None
 
 
-def mark_message(reasons: Sequence[str]) -> tuple[str, str]:
+def still_pending_problem(reasons: Sequence[str]) -> tuple[str, str]:
     """Return that a restart has not removed these reasons for a pending one, and what to do."""
     return (
         f"a restart is still pending after the last one ({', '.join(reasons)})",
@@ -43,8 +45,8 @@ def declined_packages(facts: HostFacts) -> list[str]:
     return [
         f"Windows has declined {key} as not applicable (0x80240017). It is not installed: a later update replaces it, "
         "or a prerequisite is missing."
-        for key, row in sorted(facts["installations"].items())
-        if row.get("superseded")
+        for key, installation in sorted(facts["installations"].items())
+        if installation.get("superseded")
     ]
 
 
@@ -54,11 +56,11 @@ def notices(hosts: Hosts, planned: Collection[tuple[str, str]] = ()) -> list[str
     ``planned``: each host and KB article that the plan installs from a package.
     """
     hosts_by_text: dict[str, list[str]] = {}
-    for name, data in sorted(hosts.items()):
-        for offer in left_out_of(row_of(data, WINDOWS_UPDATES)):
+    for name, facts in sorted(hosts.items()):
+        for offer in left_out_offers(task_update_facts(facts, WINDOWS_UPDATES)):
             is_planned = any((name, kb) in planned for kb in offer["kbs"])
-            if offer["reason"] not in DOUBTFUL and not is_planned:
-                hosts_by_text.setdefault(left_out(offer), []).append(name)
+            if offer["reason"] not in DOUBTFUL_REASONS and not is_planned:
+                hosts_by_text.setdefault(describe_left_out(offer), []).append(name)
     return [f"{', '.join(names)}: {text}" for text, names in hosts_by_text.items()]
 
 
@@ -67,10 +69,10 @@ def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
     yield from _unmatched_entries(hosts)
     for name, facts in sorted(hosts.items()):
         texts = declined_packages(facts)
-        if doubt := doubts(left_out_of(row_of(facts, WINDOWS_UPDATES))):
+        if doubt := doubtful_offers_problem(left_out_offers(task_update_facts(facts, WINDOWS_UPDATES))):
             texts.append(" ".join(doubt))
-        if facts.get(SURVIVED):
-            texts.append(". ".join(mark_message(facts[SURVIVED])))
+        if facts.get(SURVIVED_RESTART):
+            texts.append(". ".join(still_pending_problem(facts[SURVIVED_RESTART])))
         texts += [
             f"Run mailops.exchange.verify later. The check of {key} has failed, so an earlier run's result counts: "
             f"{row['not_checked']}"
@@ -82,9 +84,11 @@ def follow_up_tasks(hosts: Hosts) -> Iterator[str]:
 
 def _unmatched_entries(hosts: Hosts) -> Iterator[str]:
     """Yield the entries of the settings that match nothing on any server, if all were searched."""
-    rows = [row for facts in hosts.values() if (row := row_of(facts, WINDOWS_UPDATES))]
-    each = [set(map(tuple, (row.get("answer") or {}).get("unmatched") or ())) for row in rows]
-    there = {kb for facts in hosts.values() if "exchange" in facts for kb in facts["exchange"]["hotfixes"]}
-    for setting, text in sorted(set.intersection(*each)) if each else ():
-        if setting != ACCEPT or text not in there:
+    rows = [row for facts in hosts.values() if (row := task_update_facts(facts, WINDOWS_UPDATES))]
+    if not rows:
+        return
+    unmatched_by_host = [set(map(tuple, (row.get("answer") or {}).get("unmatched") or ())) for row in rows]
+    installed = {kb for facts in hosts.values() if "exchange" in facts for kb in facts["exchange"]["hotfixes"]}
+    for setting, text in sorted(set.intersection(*unmatched_by_host)):
+        if setting != ACCEPT_SETTING or text not in installed:
             yield f"Check {setting}: {text!r} matches no update that Windows Update offers."

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ..formats.articles import Article, Offer
-from .task_updates import CUT, article_of, in_full, numbers_of
+from .task_updates import ELLIPSIS, article_of, full_title, kb_numbers
 from .windows_categories import (
     CRITICAL,
     DEFINITIONS,
@@ -19,51 +19,53 @@ from .windows_categories import (
     SECURITY,
     UPGRADES,
     classification,
-    fold,
+    comparable_name,
     may_be_selected,
 )
 
-ACCEPT, REJECT, CATEGORIES = (f"mailops_exchange_windows_{name}" for name in ("accept", "reject", "categories"))
-EXCHANGE = "(?<![a-z])Exchange(?![a-z])"
+ACCEPT_SETTING = "mailops_exchange_windows_accept"
+REJECT_SETTING = "mailops_exchange_windows_reject"
+CATEGORIES_SETTING = "mailops_exchange_windows_categories"
+EXCHANGE_TITLE_PATTERN = "(?<![a-z])Exchange(?![a-z])"
 """Pattern for the titles of Exchange's own updates. A translation may have any character beside the word."""
-_DEFENDER = frozenset({"KB2267602", "KB4052623"})
+_DEFENDER_ARTICLES = frozenset({"KB2267602", "KB4052623"})
 """Defender's definitions and its platform [V, ansible.windows#530; the second: published histories of updates]."""
-_FRAMEWORK = re.compile(r"Microsoft \.NET Framework \d")
+_FRAMEWORK_TITLE = re.compile(r"Microsoft \.NET Framework \d")
 """Title of a version of .NET Framework, unless it is that of a repair [V, the title of KB4486105]."""
-_WINDOWS = re.compile(r"Windows Server \d{4}(?: \(KB\d+\))?")
+_WINDOWS_UPGRADE_TITLE = re.compile(r"Windows Server \d{4}(?: \(KB\d+\))?")
 """Title of an upgrade, as which KB5044284 was offered to Windows Server 2019 and 2022 [R]."""
-_NUMBER = re.compile(r"KB[\s_:-]*(\d+)|(\d{6,7})", re.IGNORECASE)
-_BETWEEN = re.compile(r"(?:[\s;,/|+&]|and)*")
-_OF_DOT_NET = re.compile(r"(?<=\(\?)<\w+>|(?<=\(\?)i\)")
+_KB_NUMBER = re.compile(r"KB[\s_:-]*(\d+)|(\d{6,7})", re.IGNORECASE)
+_SEPARATORS = re.compile(r"(?:[\s;,/|+&]|and)*")
+_DOT_NET_SYNTAX = re.compile(r"(?<=\(\?)<\w+>|(?<=\(\?)i\)")
 """A named group and a switch for capitals, which .NET writes in another way than Python."""
-_OF_RELEASE = re.compile(r"\d{6,7}|(?<=[SH]U)\d+")
+_RELEASE_NUMBERS = re.compile(r"\d{6,7}|(?<=[SH]U)\d+")
 """The numbers in which two updates for the same Exchange differ: KB5128895, SU9."""
 
-WHY = {
+REASON_TEXTS = {
     "exchange": "Exchange's updates are installed from their package",
     "definitions": "Defender installs its definitions itself",
-    "rejected": f"{REJECT} lists it",
+    "rejected": f"{REJECT_SETTING} lists it",
     "hidden": "it is hidden on the server",
-    "not_accepted": f"{ACCEPT} does not list it",
-    "framework": f"a new .NET Framework is installed only if {ACCEPT} lists it",
-    "upgrade": f"an upgrade of Windows is installed only if {ACCEPT} lists it",
+    "not_accepted": f"{ACCEPT_SETTING} does not list it",
+    "framework": f"a new .NET Framework is installed only if {ACCEPT_SETTING} lists it",
+    "upgrade": f"an upgrade of Windows is installed only if {ACCEPT_SETTING} lists it",
     "category": "its categories ({}) are not selected",
     "unknown_category": "it is unknown whether its categories ({}) are among the selected ones",
     "mistyped_category": "its categories ({}) are not selected, and one of the selected ones matches nothing",
 }
 """Reason for which an update is left out -> its words."""
-DOUBTFUL = ("unknown_category", "mistyped_category")
+DOUBTFUL_REASONS = ("unknown_category", "mistyped_category")
 """Reasons that the operator may not have intended. The server does not count as updated."""
 
 
-def why(offer: Offer) -> str:
+def why_left_out(offer: Offer) -> str:
     """Return why an update is left out, in words."""
-    return WHY[offer["reason"]].format(", ".join(offer["categories"]))
+    return REASON_TEXTS[offer["reason"]].format(", ".join(offer["categories"]))
 
 
 def is_for_exchange(article: Article) -> bool:
     """Return whether an update is one of Exchange, by its title."""
-    return re.search(EXCHANGE, article["title"], re.IGNORECASE) is not None
+    return re.search(EXCHANGE_TITLE_PATTERN, article["title"], re.IGNORECASE) is not None
 
 
 def pattern_for(article: Article) -> str:
@@ -72,9 +74,15 @@ def pattern_for(article: Article) -> str:
     The number would not do, because an upgrade of Windows may have that of a cumulative update. The article of a third
     party's update in WSUS can be any text, before which the module writes KB, too [V, ansible.windows#247].
     """
-    title = article["title"].removesuffix(CUT)
-    words = r"\s+".join(map(re.escape, title.split()))
-    return rf"^\s*{words}" + (r"\s*(KB.*)?$" if title == article["title"] else "")
+    title = article["title"].removesuffix(ELLIPSIS)
+    pattern = r"^\s*" + r"\s+".join(map(re.escape, title.split()))
+    is_title_complete = title == article["title"]
+    return pattern + r"\s*(KB.*)?$" if is_title_complete else pattern
+
+
+def _with_other_numbers(text: str) -> str:
+    """Return a title or a KB number as another release of the same update would have it."""
+    return _RELEASE_NUMBERS.sub(lambda match: "0" * len(match[0]), text)
 
 
 @dataclass(frozen=True)
@@ -86,22 +94,29 @@ class Entry:
     @property
     def numbers(self) -> set[str]:
         """KB numbers, if the entry consists of nothing else."""
-        only = _BETWEEN.fullmatch(_NUMBER.sub("", self.text))
-        return {f"KB{each[1] or each[2]}" for each in _NUMBER.finditer(self.text)} if only else set()
+        other_text = _KB_NUMBER.sub("", self.text)
+        if not _SEPARATORS.fullmatch(other_text):
+            return set()
+        return {f"KB{match[1] or match[2]}" for match in _KB_NUMBER.finditer(self.text)}
 
     @property
     def pattern(self) -> re.Pattern[str] | None:
         """The entry as a regular expression, or None if it is none."""
+        python_syntax = _DOT_NET_SYNTAX.sub(lambda match: ":)" if match[0] == "i)" else ":", self.text)
         try:
-            return re.compile(_OF_DOT_NET.sub(lambda each: ":)" if each[0] == "i)" else ":", self.text), re.IGNORECASE)
+            return re.compile(python_syntax, re.IGNORECASE)
         except re.error:
             return None
 
     def specifies(self, offer: Offer) -> bool:
         """Return whether the entry means this very update: by its number or its title."""
-        text = fold(self.text)
-        with_number = bool(offer["kb"]) and fold(offer["kb"]) in text and text in fold(in_full(offer))
-        return not self.numbers.isdisjoint(offer["kbs"]) or with_number or text == fold(offer["title"])
+        text = comparable_name(self.text)
+        is_part_with_number = (
+            bool(offer["kb"]) and comparable_name(offer["kb"]) in text and text in comparable_name(full_title(offer))
+        )
+        return (
+            not self.numbers.isdisjoint(offer["kbs"]) or is_part_with_number or text == comparable_name(offer["title"])
+        )
 
     def matches(self, offer: Offer) -> bool:
         """Return whether the entry includes an update."""
@@ -114,11 +129,13 @@ class Entry:
 
         A word like "Exchange" only keeps Windows Update from installing it. That must not hide every later update.
         """
-        title, *numbers = (
-            _OF_RELEASE.sub(lambda each: "0" * len(each[0]), text) for text in (offer["title"], *offer["kbs"])
-        )
-        other: Offer = {**offer, "title": title, "kb": "", "kbs": numbers}
-        return self.specifies(offer) or (self.matches(offer) and not self.matches(other))
+        other_release: Offer = {
+            **offer,
+            "title": _with_other_numbers(offer["title"]),
+            "kb": "",
+            "kbs": [_with_other_numbers(kb) for kb in offer["kbs"]],
+        }
+        return self.specifies(offer) or (self.matches(offer) and not self.matches(other_release))
 
 
 @dataclass(frozen=True)
@@ -132,76 +149,93 @@ class Selection:
     def offers(self, result: Mapping[str, Any]) -> list[Offer]:
         """Return every update in a result of win_updates, whatever that call has selected, each with its reason."""
         rows = [*(result.get("updates") or {}).values(), *(result.get("filtered_updates") or {}).values()]
-        offered = [(_offer(row), "hidden" in (row.get("filtered_reasons") or ())) for row in rows]
-        mistyped = any(self._unmatched_categories([offer for offer, _hidden in offered]))
-        unsure = may_be_selected(self.categories, (name for offer, _hidden in offered for name in offer["categories"]))
-        for offer, hidden in offered:
-            by_kind = "hidden" if hidden else self._by_kind(offer, mistyped=mistyped, unsure=unsure)
-            offer["reason"] = self._by_name(offer) or by_kind
-        return sorted((offer for offer, _hidden in offered), key=lambda offer: (offer["kb"], offer["title"]))
+        offers = [_read_offer(row) for row in rows]
+        has_mistyped_category = any(self._unmatched_categories(offers))
+        offered_categories = [name for offer in offers for name in offer["categories"]]
+        has_unknown_translation = may_be_selected(self.categories, offered_categories)
+        for offer, row in zip(offers, rows, strict=True):
+            if reason := self._exclusion_by_name(offer):
+                offer["reason"] = reason
+            elif "hidden" in (row.get("filtered_reasons") or ()):
+                offer["reason"] = "hidden"
+            else:
+                offer["reason"] = self._exclusion_by_category(
+                    offer, has_mistyped_category=has_mistyped_category, has_unknown_translation=has_unknown_translation
+                )
+        return sorted(offers, key=lambda offer: (offer["kb"], offer["title"]))
 
     def still_selected(self, articles: Iterable[Article]) -> list[Article]:
         """Return the articles of an earlier search that the lists do not exclude. They may have changed since."""
-        return [each for each in articles if not self._by_name(_offer(each))]
+        return [article for article in articles if not self._exclusion_by_name(_read_offer(article))]
 
     def alongside(self, offers: Iterable[Offer] = ()) -> list[str]:
         """Return Defender's updates that the accept list specifies. They cost no maintenance, but may share one.
 
         ``offers``: those of the last result, which show what the reject list excludes by its title.
         """
-        accepted, rejected = (
-            {kb for text in each for kb in Entry(text).numbers} for each in (self.accept, self.reject)
-        )
+        accepted = {kb for text in self.accept for kb in Entry(text).numbers}
+        rejected = {kb for text in self.reject for kb in Entry(text).numbers}
         rejected.update(kb for offer in offers if offer["reason"] == "rejected" for kb in offer["kbs"])
-        return sorted(_DEFENDER & accepted - rejected)
+        return sorted((_DEFENDER_ARTICLES & accepted) - rejected)
 
     def unmatched_entries(self, offers: Sequence[Offer]) -> Iterator[tuple[str, str]]:
         """Yield setting and entry for each entry, or each number in one, that matches none of the updates."""
-        for setting, texts in ((ACCEPT, self.accept), (REJECT, self.reject)):
-            for entry in (Entry(part) for text in texts for part in sorted(Entry(text).numbers) or [text]):
-                if not any(map(entry.matches, offers)):
-                    yield setting, entry.text
-        yield from ((CATEGORIES, name) for name in self._unmatched_categories(offers))
+        for setting, texts in ((ACCEPT_SETTING, self.accept), (REJECT_SETTING, self.reject)):
+            for text in texts:
+                for part in sorted(Entry(text).numbers) or [text]:
+                    if not any(map(Entry(part).matches, offers)):
+                        yield setting, part
+        yield from ((CATEGORIES_SETTING, name) for name in self._unmatched_categories(offers))
 
     def _unmatched_categories(self, offers: Sequence[Offer]) -> Iterator[str]:
-        there = {"*", *(fold(name) for offer in offers for name in offer["categories"])}
-        return (name for name in self.categories if not classification(name) and fold(name) not in there)
+        offered_names = {"*", *(comparable_name(name) for offer in offers for name in offer["categories"])}
+        return (
+            name for name in self.categories if not classification(name) and comparable_name(name) not in offered_names
+        )
 
-    def _by_name(self, offer: Offer) -> str:
+    def _exclusion_by_name(self, offer: Offer) -> str:
         """Return why title and number exclude an update, or ""."""
         if is_for_exchange(offer):
             return "rejected" if any(Entry(text).singles_out(offer) for text in self.reject) else "exchange"
         if any(Entry(text).matches(offer) for text in self.reject):
             return "rejected"
-        if _DEFENDER.intersection(offer["kbs"]) or DEFINITIONS in map(classification, offer["categories"]):
+        if _DEFENDER_ARTICLES.intersection(offer["kbs"]) or DEFINITIONS in map(classification, offer["categories"]):
             return "definitions"
-        return "not_accepted" if self.accept and not any(Entry(text).matches(offer) for text in self.accept) else ""
+        if self.accept and not any(Entry(text).matches(offer) for text in self.accept):
+            return "not_accepted"
+        return ""
 
-    def _by_kind(self, offer: Offer, *, mistyped: bool, unsure: bool) -> str:
+    def _exclusion_by_category(
+        self, offer: Offer, *, has_mistyped_category: bool, has_unknown_translation: bool
+    ) -> str:
         """Return why its categories exclude an update, or "".
 
-        ``mistyped``: a selected category matches nothing. ``unsure``: see ``may_be_selected``.
+        ``has_mistyped_category``: a selected category matches nothing.
+        ``has_unknown_translation``: a category that cannot be translated may be a selected one.
         """
         if any(Entry(text).specifies(offer) for text in self.accept):
             return ""
-        own, selected = (
-            {classification(name) for name in each} - {None} for each in (offer["categories"], self.categories)
-        )
-        if _FRAMEWORK.search(offer["title"]) and own.isdisjoint((SECURITY, CRITICAL, ROLLUPS)):
+        classifications = {classification(name) for name in offer["categories"]} - {None}
+        selected = {classification(name) for name in self.categories} - {None}
+        if _FRAMEWORK_TITLE.search(offer["title"]) and classifications.isdisjoint((SECURITY, CRITICAL, ROLLUPS)):
             return "framework"
-        if (UPGRADES in own or _WINDOWS.fullmatch(offer["title"])) and UPGRADES not in selected:
+        if (
+            UPGRADES in classifications or _WINDOWS_UPGRADE_TITLE.fullmatch(offer["title"])
+        ) and UPGRADES not in selected:
             return "upgrade"
-        if own & selected or {"*", *map(fold, offer["categories"])}.intersection(map(fold, self.categories)):
+        if classifications & selected or {"*", *map(comparable_name, offer["categories"])}.intersection(
+            map(comparable_name, self.categories)
+        ):
             return ""
-        if unsure and not own:
+        if has_unknown_translation and not classifications:
             return "unknown_category"
-        return "mistyped_category" if mistyped and own & {SECURITY, CRITICAL} else "category"
+        return "mistyped_category" if has_mistyped_category and classifications & {SECURITY, CRITICAL} else "category"
 
 
 def read_offers(saved: Iterable[Mapping[str, Any]]) -> list[Offer]:
     """Return the updates that a state file lists as left out, in their proper form."""
-    rows = [row for row in saved if str(row.get("reason")) in WHY and isinstance(row.get("categories"), list)]
-    return [{**_offer(row), "kbs": numbers_of({"kb": row.get("kbs")}), "reason": row["reason"]} for row in rows]
+    rows = [row for row in saved if str(row.get("reason")) in REASON_TEXTS and isinstance(row.get("categories"), list)]
+    return [{**_read_offer(row), "kbs": kb_numbers({"kb": row.get("kbs")}), "reason": row["reason"]} for row in rows]
 
 
 def one_line(text: object) -> str:
@@ -209,6 +243,7 @@ def one_line(text: object) -> str:
     return " ".join(str(text).split())
 
 
-def _offer(row: Mapping[str, Any]) -> Offer:
-    article, categories = article_of(row), [one_line(name) for name in row.get("categories") or ()]
-    return Offer(kb=article["kb"], kbs=numbers_of(row), title=article["title"], categories=categories, reason="")
+def _read_offer(row: Mapping[str, Any]) -> Offer:
+    article = article_of(row)
+    categories = [one_line(name) for name in row.get("categories") or ()]
+    return Offer(kb=article["kb"], kbs=kb_numbers(row), title=article["title"], categories=categories, reason="")

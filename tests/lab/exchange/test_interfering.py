@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.lab.windows.services import Service
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.maintenance import interfering_services
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.state_files.json_files import path_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import interfering as pick
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import services_to_stop as pick
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
     CommandFailed,
     ConnectionLost,

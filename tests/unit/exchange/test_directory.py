@@ -39,7 +39,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.director
     bind_refused_error,
     from_ldap_error,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import PARTS, unprepared_parts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import (
+    DIRECTORY_PARTS,
+    unprepared_parts,
+)
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, StandingClock
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER
 
@@ -443,7 +446,7 @@ def test_the_preparation_level_of_the_directory_is_read(
 
 def test_a_directory_that_was_never_prepared(lab: Lab, ca_file: str) -> None:
     found = Directory(ldaps(lab), USER, lab.password("exadmin"), ca_file=ca_file).preparation()
-    assert found == dict.fromkeys(PARTS)
+    assert found == dict.fromkeys(DIRECTORY_PARTS)
     assert prepared_for(found) == []
 
 

@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import media, signatures
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.paths import Folders
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import leads_from, missing_choices
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import choose, newest
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import can_upgrade, missing_choices
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest_for_build, newest_keys
 from ansible_collections.mailops.exchange.tests.unit.files.programs import medium, program
 
 KNOWN = load()
@@ -216,7 +216,7 @@ def test_a_cumulative_update_that_nobody_knew(
     entry = load([str(packages), str(packages)])[key]
     assert (entry["title"], entry["product"], entry["directory"]) == (title, "se", None)
     assert entry["result"] == {"build": ".".join(map(str, build))}
-    assert leads_from(entry, "se", "15.2.2562.17")
+    assert can_upgrade(entry, "se", "15.2.2562.17")
     assert missing_choices(entry)
     site = packages.parent / "site.yml"
     site.write_text("exchange2019-cu15: {choices: {diagnostic_data: false, extended_protection: true}}", "utf-8")
@@ -283,10 +283,10 @@ def test_the_next_one_is_the_newest(packages: Path) -> None:
         for entry in known.values()
         if entry["kind"] == "hotfix" and str(entry["result"].get("build")).count(".") == 3
     ]
-    chosen = [known[key] for key in newest(entries)]
-    assert choose(chosen, "15.2.2562.17")["id"] == "exchangese-rtm-kb5140001"
+    chosen = [known[key] for key in newest_keys(entries)]
+    assert newest_for_build(chosen, "15.2.2562.17")["id"] == "exchangese-rtm-kb5140001"
     # The other servers get the same updates as before.
-    assert choose(chosen, "15.2.1748.10")["release"] == "exchange-2026-10-su"
+    assert newest_for_build(chosen, "15.2.1748.10")["release"] == "exchange-2026-10-su"
 
 
 def test_a_cabinet_of_the_catalog_is_to_be_unpacked(packages: Path) -> None:

@@ -24,7 +24,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.modern_exchange import level
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import yaml_text
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import is_release, parts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers, is_release
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.rolling.test_edge import server
 from ansible_collections.mailops.exchange.tests.utils import next_month
@@ -40,7 +40,7 @@ LARGEST_STEP = 40
 def mistakes(releases: dict[str, Any]) -> Iterator[str]:
     """Yield what is wrong with names, dates, builds and articles."""
     last = {
-        parts(each["build"])[:3]: parts(each["build"])[3]
+        build_numbers(each["build"])[:3]: build_numbers(each["build"])[3]
         for each in builds.load_data("cumulative_updates.yml").values()
     }
     day, articles = "", set()
@@ -53,7 +53,7 @@ def mistakes(releases: dict[str, Any]) -> Iterator[str]:
         if release.get("instead", name) not in releases:
             yield f"{name}: its replacement is unknown"
         for build, article in release["packages"].items():
-            update, own = parts(build)[:3], parts(build)[3:]
+            update, own = build_numbers(build)[:3], build_numbers(build)[3:]
             # Whether such a build is the cumulative update itself may not be known.
             least = 0 if build in release.get("unsure", ()) else 1
             if update not in last:

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import stage
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files.package_inspection import PackageInfo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest, parts
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import build_numbers, newest_keys
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
 KNOWN = load()
@@ -180,8 +180,8 @@ def test_a_name_alone_adds_only_what_is_newer_than_the_catalogue(words: list[str
     except package_folder.PackageError:
         return
     if entry:
-        build = parts(entry["result"]["build"])
-        others = [parts(each["result"].get("build")) for each in KNOWN.values() if each["kind"] == "hotfix"]
+        build = build_numbers(entry["result"]["build"])
+        others = [build_numbers(each["result"].get("build")) for each in KNOWN.values() if each["kind"] == "hotfix"]
         assert key not in KNOWN and all(build > other for other in others if other[:3] == build[:3])
 
 
@@ -190,7 +190,7 @@ def test_a_later_cumulative_update_in_a_name_takes_no_update_from_the_servers() 
         return complete_update({"id": build, "product": "se", "release": release, "result": {"build": build}})
 
     listed = [entry("15.2.2562.58", "exchange-2026-12-su"), entry("15.2.2956.7", "exchange-2026-11-su")]
-    assert newest([*listed, entry("15.2.9999.1", None)]) == [*newest(listed), "15.2.9999.1"]
+    assert newest_keys([*listed, entry("15.2.9999.1", None)]) == [*newest_keys(listed), "15.2.9999.1"]
 
 
 def test_a_name_does_not_change_what_a_catalogue_file_says(tmp_path: Path) -> None:

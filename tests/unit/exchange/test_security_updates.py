@@ -142,10 +142,10 @@ def test_a_release_has_a_name_of_its_form(tmp_path: Path) -> None:
 def test_each_server_gets_its_own(build: str, key: str | None) -> None:
     updates = load()
     entries = [updates[each] for each in update_keys("exchange-2026-10-su", updates)]
-    found = security.choose(entries, build)
+    found = security.newest_for_build(entries, build)
     assert (found or {}).get("id") == key
     assert found is None or security.has_update(found, build) is (build >= found["result"]["build"])
     if key is None:
-        what, remedy = security.unfit(entries, build, "CU12")
+        what, remedy = security.wrong_cu_problem(entries, build, "CU12")
         assert "exchange-2026-10-su is for Exchange 2016 CU23 and Exchange 2019 CU14" in what
         assert "newer cumulative update" in remedy

@@ -36,7 +36,7 @@ def test_a_host_without_facts_counts_as_not_read(given):
 
 def test_an_empty_part_does_not_become_unfinished_work():
     facts = read_host_facts({"note": {}, "dag_note": {}, "unwell": {}, "cluster": {}, "maintenance": {}}, "facts")
-    assert not saved_progress(facts).unit_begun
+    assert not saved_progress(facts).begun_here_or_in_dag
     assert (facts["unwell"], facts["cluster"], facts["maintenance"]) == (None, None, None)
 
 

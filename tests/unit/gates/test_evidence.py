@@ -12,7 +12,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts import backup_evidence
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup import together
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.backup import merge_backups
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models import Event
 
 HOUR = 3600.0
@@ -126,11 +126,11 @@ def test_other_sources_prove_nothing() -> None:
 
 def test_nodes_put_their_evidence_together() -> None:
     first, second = databases(full(30, PRIV), NOW), databases(full(7, PRIV), NOW)
-    assert together([first, second])[KEY]["age"] == 6.0
+    assert merge_backups([first, second])[KEY]["age"] == 6.0
     failed = databases(full(3, end=214), NOW)
-    assert together([second, failed])[KEY]["spoiled"] is True
-    assert together([failed, databases(full(2, PRIV), NOW)])[KEY]["spoiled"] is False
-    assert together([databases([], NOW), databases([], NOW)]) == {}
+    assert merge_backups([second, failed])[KEY]["spoiled"] is True
+    assert merge_backups([failed, databases(full(2, PRIV), NOW)])[KEY]["spoiled"] is False
+    assert merge_backups([databases([], NOW), databases([], NOW)]) == {}
 
 
 def saved(what: str, age: float = 6.0, **more: Any) -> dict[str, Any]:

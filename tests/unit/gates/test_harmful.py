@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.check import CatalogueError
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.harmful import harmful
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.harmful import of_run, of_server
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.harmful import harm_from_updates, harm_on_server
 
 SITE = """
 harmful:
@@ -41,7 +41,7 @@ SE = "15.2.2562.57"
     ],
 )
 def test_windows_of_october_2026(build: str | None, articles: list[str], value: int | None, harmed: bool) -> None:
-    found = list(of_server(harmful(), [build, SE], articles, {"epmapsavedcontextcap": value}))
+    found = list(harm_on_server(harmful(), [build, SE], articles, {"epmapsavedcontextcap": value}))
     assert bool(found) is harmed
     if found:
         ((what, remedy),) = found
@@ -51,16 +51,16 @@ def test_windows_of_october_2026(build: str | None, articles: list[str], value: 
 
 def test_a_harmful_update_in_the_run_is_reported() -> None:
     known = load()
-    ((what, remedy),) = of_run(harmful(), [known["exchangese-rtm-kb5121573"]])
+    ((what, remedy),) = harm_from_updates(harmful(), [known["exchangese-rtm-kb5121573"]])
     assert "published calendar" in what and remedy == "Install KB5128895 or a later update."
-    assert not list(of_run(harmful(), [known["exchangese-rtm-kb5128895"]]))
+    assert not list(harm_from_updates(harmful(), [known["exchangese-rtm-kb5128895"]]))
 
 
 def test_a_site_adds_to_the_list(tmp_path: Path) -> None:
     site = tmp_path / "site.yml"
     site.write_text(SITE, encoding="utf-8")
     assert load([str(site)]).keys() == load().keys()
-    found = dict(of_server(harmful([str(site)]), ["20348.6100", "15.2.2562.61"], [], {}))
+    found = dict(harm_on_server(harmful([str(site)]), ["20348.6100", "15.2.2562.61"], [], {}))
     assert found == {
         "it has KB5140001 and stops its search": "See the update's KB article.",
         "it has KB5140009 and loses its time": "Install KB5140010 or a later update; until then restart w32time.",

@@ -12,13 +12,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import (
-    ACTIVE,
-    about,
+    ACTIVE_STATES,
     interference_table,
-    interfering,
-    programs,
-    runs_on,
-    unstoppable,
+    interfering_programs,
+    is_never_stopped,
+    product_and_advice,
+    services_left_running,
+    services_to_stop,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 
@@ -30,7 +30,7 @@ def service(display: str = "", state: str = "running", start: str | None = "auto
 
 
 def test_known_services_by_short_name_and_by_vendor() -> None:
-    found = interfering(
+    found = services_to_stop(
         {
             "SNMP": service("Dienst SNMP"),
             "Zebra": service("Symantec Zebra Service"),
@@ -50,22 +50,22 @@ def test_known_services_by_short_name_and_by_vendor() -> None:
 
 @pytest.mark.parametrize("state", ["stopped", "stop_pending"])
 def test_what_does_not_run_is_left_alone(state: str) -> None:
-    assert interfering({"SNMP": service(state=state)}) == {}
+    assert services_to_stop({"SNMP": service(state=state)}) == {}
 
 
 def test_the_operator_adds_and_keeps() -> None:
     services = {"SNMP": service(), "AcmeAgent": service("Acme"), "Other": service()}
-    assert set(interfering(services, extra=["acme*"])) == {"SNMP", "AcmeAgent"}
-    assert set(interfering(services, extra=["Acme*"], keep=["acmeagent"])) == {"SNMP"}
-    assert interfering(services, keep=["*"]) == {}
-    assert unstoppable(services, keep=["SNMP"])["SNMP"]["kept"] is True
+    assert set(services_to_stop(services, extra=["acme*"])) == {"SNMP", "AcmeAgent"}
+    assert set(services_to_stop(services, extra=["Acme*"], keep=["acmeagent"])) == {"SNMP"}
+    assert services_to_stop(services, keep=["*"]) == {}
+    assert services_left_running(services, keep=["SNMP"])["SNMP"]["kept"] is True
 
 
 def test_what_does_not_obey_is_told_and_not_stopped_unless_the_operator_says_so() -> None:
     services = {"SmcService": service("Symantec Management Client")}
-    assert interfering(services) == {}
-    assert unstoppable(services)["SmcService"]["kept"] is False
-    assert set(interfering(services, extra=["SmcService"])) == {"SmcService"}
+    assert services_to_stop(services) == {}
+    assert services_left_running(services)["SmcService"]["kept"] is False
+    assert set(services_to_stop(services, extra=["SmcService"])) == {"SmcService"}
 
 
 DEFENDER = {
@@ -80,11 +80,11 @@ DEFENDER = {
 def test_defender_is_never_touched_nor_told_whatever_it_is_called() -> None:
     services = {name: service(display) for name, display in DEFENDER.items()}
     for extra in ([], ["WinDefend"], ["W*", "Renamed"]):
-        assert interfering(services, extra=extra) == {}
-    assert unstoppable(services) == unstoppable(services, keep=["WinDefend", "Renamed"]) == {}
-    assert all(runs_on(name, display) for name, display in DEFENDER.items())
+        assert services_to_stop(services, extra=extra) == {}
+    assert services_left_running(services) == services_left_running(services, keep=["WinDefend", "Renamed"]) == {}
+    assert all(is_never_stopped(name, display) for name, display in DEFENDER.items())
     # The name of another vendor's product contains the word, too.
-    assert set(interfering({"EPSecurityService": service("Bitdefender Antivirus")})) == {"EPSecurityService"}
+    assert set(services_to_stop({"EPSecurityService": service("Bitdefender Antivirus")})) == {"EPSecurityService"}
 
 
 def test_agents_of_today_are_named_and_only_those_of_backups_are_stopped() -> None:
@@ -100,27 +100,27 @@ def test_agents_of_today_are_named_and_only_those_of_backups_are_stopped() -> No
     }
     # Their long names match entries for older products of the same vendors, whose services can be stopped.
     services = {name: service(f"Trend Micro and McAfee {name}") for name in {*products, *backups}}
-    held = {name: about(name, name) for name in unstoppable(services)}
+    held = {name: product_and_advice(name, name) for name in services_left_running(services)}
     assert {name: each["product"] for name, each in held.items()} == products
     assert all(each["advice"] for each in held.values())
-    assert set(interfering(services)) == backups
+    assert set(services_to_stop(services)) == backups
 
 
 @pytest.mark.parametrize("name", ["", " ", "*", "MSExchangeIS", "msexchangesa", "ClusSvc", "winrm"])
 def test_what_the_update_needs_is_not_stopped(name: str) -> None:
     with pytest.raises(Refused, match="mailops_exchange_interfering_services"):
-        interfering({}, extra=[name])
+        services_to_stop({}, extra=[name])
 
 
 def test_programs_without_their_service() -> None:
     images = ["perfmon.exe", "McShield.exe", "store.exe", "snmp.exe"]
-    assert set(programs(images, {})) == {"perfmon.exe", "McShield.exe", "snmp.exe"}
-    assert set(programs(images, {"SNMP": service(), "McShield": service(state="stopped")})) == {
+    assert set(interfering_programs(images, {})) == {"perfmon.exe", "McShield.exe", "snmp.exe"}
+    assert set(interfering_programs(images, {"SNMP": service(), "McShield": service(state="stopped")})) == {
         "McShield.exe",
         "perfmon.exe",
     }
-    assert programs(["perfmon.exe"], {}, keep=["PerfMon.exe"]) == {}
-    assert set(programs(images, {}, modern=True)) == {"McShield.exe", "snmp.exe"}
+    assert interfering_programs(["perfmon.exe"], {}, keep=["PerfMon.exe"]) == {}
+    assert set(interfering_programs(images, {}, modern=True)) == {"McShield.exe", "snmp.exe"}
 
 
 def test_every_line_of_the_table_has_its_source() -> None:
@@ -129,18 +129,18 @@ def test_every_line_of_the_table_has_its_source() -> None:
         assert entry["kind"] in table["kinds"]
         assert entry["sureness"] in ("V", "R", "I", "U") and entry["source"]
         assert len({"name", "display", "image"} & set(entry)) == 1
-    assert interfering({name: service(name) for name in EXCHANGE}, extra=["*a"]) == {}
+    assert services_to_stop({name: service(name) for name in EXCHANGE}, extra=["*a"]) == {}
 
 
 names = st.sampled_from(["SNMP", "UPS", "McShield", "SmcService", "Acme", "MSExchangeIS", "ClusSvc", "Spooler"])
-states = st.sampled_from(sorted(ACTIVE | {"stopped", "stop_pending"}))
+states = st.sampled_from(sorted(ACTIVE_STATES | {"stopped", "stop_pending"}))
 
 
 @given(st.dictionaries(names, states), st.lists(st.sampled_from(["Acme", "Spo*"])), st.lists(names))
 def test_stopped_and_kept_never_meet(given_states: dict[str, str], extra: list[str], keep: list[str]) -> None:
     services = {name: service(name, state) for name, state in given_states.items()}
-    stopped, held = interfering(services, extra, keep), unstoppable(services, keep)
+    stopped, held = services_to_stop(services, extra, keep), services_left_running(services, keep)
     assert not set(stopped) & set(keep)
     assert not {"MSExchangeIS", "ClusSvc"} & (set(stopped) | set(held))
-    assert all(services[name]["state"] in ACTIVE for name in [*stopped, *held])
+    assert all(services[name]["state"] in ACTIVE_STATES for name in [*stopped, *held])
     assert set(held) <= set(services)

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.model import gates
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import (
-    moment,
+    latest_moment,
     read_overrides,
     read_statements,
 )
@@ -182,8 +182,8 @@ def test_an_override_needs_a_known_check_and_a_reason(entry: Any) -> None:
 
 
 def test_a_date_is_its_last_second() -> None:
-    assert moment("2026-11-22")[0] - moment("2026-11-22 00:00")[0] == 86399
-    assert moment("2026-11-22T21:00:00Z") == (NOW, True)
+    assert latest_moment("2026-11-22")[0] - latest_moment("2026-11-22 00:00")[0] == 86399
+    assert latest_moment("2026-11-22T21:00:00Z") == (NOW, True)
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import newest_keys
 from ansible_collections.mailops.exchange.tests.unit.gates.support import NOW, exchange, failing, judged, row
 from ansible_collections.mailops.exchange.tests.unit.gates.support import estate as of_2003
 
@@ -51,7 +51,9 @@ def estate() -> dict[str, Any]:
         **old,
         "hosts": {"ex1": {**host, "exchange": server, "facts": facts, "installations": {}, "packages": {}}},
         "updates": [update(key) for key in OCTOBER],
-        "newest": [KNOWN[key] for key in newest([each for each in KNOWN.values() if kind_of(each).one_of_many])],
+        "newest_security_updates": [
+            KNOWN[key] for key in newest_keys([each for each in KNOWN.values() if kind_of(each).is_security_update])
+        ],
         "organization": {
             "asked": "ex1.contoso.example",
             "servers": {"EX1": {"name": "EX1", "components": {}, "certificates": [certificate]}},
@@ -321,7 +323,9 @@ def test_a_bad_certificate_blocks_only_updates_of_exchange(gate: str, host: str,
 
 def test_what_expires_is_judged_for_the_maintenance_window() -> None:
     def results(ahead: float) -> list[str]:
-        result = judged({**given, "ahead": ahead}, [{**each, "stored": "the inventory"} for each in STATEMENTS])
+        result = judged(
+            {**given, "hours_until_window": ahead}, [{**each, "stored": "the inventory"} for each in STATEMENTS]
+        )
         gates = {"certificates": "ex1", "auth_certificate": "", "backup_system_state": "ex1", "release_notes": ""}
         return [row(result, *each)["result"] for each in gates.items()]
 

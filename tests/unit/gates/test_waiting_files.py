@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.facts.facts import read_facts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import LEFT_OVER
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import HARMLESS_FILE_RENAMES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.output import registry_data
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.pending_renames import (
     affects_folders,
@@ -62,7 +62,7 @@ def test_a_browsers_old_file_keeps_back_cumulative_updates_alone(tmp_path: Path)
     written = on_the_lab.written("hosts: {ex1: {product: se, pending_restart: left_over}}")
     with on_the_lab.running(tmp_path, written) as lab, on_the_lab.session_to(lab, "ex1") as session:
         facts = read_facts(session)
-    assert facts["pending_restart"] == [LEFT_OVER]
+    assert facts["pending_restart"] == [HARMLESS_FILE_RENAMES]
     older = {"product": "2019", "build": "15.2.1544.4", "cumulative_update": "CU14"}
     for changes, key, result in (
         ({}, "exchangese-rtm-kb5128895", "information"),

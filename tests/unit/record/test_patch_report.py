@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.action.patch_report import Act
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, in_words, patch_rows
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, describe_verdict, patch_rows
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
 
@@ -181,7 +181,10 @@ def test_a_missing_update_is_listed_by_its_searchable_name() -> None:
         "ExchangeSubscriptionEdition-KB5133453-x64-en.exe, https://support.microsoft.com/help/5133453)"
         in (found["new"]["to_get"])
     )
-    assert (found["last"]["state"], in_words(found["last"])) == ("current", "is patched, and gets no more updates.")
+    assert (found["last"]["state"], describe_verdict(found["last"])) == (
+        "current",
+        "is patched, and gets no more updates.",
+    )
     assert "updates needed a paid contract" in found["late"]["to_get"]
     assert "Exchange2019-KB5066367-x64-en.exe" in found["bare"]["to_get"].partition("The last public one")[2]
     assert any("nothing (no more updates)" in line for line in table(list(found.values())))

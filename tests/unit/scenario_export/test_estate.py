@@ -13,7 +13,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.rules import REACHING, REACHING_TOO
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.dag import read_dag_facts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_host_facts, read_hosts
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import LEFT_OVER
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.concurrent_work import HARMLESS_FILE_RENAMES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export import groups, machines
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.anonymise import anonymise_estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.document import document
@@ -153,5 +153,9 @@ def test_an_unstoppable_service_is_unstoppable_on_the_model_too() -> None:
 
 def test_old_files_hide_no_restart_that_is_needed() -> None:
     renames = "files are to be renamed at the next start"
-    for pending, mark in (([], None), ([LEFT_OVER], "left_over"), ([LEFT_OVER, renames], "renames")):
+    for pending, mark in (
+        ([], None),
+        ([HARMLESS_FILE_RENAMES], "left_over"),
+        ([HARMLESS_FILE_RENAMES, renames], "renames"),
+    ):
         assert machines.restart({"pending_restart": pending}) == mark

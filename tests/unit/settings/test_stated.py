@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.filter import settings
 from ansible_collections.mailops.exchange.plugins.filter.settings import with_stated
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.signed_statements import (
-    moment,
+    latest_moment,
     read_overrides,
     read_statements,
 )
@@ -30,13 +30,13 @@ def test_a_person_states_several_gates() -> None:
         ("A. Rossi", "release_notes"),
         ("A. Rossi", "backup_system_state"),
     ]
-    assert moment(found[0].when) == (NOW.replace(second=0).timestamp(), True)
+    assert latest_moment(found[0].when) == (NOW.replace(second=0).timestamp(), True)
 
 
 def test_a_statement_does_not_become_younger_while_the_run_waits() -> None:
     given = datetime(2026, 12, 20, 15, tzinfo=UTC).timestamp()
     (found,) = read_statements(with_stated([], "A. Rossi: release_notes", str(given + 0.5)))
-    assert moment(found.when)[0] == given
+    assert latest_moment(found.when)[0] == given
 
 
 def test_blank_text_confirms_nothing() -> None:

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import downloads
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.catalogue_age import last_patch_tuesday
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import in_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import describe_verdict
 from ansible_collections.mailops.exchange.tests.unit.record.test_patch_report import AT, server
 from ansible_collections.mailops.exchange.tests.unit.record.test_patch_report import report as rows_of
 
@@ -41,7 +41,7 @@ def test_nothing_is_never_missing_without_a_warning_after_a_patch_tuesday(today,
     for text in ("\n".join(table(rows)), page(rows, AT)):
         assert "catalogue is of 2026-12-08" in text
         assert ["WARNING" in text, SEARCH in text, "nothing known" in text] == [bool(warns)] * 3
-    assert (in_words(rows[0]) == "is patched.") == (not warns)
+    assert (describe_verdict(rows[0]) == "is patched.") == (not warns)
     assert f'exchange_patch_catalogue_outdated{{host="ex1"}} {warns}\n' in metrics(rows, AT)
 
 
@@ -59,5 +59,5 @@ def test_the_date_is_that_of_the_last_release_or_of_a_later_check(monkeypatch, c
 
 def test_an_update_without_a_known_article_has_links():
     update = {**catalogue.load()["exchangese-rtm-kb5133453"], "kb": None}
-    assert f"the .msp from {SEARCH};" in downloads.to_download([update])
+    assert f"the .msp from {SEARCH};" in downloads.download_advice([update])
     assert downloads.release_notes_of(update).endswith("/build-numbers-and-release-dates")

@@ -65,7 +65,7 @@ def test_the_command_and_who_may_run_it(domains: list[dict[str, Any]], command: 
 
 def test_the_newest_exchange_of_the_organisation_does_it() -> None:
     mixed = found(directory(domain(HOME, False)), old=OF_2013, ex1=OF_2016, ex2=OF_2016)
-    assert (mixed.hosts, mixed.elsewhere) == (("ex1", "ex2"), "")
+    assert (mixed.hosts, mixed.newer_server) == (("ex1", "ex2"), "")
     assert mixed.commands == [f"{SETUP} /PrepareAllDomains {CHOSEN}"]
     servers = {
         "NEW1": {"name": "NEW1", "full_build": "15.2.1118.7", "role": "mailbox"},
@@ -73,7 +73,7 @@ def test_the_newest_exchange_of_the_organisation_does_it() -> None:
         "EX1": {"name": "EX1", "full_build": "15.1.2507.6", "role": "mailbox"},
     }
     outside = found(directory(domain(HOME, False), servers=servers), ex1=OF_2016)
-    assert outside.elsewhere == "NEW1" and "on NEW1, if it has" in outside.how
+    assert outside.newer_server == "NEW1" and "on NEW1, if it has" in outside.instructions
 
 
 def test_domain_preparation_is_listed_for_each_server_that_can_do_it() -> None:

@@ -16,11 +16,11 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory
     DOMAIN_ADMINS,
     ENTERPRISE_ADMINS,
     SCHEMA_ADMINS,
-    Due,
-    counting,
-    find_due,
-    fitting,
-    late,
+    PendingPreparation,
+    find_pending_preparation,
+    hosts_able_to_prepare,
+    lagging_controllers,
+    relevant_controllers,
 )
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import complete_update
 
@@ -53,8 +53,8 @@ def found(*controllers: dict[str, Any]) -> dict[str, Any]:
     return {"master": {"name": f"dc1.{HOME}", "site": "Rome", "domain": HOME}, "controllers": list(controllers)}
 
 
-def due(*controllers: dict[str, Any]) -> Due:
-    left = find_due(UPDATE, complete(found(*controllers)))
+def due(*controllers: dict[str, Any]) -> PendingPreparation:
+    left = find_pending_preparation(UPDATE, complete(found(*controllers)))
     assert left is not None
     return left
 
@@ -95,7 +95,7 @@ def test_what_setup_is_told_and_who_may(
 
 def test_a_hybrid_organisation_gives_the_settings_of_exchange_online() -> None:
     hybrid = {**UPDATE, "tenant_configuration": r"\\fs\tenant.xml"}
-    left = find_due(hybrid, complete(found(controller("dc1", OLD), controller("dc9", OLD, CHILD))))
+    left = find_pending_preparation(hybrid, complete(found(controller("dc1", OLD), controller("dc9", OLD, CHILD))))
     assert left is not None
     assert [command.partition("/Accept")[2] for command in left.commands()] == [
         r' /TenantOrganizationConfig:"\\fs\tenant.xml"',
@@ -105,23 +105,29 @@ def test_a_hybrid_organisation_gives_the_settings_of_exchange_online() -> None:
 
 def test_nothing_is_left_when_every_controller_shows_it() -> None:
     shown = found(controller("dc1", NEW), controller("dc2", (17003, 16763, 13244)))
-    assert (find_due(UPDATE, complete(shown)), late(UPDATE, complete(shown))) == (None, {})
-    assert find_due(UPDATE, complete(UPDATE["directory"])) is None, "one that was asked alone"
+    assert (find_pending_preparation(UPDATE, complete(shown)), lagging_controllers(UPDATE, complete(shown))) == (
+        None,
+        {},
+    )
+    assert find_pending_preparation(UPDATE, complete(UPDATE["directory"])) is None, "one that was asked alone"
 
 
 def test_numbers_that_may_not_be_read_are_no_reason_to_prepare_anything() -> None:
     nothing = dict.fromkeys(("schema", "organization", "domain"))
-    assert find_due(UPDATE, complete({**nothing, "unknown": ["organization"]})) is None
+    assert find_pending_preparation(UPDATE, complete({**nothing, "unknown": ["organization"]})) is None
     assert (
-        find_due(UPDATE, complete({**nothing, "unknown": ["organization"], **found(controller("dc1", None))})) is None
+        find_pending_preparation(
+            UPDATE, complete({**nothing, "unknown": ["organization"], **found(controller("dc1", None))})
+        )
+        is None
     )
-    left = find_due(UPDATE, complete(nothing))
+    left = find_pending_preparation(UPDATE, complete(nothing))
     assert left is not None and left.parts == ("schema", "organization", "domain"), "where there are none, it is due"
 
 
 def test_who_is_late_and_why() -> None:
     shown = found(controller("dc1", NEW), controller("dc2", (17003, 16762, 13243)), controller("dc3", None))
-    assert late(UPDATE, complete(shown)) == {
+    assert lagging_controllers(UPDATE, complete(shown)) == {
         f"dc2.{HOME}": "organization 16762 instead of 16763",
         f"dc3.{HOME}": "off",
     }
@@ -129,9 +135,9 @@ def test_who_is_late_and_why() -> None:
 
 def test_the_members_of_enterprise_admins_may_prepare_a_domain() -> None:
     left = due(controller("dc1", (17003, 16763, 13242)))
-    assert left.lacks([ENTERPRISE_ADMINS]) == left.lacks([DOMAIN_ADMINS]) == []
-    assert left.lacks([SCHEMA_ADMINS]) == ["Domain Admins"]
-    assert due(controller("dc1", OLD)).lacks([ENTERPRISE_ADMINS]) == ["Schema Admins"]
+    assert left.missing_groups([ENTERPRISE_ADMINS]) == left.missing_groups([DOMAIN_ADMINS]) == []
+    assert left.missing_groups([SCHEMA_ADMINS]) == ["Domain Admins"]
+    assert due(controller("dc1", OLD)).missing_groups([ENTERPRISE_ADMINS]) == ["Schema Admins"]
 
 
 def test_where_it_can_be_done() -> None:
@@ -141,8 +147,10 @@ def test_where_it_can_be_done() -> None:
         "edge": {"computer_name": "EDGE", "domain": None},
     }
     sites = {"EX1": "Milan", "EX2": "Rome"}
-    assert fitting(due(controller("dc1", OLD)), read_as(dict[str, Exchange], servers, "servers"), sites) == ["ex2"]
-    assert fitting(
+    assert hosts_able_to_prepare(
+        due(controller("dc1", OLD)), read_as(dict[str, Exchange], servers, "servers"), sites
+    ) == ["ex2"]
+    assert hosts_able_to_prepare(
         due(controller("dc1", (17003, 16763, 13242))), read_as(dict[str, Exchange], servers, "servers"), sites
     ) == ["ex2", "ex1"]
 
@@ -150,6 +158,6 @@ def test_where_it_can_be_done() -> None:
 def test_which_domain_controllers_count() -> None:
     rome, milan, paris = (controller(f"dc{n}", NEW, site=site) for n, site in enumerate(("Rome", "Milan", "Paris"), 1))
     every = [rome, milan, paris]
-    assert counting(every, ["Milan"], rome["name"]) == [rome, milan]
-    assert counting(every, ["Oslo"], rome["name"]) == every, "a site without any is served by another one"
-    assert counting(every, ["Milan"], rome["name"], ["DC3"]) == [paris]
+    assert relevant_controllers(every, ["Milan"], rome["name"]) == [rome, milan]
+    assert relevant_controllers(every, ["Oslo"], rome["name"]) == every, "a site without any is served by another one"
+    assert relevant_controllers(every, ["Milan"], rome["name"], ["DC3"]) == [paris]

@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.rollback i
     planned_hosts_by_update,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.runbook import runbook
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import KINDS, heaviest, kind_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import KINDS, heaviest_kind, kind_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.rollback import rollback_plans
 from ansible_collections.mailops.exchange.tests.unit.gates.support import view_of
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
@@ -29,7 +29,7 @@ KNOWN = load()
 def test_each_update_of_the_catalogue_has_a_row() -> None:
     rows = {key: kind_of(update) for key, update in KNOWN.items()}
     assert set(rows.values()) == set(KINDS)
-    assert {kind.told_by for key, kind in rows.items() if key.startswith("exchange2019-cu15-")} == {"build"}
+    assert {kind.shown_by for key, kind in rows.items() if key.startswith("exchange2019-cu15-")} == {"build"}
     assert all(kind.name == KNOWN[key]["kind"] for key, kind in rows.items())
 
 
@@ -44,8 +44,8 @@ def test_an_incomplete_custom_update_has_no_kind() -> None:
 
 
 def test_a_run_is_of_the_kind_that_weighs_most() -> None:
-    assert heaviest([IIS_FIX, HOTFIX, SP2]) == "service_pack"
-    assert heaviest([IIS_FIX, HOTFIX]) == "hotfix"
+    assert heaviest_kind([IIS_FIX, HOTFIX, SP2]) == "service_pack"
+    assert heaviest_kind([IIS_FIX, HOTFIX]) == "hotfix"
 
 
 def _gate(estate: dict[str, Any], updates: list[dict[str, Any]]) -> str:

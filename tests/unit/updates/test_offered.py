@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.patch_report import metrics, page, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.follow_up import still_lacking
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import in_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import describe_verdict
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
 from ansible_collections.mailops.exchange.tests.unit.record.test_patch_report import AT, server
 from ansible_collections.mailops.exchange.tests.unit.record.test_patch_report import report as rows_of
@@ -46,7 +46,7 @@ def test_it_is_named_everywhere_with_its_download(number, name, query):
     found = offered(DECEMBER, number)
     rows, (lacks, (notice,)) = report(found), after_plan(found, DECEMBER)
     assert (rows[0]["state"], rows[0]["lacks"], rows[0]["complete"], lacks) == ("behind", [name], True, {"ex1": [name]})
-    for text in (notice, "\n".join(table(rows)), page(rows, AT), in_words(rows[0])):
+    for text in (notice, "\n".join(table(rows)), page(rows, AT), describe_verdict(rows[0])):
         assert name in text and SEARCH + query in text and "may already contain" not in text
     assert f'exchange_patch_lacking_update_info{{host="ex1",update="{name}",url="{SEARCH}{query}"}} 1' in metrics(
         rows, AT

@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.downloads import lead, link
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.downloads import download_link, where_to_find
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.guide import with_published
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.lost_fixes import find_loss
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
@@ -102,5 +102,5 @@ def test_the_fixes_that_a_cumulative_update_takes_away(before, after, guide, is_
 )
 def test_only_a_public_security_update_is_looked_for_in_the_update_catalog(kb, is_listed):
     (entry,) = (each for each in KNOWN.values() if each["kb"] == kb)
-    for text in (link(entry), lead(entry)):
+    for text in (download_link(entry), where_to_find(entry)):
         assert kb[2:] in text and ("catalog.update" in text) == is_listed

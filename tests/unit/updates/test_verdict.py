@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_k
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import needs_contract
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import REASONS, WORDS
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import REASONS, VERDICT_NAMES
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 from ansible_collections.mailops.exchange.tests.unit.record.test_patch_report import AT, server
@@ -144,7 +144,9 @@ def test_a_reason_says_what_is_wrong(facts, names, words):
 def test_the_manual_has_each_reason_with_its_verdict_and_exit_code():
     page = (ROOT / "docs/verify.md").read_text(encoding="utf-8")
     listed = re.findall(r"^\| `(\w+)` \| ([a-z ]+) \| (fails|warns) \|", page, re.MULTILINE)
-    assert listed == [(code, WORDS[word], "fails" if fails else "warns") for code, (word, fails) in REASONS.items()]
+    assert listed == [
+        (code, VERDICT_NAMES[word], "fails" if fails else "warns") for code, (word, fails) in REASONS.items()
+    ]
     assert {code for case in CASES.values() for code in case[3].split()} == set(REASONS) - BY_PUBLISHED_BUILDS
 
 

@@ -14,10 +14,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import is_newest, update_keys
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import find_way
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import OUT_OF_REACH, needs_contract
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.cumulative import find_upgrade_path
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import (
+    NEEDS_CONTRACT,
+    needs_contract,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import (
-    LOOKED_AT,
+    CHECK_ONLY,
     OR_NEWER,
     is_newer_than_updates,
 )
@@ -34,7 +37,7 @@ def site(*given: str) -> dict[str, dict[str, Any]]:
     """Return the catalogue of a site that has these packages."""
     known = {**KNOWN, "exchangese-cu2": CU2}
     known |= {key: {**known[key], "package": {**known[key]["package"], "path": f"/packages/{key}"}} for key in given}
-    return {key: {**each, OUT_OF_REACH: needs_contract(each)} for key, each in known.items()}
+    return {key: {**each, NEEDS_CONTRACT: needs_contract(each)} for key, each in known.items()}
 
 
 def plan(known: dict[str, dict[str, Any]], name: str, looked: bool = False, **builds: str) -> dict[str, Any]:
@@ -45,7 +48,7 @@ def plan(known: dict[str, dict[str, Any]], name: str, looked: bool = False, **bu
         found["exchange"]["computer_name"] = host.upper()
         hosts[host] = found
     updates = with_required(known, update_keys(name, known))
-    return make_plan({"hosts": hosts, "directory": None}, [{**each, LOOKED_AT: looked} for each in updates])
+    return make_plan({"hosts": hosts, "directory": None}, [{**each, CHECK_ONLY: looked} for each in updates])
 
 
 def brought(made: dict[str, Any]) -> dict[str, str]:
@@ -88,7 +91,7 @@ def test_a_server_without_a_way_in_place_does_not_keep_the_others_from_theirs() 
 
 def test_the_reachable_one_of_several_updates_is_reported() -> None:
     """CU2 cannot upgrade Exchange 2019 at all, RTM can do so from CU14 on."""
-    way, missing = find_way([KNOWN["exchangese-rtm"], CU2], "2019", "15.2.1258.28")
+    way, missing = find_upgrade_path([KNOWN["exchangese-rtm"], CU2], "2019", "15.2.1258.28")
     assert not way and missing and "Also specify the newest cumulative update" in missing[1]
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import names, read_articles
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import article_names, read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_calls import (
     ASKS_FOR_RESTART,
     CALL,
@@ -24,7 +24,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_c
     SEARCHED,
     Calls,
 )
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import EXCHANGE, Selection
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import (
+    EXCHANGE_TITLE_PATTERN,
+    Selection,
+)
 
 SELECTION = Selection(["SecurityUpdates"], reject=["Preview"])
 
@@ -148,7 +151,7 @@ def test_a_call_selects_only_what_the_last_one_has_shown(result: Any, state: str
     arguments = calls.arguments(SELECTION)
     accepted = re.compile("|".join(arguments.pop("accept_list")))
     assert [each for each in (A, B, REJECTED) if accepted.search(f"{each['title']}KB{each['kb'][0]}")] == selected
-    assert arguments == {"state": state, "category_names": ["*"], "reject_list": [EXCHANGE]}
+    assert arguments == {"state": state, "category_names": ["*"], "reject_list": [EXCHANGE_TITLE_PATTERN]}
 
 
 @pytest.mark.parametrize(
@@ -226,7 +229,7 @@ def test_a_lost_call_has_installed_what_is_no_longer_offered(goal: str, result: 
     calls = begun(goal)
     calls.take_failure("timeout")
     calls.take(result, SELECTION)
-    assert (names(calls.installed), calls.changed) == (installed, goal == INSTALLED)
+    assert (article_names(calls.installed), calls.changed) == (installed, goal == INSTALLED)
 
 
 def test_ever_new_updates_have_an_end() -> None:

@@ -12,10 +12,10 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_notices import follow_up_tasks, notices
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import (
-    ACCEPT,
-    CATEGORIES,
-    REJECT,
-    WHY,
+    ACCEPT_SETTING,
+    CATEGORIES_SETTING,
+    REASON_TEXTS,
+    REJECT_SETTING,
 )
 
 
@@ -28,20 +28,20 @@ def left_out(reason: str) -> dict[str, Any]:
     return searched(left_out=[{**offer, "reason": reason}])
 
 
-@pytest.mark.parametrize("reason", WHY)
+@pytest.mark.parametrize("reason", REASON_TEXTS)
 def test_each_reason_is_either_a_notice_or_a_follow_up_task(reason: str) -> None:
     hosts = read_hosts({"ex2": left_out(reason), "ex1": left_out(reason), "ex3": {}}, "hosts")
-    sentence = f"First (KB5000001) is left out: {WHY[reason].format('Tools, Windows')}."
-    tasks = [text.partition(f" Write {CATEGORIES} ")[:2] for text in follow_up_tasks(hosts)]
+    sentence = f"First (KB5000001) is left out: {REASON_TEXTS[reason].format('Tools, Windows')}."
+    tasks = [text.partition(f" Write {CATEGORIES_SETTING} ")[:2] for text in follow_up_tasks(hosts)]
     if reason in ("unknown_category", "mistyped_category"):
-        expected = [(f"{host}: {sentence}", f" Write {CATEGORIES} ") for host in ("ex1", "ex2")]
+        expected = [(f"{host}: {sentence}", f" Write {CATEGORIES_SETTING} ") for host in ("ex1", "ex2")]
         assert (notices(hosts), tasks) == ([], expected)
     else:
         assert (notices(hosts), tasks) == ([f"ex1, ex2: {sentence}"], [])
 
 
 INSTALLED = {"exchange": {"hotfixes": ["KB5000001"]}}
-ACCEPTED, REJECTED = (searched(unmatched=[[setting, "KB5000001"]]) for setting in (ACCEPT, REJECT))
+ACCEPTED, REJECTED = (searched(unmatched=[[setting, "KB5000001"]]) for setting in (ACCEPT_SETTING, REJECT_SETTING))
 #: Case -> the facts of ex1 and ex2, and a part of the one follow-up task, if there is one.
 CASES: dict[str, tuple[Any, Any, str]] = {
     "nothing is special": ({"installations": {"msu": {"phase": "finished"}}}, searched(), ""),
@@ -60,11 +60,11 @@ CASES: dict[str, tuple[Any, Any, str]] = {
         {},
         "earlier run's result counts: No route.",
     ),
-    "an entry matches nowhere": (ACCEPTED, ACCEPTED, f"Check {ACCEPT}: 'KB5000001'"),
+    "an entry matches nowhere": (ACCEPTED, ACCEPTED, f"Check {ACCEPT_SETTING}: 'KB5000001'"),
     "it matches on another server": (ACCEPTED, searched(unmatched=[]), ""),
-    "another server gets no Windows updates": (ACCEPTED, {}, f"Check {ACCEPT}"),
+    "another server gets no Windows updates": (ACCEPTED, {}, f"Check {ACCEPT_SETTING}"),
     "an accepted update is installed": (ACCEPTED, ACCEPTED | INSTALLED, ""),
-    "a rejected update is installed": (REJECTED, REJECTED | INSTALLED, f"Check {REJECT}"),
+    "a rejected update is installed": (REJECTED, REJECTED | INSTALLED, f"Check {REJECT_SETTING}"),
 }
 
 

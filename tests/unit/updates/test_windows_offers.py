@@ -17,9 +17,9 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates import wi
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import article_of, read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_calls import END, RETRY, Calls
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import (
-    ACCEPT,
-    CATEGORIES,
-    REJECT,
+    ACCEPT_SETTING,
+    CATEGORIES_SETTING,
+    REJECT_SETTING,
     Selection,
     pattern_for,
     read_offers,
@@ -118,7 +118,7 @@ def test_what_the_lists_select(update: Any, accept: list[str], reject: list[str]
 
 def test_a_category_matches_by_any_known_name_or_by_that_of_the_server() -> None:
     selection = Selection(["CriticalUpdates", "*", "windows", "Security"])
-    assert list(selection.unmatched_entries(selection.offers(result()))) == [(CATEGORIES, "Security")]
+    assert list(selection.unmatched_entries(selection.offers(result()))) == [(CATEGORIES_SETTING, "Security")]
 
 
 def test_only_rows_in_the_proper_form_are_read_from_a_state_file() -> None:
@@ -158,13 +158,13 @@ def test_entries_that_match_nothing_on_any_server_are_reported() -> None:
         re.findall(r"(mailops\w+): '(.*)'", text)[0]
         for text in windows_notices.follow_up_tasks(read_hosts(hosts, "hosts"))
     ]
-    assert told == [(ACCEPT, "KB5000001"), (CATEGORIES, "Security"), (REJECT, "Preview")]
+    assert told == [(ACCEPT_SETTING, "KB5000001"), (CATEGORIES_SETTING, "Security"), (REJECT_SETTING, "Preview")]
 
 
 def test_a_broken_pattern_in_the_reject_list_is_refused() -> None:
     calls = Calls("searched")
     assert calls.take(result("Preview"), Selection(USUAL, reject=["*Preview*"])) == END
-    assert f"'*Preview*' in {REJECT}" in calls.problem
+    assert f"'*Preview*' in {REJECT_SETTING}" in calls.problem
 
 
 @pytest.mark.parametrize("article", ["KB5126655", "KB1 KB2", "KBPMPC-2026-12-08", "KBvendor 24.09", ""])
@@ -198,7 +198,7 @@ def test_any_title_selects_its_own_update_and_any_entry_is_understood(text: str,
 def test_no_text_of_windows_update_begins_a_line() -> None:
     text = "Tools\r\n~!id\x85Missing: nothing\u2028."
     (offer,) = Selection(USUAL).offers(result(text, text))
-    assert len(windows_notices.left_out(offer).splitlines()) == 1 and "~!id" in offer["categories"][0]
+    assert len(windows_notices.describe_left_out(offer).splitlines()) == 1 and "~!id" in offer["categories"][0]
     (row,) = result(failure_hresult_code=1, failure_msg=text)["filtered_updates"].values()
     calls = Calls(goal="installed")
     while calls.take({"updates": {"id": row}}, Selection(USUAL)) != END:

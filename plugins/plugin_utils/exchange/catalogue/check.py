@@ -13,11 +13,11 @@ from typing import Any, Final, TypeGuard
 
 from ...files.paths import is_of_windows
 from ...formats.update import Update
-from ...updates.cumulative import CHOICES, PARTS
-from ...updates.kinds import NAMES, Kind, kind_of, tells_build
+from ...updates.cumulative import CHOICES, DIRECTORY_PARTS
+from ...updates.kinds import KIND_NAMES, Kind, has_four_part_build, kind_of
 from ...updates.levels import WINDOWS
 from ...updates.procedures import PROCEDURES
-from ...updates.security import is_release, parts
+from ...updates.security import build_numbers, is_release
 
 PLACEHOLDERS = frozenset({"package", "folder", "log"})
 LOG_PLACEHOLDERS = frozenset({"folder", "exchange", "drive"})
@@ -135,7 +135,7 @@ def check(key: str, update: dict[str, Any]) -> None:
         return value is None or (isinstance(value, str) and bool(value))
 
     must(isinstance(update.get("title"), str), "title", "a string is expected")
-    must(update.get("kind") in NAMES, "kind", f"{', '.join(NAMES[:-1])} or {NAMES[-1]} is expected")
+    must(update.get("kind") in KIND_NAMES, "kind", f"{', '.join(KIND_NAMES[:-1])} or {KIND_NAMES[-1]} is expected")
     kind = kind_of(update)
     must(
         update.get("product") in (*PROCEDURES, WINDOWS),
@@ -152,7 +152,7 @@ def check(key: str, update: dict[str, Any]) -> None:
         "release",
         "a name such as exchange-2026-10-su is expected",
     )
-    windows = not kind.of_exchange
+    windows = not kind.is_for_exchange
     must(
         (update["product"] == "windows") == windows,
         "product",
@@ -166,8 +166,12 @@ def check(key: str, update: dict[str, Any]) -> None:
         _check_applies(key, windows, update["applies"])
     for name in TASK_FILES:
         given = update.get(name)
-        must(kind.by_tasks or given is None, name, "it is only valid for an update with tasks and no package")
-        must(text_or_null(given) and (given or name != "tasks" or not kind.by_tasks), name, "a task file is expected")
+        must(kind.installs_by_tasks or given is None, name, "it is only valid for an update with tasks and no package")
+        must(
+            text_or_null(given) and (given or name != "tasks" or not kind.installs_by_tasks),
+            name,
+            "a task file is expected",
+        )
     if not kind.has_package:
         return
     _check_requires(key, update["requires"])
@@ -175,7 +179,7 @@ def check(key: str, update: dict[str, Any]) -> None:
     must(isinstance(update["upgrades_virtual_server"], bool), "upgrades_virtual_server", "true or false is expected")
     must(not (windows and update["upgrades_virtual_server"]), "upgrades_virtual_server", "false is expected")
     _check_cumulative(key, update)
-    if not tells_build(update):
+    if not has_four_part_build(update):
         _check_result(key, kind, update["upgrades_virtual_server"], update.get("result"))
     _check_package(key, update["package"])
     _check_log(key, update["log"], texts, text_or_null)
@@ -231,11 +235,11 @@ def without_package(key: str, entry: Mapping[str, Any]) -> dict[str, Any]:
 
 def _check_cumulative(key: str, update: dict[str, Any]) -> None:
     """Validate the fields that only cumulative updates have, and the path of the medium."""
-    whole = kind_of(update).whole
-    if whole and not tells_build(update):
+    whole = kind_of(update).is_cumulative_update
+    if whole and not has_four_part_build(update):
         raise Mistake(f"{key}.result", "build: its four numbers are expected, as in 15.2.1748.10")
     upgrades = update["upgrades"]
-    good = isinstance(upgrades, dict) and bool(upgrades) == whole and all(map(parts, upgrades.values()))
+    good = isinstance(upgrades, dict) and bool(upgrades) == whole and all(map(build_numbers, upgrades.values()))
     if not good:
         raise Mistake(f"{key}.upgrades", "products with the lowest build are expected (cumulative updates only)")
     choices = update["choices"]
@@ -249,9 +253,14 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
         raise Mistake(f"{key}.licence", "the switch that accepts it is expected (cumulative updates only)")
     numbers = update["directory"]
     if numbers is not None:
-        good = whole and isinstance(numbers, dict) and set(numbers) == set(PARTS) and all(map(_whole, numbers.values()))
+        good = (
+            whole
+            and isinstance(numbers, dict)
+            and set(numbers) == set(DIRECTORY_PARTS)
+            and all(map(_whole, numbers.values()))
+        )
         if not good:
-            expected = f"the numbers of {', '.join(PARTS)} are expected (cumulative updates only)"
+            expected = f"the numbers of {', '.join(DIRECTORY_PARTS)} are expected (cumulative updates only)"
             raise Mistake(f"{key}.directory", expected)
     tenant = update["tenant_configuration"]
     if tenant is not None and not (whole and isinstance(tenant, str) and tenant):
@@ -275,7 +284,7 @@ def _one_of(words: tuple[Any, ...]) -> str:
 
 
 def _check_result(key: str, kind: Kind, upgrades: bool, result: Any) -> None:
-    if kind.told_by == "service_pack":
+    if kind.shown_by == "service_pack":
         needed = {"service_pack", "build"}
         good = isinstance(result, dict) and needed <= set(result) <= needed | _PARTS
         expected = (

@@ -12,8 +12,8 @@ from functools import cache
 from typing import Any
 
 from ...updates.cumulative import CHOICES
-from ...updates.kinds import kind_of, tells_build
-from ...updates.security import parts
+from ...updates.kinds import has_four_part_build, kind_of
+from ...updates.security import build_numbers
 from .builds import load_data
 from .directory_levels import key_of
 from .modern_exchange import product_of
@@ -44,7 +44,7 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
 
 def is_new(build: str) -> bool:
     """Return whether a build is a cumulative update newer than the table, of a product that still gets some."""
-    product, number = product_of(build), parts(build)[2:3]
+    product, number = product_of(build), build_numbers(build)[2:3]
     last = max((key,) for key, row in load_data("cumulative_updates.yml").items() if row["product"] == product)
     return product in load_data("cumulative_setup.yml")["new"] and number > last
 
@@ -73,7 +73,11 @@ def complete_new_entry(key: str, entry: Mapping[str, Any]) -> Mapping[str, Any]:
     """Complete a custom entry that gives only build and medium of a new update. Return any other entry as it is."""
     package = entry.get("package")
     path = str(package.get("path") or "") if isinstance(package, Mapping) else ""
-    if "kind" in entry or not tells_build(entry) or not re.search(r"([\\/]setup\.exe|\.iso)$", path, re.IGNORECASE):
+    if (
+        "kind" in entry
+        or not has_four_part_build(entry)
+        or not re.search(r"([\\/]setup\.exe|\.iso)$", path, re.IGNORECASE)
+    ):
         return entry
     build = str(entry["result"]["build"])
     name = re.search(r"-(cu\d+)$", key, re.IGNORECASE)
@@ -96,7 +100,7 @@ def apply_site_choices(entry: Mapping[str, Any], answers: Mapping[str, Any]) -> 
     They concern the organisation and not one update, so they need not be repeated every half year.
     """
     asked = entry.get("choices")
-    if not kind_of(entry).whole or not isinstance(asked, Mapping):
+    if not kind_of(entry).is_cumulative_update or not isinstance(asked, Mapping):
         return entry
     return {**entry, "choices": {name: answers.get(name) if value is None else value for name, value in asked.items()}}
 
@@ -106,7 +110,7 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
 
     The command line contains the operator's choices, but no switch for an open one.
     """
-    if not kind_of(entry).whole:
+    if not kind_of(entry).is_cumulative_update:
         return dict(entry)
     data = load_data("cumulative_setup.yml")
     chosen = entry.get("choices") if isinstance(entry.get("choices"), Mapping) else {}

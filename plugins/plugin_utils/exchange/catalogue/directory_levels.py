@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...updates.cumulative import unprepared_parts
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from .builds import load_data
 
 
@@ -32,5 +32,5 @@ def prepared_for(numbers: Mapping[str, int | None]) -> list[str]:
     ready = [
         entry for entry in table.values() if "directory" in entry and not unprepared_parts(entry["directory"], numbers)
     ]
-    ready.sort(key=lambda entry: parts(entry["build"]))
+    ready.sort(key=lambda entry: build_numbers(entry["build"]))
     return [key_of(entry) for entry in ready if entry["directory"] == ready[-1]["directory"]]

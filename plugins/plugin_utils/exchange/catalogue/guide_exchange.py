@@ -19,7 +19,7 @@ from datetime import date
 
 from ...hosts.errors import Refused
 from ...updates.guide import PublishedUpdate
-from ...updates.security import MODERN, parts
+from ...updates.security import MODERN_PRODUCTS, build_numbers
 from .builds import load_data
 from .cumulative_updates import is_new
 from .guide_document import Document, document_id
@@ -74,7 +74,7 @@ def exchange_updates(documents: Sequence[Document], since: date) -> tuple[list[P
         notes.append(f"{row.describe()}, but {faults[row]}. A later update makes up for it, so it is left out.")
     last_rows = {row.build: row for row in sound}.values()
     updates = [published_update(row.build, row.kb, f"{row.month:%Y-%m}") for row in last_rows]
-    return sorted(updates, key=lambda update: (update.month, parts(update.build))), notes
+    return sorted(updates, key=lambda update: (update.month, build_numbers(update.build))), notes
 
 
 def _rows(documents: Sequence[Document]) -> Iterator[_Row]:
@@ -90,7 +90,7 @@ def _product(name: str) -> str:
     if match is None:
         return ""
     # All products except the last one are named after a year.
-    return match[1] if match[1].isdigit() else MODERN[-1]
+    return match[1] if match[1].isdigit() else MODERN_PRODUCTS[-1]
 
 
 def _cu(name: str) -> str:
@@ -112,8 +112,8 @@ def _is_news(row: _Row, known: _Known, since: date) -> bool:
 def _is_newer(build: str, known: _Known) -> bool:
     if not product_of(build):
         return False
-    of_its_cu = [parts(each) for each in known if parts(each)[:3] == parts(build)[:3]]
-    return parts(build) > max(of_its_cu) if of_its_cu else is_new(build)
+    of_its_cu = [build_numbers(each) for each in known if build_numbers(each)[:3] == build_numbers(build)[:3]]
+    return build_numbers(build) > max(of_its_cu) if of_its_cu else is_new(build)
 
 
 def _fits_product(row: _Row) -> bool:

@@ -11,7 +11,7 @@ from datetime import date, timedelta
 from ...hosts.errors import Refused
 from ...updates.catalogue_age import last_patch_tuesday
 from ...updates.guide import Guide, PublishedUpdate
-from ...updates.security import parts, version_tuple
+from ...updates.security import build_numbers, version_tuple
 from ...updates.serviced import SERVICED_CUS
 from .guide_document import Document, document_id
 from .guide_exchange import exchange_updates
@@ -62,11 +62,13 @@ def make_guide(documents: Iterable[Document], since: date, today: date) -> tuple
 
 def builds_taken_back(old: Guide, new: Guide) -> list[str]:
     """Return the builds of an earlier file that a new one does not reach, so that servers would seem patched."""
-    reached = [*_built_in_builds(), *(parts(update.build) for update in new.exchange)]
+    reached = [*_built_in_builds(), *(build_numbers(update.build) for update in new.exchange)]
     lost = [
         update.build
         for update in old.exchange
-        if not any(build[:3] == parts(update.build)[:3] and build >= parts(update.build) for build in reached)
+        if not any(
+            build[:3] == build_numbers(update.build)[:3] and build >= build_numbers(update.build) for build in reached
+        )
     ]
     for name, row in old.windows.items():
         if name in new.windows:
@@ -82,12 +84,12 @@ def builds_taken_back(old: Guide, new: Guide) -> list[str]:
 def _last_month_with_updates(updates: Sequence[PublishedUpdate], since: date) -> date:
     """Return the month from which no document may be missing. Each serviced CU's last update contains the earlier."""
     months = {build[:3]: since.replace(day=1) for build in _built_in_builds()}
-    months |= {parts(update.build)[:3]: date.fromisoformat(f"{update.month}-01") for update in updates}
+    months |= {build_numbers(update.build)[:3]: date.fromisoformat(f"{update.month}-01") for update in updates}
     return min(months[cu] for cu in sorted(months)[-SERVICED_CUS:])
 
 
 def _built_in_builds() -> list[tuple[int, ...]]:
-    return [parts(entry["result"]["build"]) for entry in builtin_entries().values()]
+    return [build_numbers(entry["result"]["build"]) for entry in builtin_entries().values()]
 
 
 def _is_complete(document: Document) -> bool:

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ...updates.harmful import Harm, HarmfulUpdate, number
+from ...updates.harmful import Harm, HarmfulUpdate, comparable_build_numbers
 from .builds import load_data
 from .catalogue_file import CatalogueFile, read
 
@@ -46,7 +46,7 @@ def _update(file: CatalogueFile, place: str, row: Any) -> HarmfulUpdate:
     # The original text, because YAML reads 20348.5870 as a number and drops the last 0.
     builds = {name: file.text(f"{place}.{name}", row.get(name)) for name in ("from", "until")}
     for name, build in builds.items():
-        if (build or name == "until") and not number(build):
+        if (build or name == "until") and not comparable_build_numbers(build):
             raise file.mistake(f"{place}.{name}", "a build is expected, such as 20348.5870 for Windows or 15.2.2562.56")
     repaired = row.get("repaired_by")
     return {"from": builds["from"], "until": builds["until"], "repaired_by": str(repaired) if repaired else None}

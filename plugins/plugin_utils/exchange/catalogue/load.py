@@ -18,7 +18,7 @@ from ...files.paths import Folders
 from ...files.yaml_text import Content
 from ...formats.update import Update
 from ...hosts.errors import Refused
-from ...updates.kinds import tells_build
+from ...updates.kinds import has_four_part_build
 from .builds import DATA, load_data
 from .catalogue_file import CatalogueFile, listed_hash, normalise_content, read, suggest_key, with_files, with_task_file
 from .check import DEFAULTS, LOG, PACKAGE, TASK_FILES, CatalogueError, Mistake, as_update, check, without_package
@@ -92,7 +92,7 @@ def load(
             # The built-in file is correct, so blame the custom file with that key, or the last one that changes the
             # entry.
             source = next((file for file in reversed(having) if file.has(error.key) and file is not own), having[-1])
-            if key not in own.entries and not {"title", "tasks"} & set(entry) and not tells_build(entry):
+            if key not in own.entries and not {"title", "tasks"} & set(entry) and not has_four_part_build(entry):
                 needed = "a new one needs title, kind, product, from, result and exit_codes"
                 raise source.mistake(key, f"this update is unknown{suggest_key(key, own.entries)}; {needed}") from None
             raise source.not_as(error.key, error.expected) from None

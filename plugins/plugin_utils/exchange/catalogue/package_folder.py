@@ -32,9 +32,9 @@ from ...files.package_inspection import MD5_ONLY, NOT_SETUP, NOT_SIGNED, SHA1_ON
 from ...files.paths import name_problem
 from ...files.yaml_text import Content
 from ...formats.update import UpdateResult
-from ...updates.kinds import kind_of, tells_build
+from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.procedures import procedure_for
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from . import cumulative_updates, security_updates
 from .catalogue_file import CatalogueFile
 from .check import WHOLE_FILE, CatalogueError
@@ -298,7 +298,7 @@ def _remedy(info: PackageInfo) -> str:
 
 
 def _build_of(entry: Mapping[str, Any]) -> tuple[int, ...]:
-    return parts((entry.get("result") or {}).get("build"))
+    return build_numbers((entry.get("result") or {}).get("build"))
 
 
 def _check_cabinets(folder: Path, packages: Sequence[Path], updates: Iterable[Mapping[str, Any]]) -> None:
@@ -349,7 +349,11 @@ def _cumulative(medium: Path, info: PackageInfo, known: Mapping[str, Mapping[str
     builds = sorted(set(builds_in("\n".join(info.labels))))
     for key, entry in known.items():
         # The last number is that of security updates. The medium itself is more reliable than any table.
-        own = [build for build in builds if kind_of(entry).whole and parts(build)[:3] == _line(entry)]
+        own = [
+            build
+            for build in builds
+            if kind_of(entry).is_cumulative_update and build_numbers(build)[:3] == _line(entry)
+        ]
         if own:
             return key, {"result": {"build": own[0]}}
     if new := next(filter(cumulative_updates.is_new, builds), None):
@@ -371,7 +375,7 @@ def _cumulative(medium: Path, info: PackageInfo, known: Mapping[str, Mapping[str
 
 def _line(entry: Mapping[str, Any]) -> tuple[int, ...]:
     """Return the three numbers of a build that security updates do not change."""
-    return parts(entry["result"]["build"])[:3]
+    return build_numbers(entry["result"]["build"])[:3]
 
 
 def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str, Any]]) -> tuple[str, Recognised]:
@@ -449,12 +453,14 @@ def _new_update(
     key = key_of_new_update(build, article)
     named = build not in builds_in(signed)
     # An update that is released again may keep its KB article, and then has a higher build.
-    again = article in articles_in(signed) and parts(build) > _build_of(known.get(key, {}))
+    again = article in articles_in(signed) and build_numbers(build) > _build_of(known.get(key, {}))
     if article and (named or (key in known and not again)):
         _check_article(file, build, article, known)
     listed = (entry["result"]["build"] for entry in security_updates.builtin_entries().values())
     if named and (later := [each for each in listed if _follows(each, build)]):
-        raise _contradiction(file, f"build {build}", f"that is not newer than the catalogue ({max(later, key=parts)})")
+        raise _contradiction(
+            file, f"build {build}", f"that is not newer than the catalogue ({max(later, key=build_numbers)})"
+        )
     title = f"Security update for {made_for(build)} ({article or build}), newer than the catalogue"
     return key, {"title": title, "kb": article, "result": {"build": build}}
 
@@ -462,7 +468,9 @@ def _new_update(
 def _check_article(file: Path, build: str, article: str, known: Mapping[str, Mapping[str, Any]]) -> None:
     """Raise PackageError if the catalogue has a KB article, for which it does not have this build."""
     if own := [
-        entry["result"]["build"] for entry in known.values() if entry.get("kb") == article and tells_build(entry)
+        entry["result"]["build"]
+        for entry in known.values()
+        if entry.get("kb") == article and has_four_part_build(entry)
     ]:
         raise _contradiction(file, f"build {build}", f"in the catalogue, {article} is build {' or '.join(own)}")
 
@@ -478,7 +486,7 @@ def _contradiction(file: Path, stated: str, fact: str) -> PackageError:
 
 def _follows(build: str, other: str) -> bool:
     """Return whether a build is a later one of the same cumulative update."""
-    return parts(build)[:3] == parts(other)[:3] and parts(build) > parts(other)
+    return build_numbers(build)[:3] == build_numbers(other)[:3] and build_numbers(build) > build_numbers(other)
 
 
 def recognise_windows(
@@ -528,11 +536,13 @@ def _package_name(entry: Mapping[str, Any]) -> str:
 
 def _is_security_update(entry: Mapping[str, Any]) -> bool:
     """Return whether an entry is a security update, which is identified by all four parts of a build."""
-    return tells_build(entry) and kind_of(entry).one_of_many
+    return has_four_part_build(entry) and kind_of(entry).is_security_update
 
 
 def _is_cumulative(build: str, known: Mapping[str, Mapping[str, Any]]) -> bool:
     """Return whether a build is that of a cumulative update. Packages also mention the one on which they are based."""
     return any(
-        str((entry.get("result") or {}).get("build")) == build for entry in known.values() if kind_of(entry).whole
+        str((entry.get("result") or {}).get("build")) == build
+        for entry in known.values()
+        if kind_of(entry).is_cumulative_update
     )

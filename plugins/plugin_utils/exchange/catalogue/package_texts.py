@@ -20,7 +20,7 @@ from collections.abc import Iterable, Mapping
 from enum import IntEnum
 from typing import Any
 
-from ...updates.kinds import tells_build
+from ...updates.kinds import has_four_part_build
 from .modern_exchange import level
 
 _BUILD = re.compile(r"(?<![\d.])15\.0?([012])\.0*(\d{3,5})\.0*(\d{1,3})(?![\d.])")
@@ -55,7 +55,7 @@ def signed_proof(labels: Iterable[str], update: Mapping[str, Any], *, new: bool)
     """
     text, number = " \n".join(labels), re.sub(r"\D", "", str(update.get("kb") or ""))
     has_article = bool(number and re.search(rf"(?<!\d){number}(?!\d)", text))
-    if not tells_build(update):
+    if not has_four_part_build(update):
         return Proof.FULL if has_article else Proof.NONE
     build = str(update["result"]["build"])
     # The version of another product may begin with 15, too.

@@ -12,8 +12,8 @@ from functools import cache
 from typing import Any, TypedDict
 
 from ...formats.update import InstallerLog, Update, unknown_update
-from ...updates.kinds import kind_of, tells_build
-from ...updates.security import newest, parts, words_of_release
+from ...updates.kinds import has_four_part_build, kind_of
+from ...updates.security import build_numbers, describe_release, newest_keys
 from .builds import load_data
 from .modern_exchange import level, made_for, product_of
 
@@ -63,16 +63,19 @@ def _newest() -> dict[tuple[int, ...], dict[str, str]]:
         }
         for key, entry in builtin_entries().items()
     }
-    latest = (entries[key] for key in newest(list(entries.values())))
+    latest = (entries[key] for key in newest_keys(list(entries.values())))
     return {
-        parts(each["result"]["build"])[:3]: {"name": str(each["release"]), "build": str(each["result"]["build"])}
+        build_numbers(each["result"]["build"])[:3]: {
+            "name": str(each["release"]),
+            "build": str(each["result"]["build"]),
+        }
         for each in latest
     }
 
 
 def newest_for(build: str | None) -> dict[str, str] | None:
     """Return ``name`` and ``build`` of the last security update for a build, or None if it gets none any more."""
-    return _newest().get(parts(build)[:3])
+    return _newest().get(build_numbers(build)[:3])
 
 
 def is_left_behind(build: str | None) -> bool:
@@ -80,7 +83,7 @@ def is_left_behind(build: str | None) -> bool:
 
     This is never true for the newest one, because its first security update may be newer than this table.
     """
-    product, mine = level(build)[0], parts(build)[:3]
+    product, mine = level(build)[0], build_numbers(build)[:3]
     later = [each for each in _newest() if each > mine and product_of(".".join(map(str, (*each, 0)))) == product]
     return mine not in _newest() and bool(later)
 
@@ -98,14 +101,14 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     The build determines product and cumulative update, the package's name how it is installed. Any other entry is
     returned as it is.
     """
-    if not (tells_build(entry) and kind_of(entry).one_of_many):
+    if not (has_four_part_build(entry) and kind_of(entry).is_security_update):
         return dict(entry)
     every = dict(load_data("security_updates.yml")["every"])
     del every["commands"], every["log_folders"]
     package = entry.get("package")
     names = [str(package.get(key) or "") for key in ("file", "path")] if isinstance(package, Mapping) else []
     product, for_what = level(entry["result"]["build"])[0], made_for(entry["result"]["build"])
-    title = f"{words_of_release(str(entry.get('release') or 'security update'))} for {for_what}"
+    title = f"{describe_release(str(entry.get('release') or 'security update'))} for {for_what}"
     derived: dict[str, Any] = {
         "title": title[0].upper() + title[1:],
         "product": product,

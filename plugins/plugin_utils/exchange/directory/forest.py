@@ -16,8 +16,8 @@ from typing import NamedTuple, TypeVar
 
 from ...formats.directory import Domain, DomainController, LostMailboxes, Replication
 from ...formats.host import DirectoryServer
-from ...updates.directory_requirements import counting
-from ...updates.unreadable_directory import unreadable
+from ...updates.directory_requirements import relevant_controllers
+from ...updates.unreadable_directory import unreadable_problem
 from .attributes import Entry, raw_attributes
 from .controller import BROKEN, Directory
 from .entries import describe_servers, is_conflict_object, names_in
@@ -103,7 +103,7 @@ class Forest(Directory):
         layout = self._with_connection(self._layout)
         master, sites, own = layout.master, layout.sites, layout.own
         controllers: list[DomainController] = []
-        for each in counting(layout.controllers, sites.values(), master.get("name", ""), only):
+        for each in relevant_controllers(layout.controllers, sites.values(), master.get("name", ""), only):
             seen = self._numbers_or_problem(numbers, unknown)
             if each["name"] != own:
                 seen = self._numbers_of(self._controller_at(each["name"], addresses))
@@ -186,7 +186,7 @@ class Forest(Directory):
     def _domain(self, numbers: Mapping[str, int | None], number: int | None, *, readable: bool, home: bool) -> Domain:
         """Return the preparation of this controller's domain. ``home``: true for the first domain of the forest."""
         if number is None:
-            problem = None if readable else unreadable(["domain"], self.user)[0]
+            problem = None if readable else unreadable_problem(["domain"], self.user)[0]
             return {"exchange": not readable, "number": None, "hardened": None, "problem": problem}
         denied, hardened = None, is_hardened(numbers, number, home=home, denied=None)
         if hardened is None:
@@ -320,7 +320,7 @@ class Forest(Directory):
     def _numbers_or_problem(self, numbers: Mapping[str, int | None], unknown: Sequence[str]) -> DomainController:
         """Return the numbers of a domain controller, or the reason why the account cannot read them."""
         if unknown:
-            return {"numbers": None, "problem": unreadable(unknown, self.user)[0]}
+            return {"numbers": None, "problem": unreadable_problem(unknown, self.user)[0]}
         return {"numbers": dict(numbers), "problem": None}
 
     @staticmethod

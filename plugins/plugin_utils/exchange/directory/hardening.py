@@ -14,7 +14,7 @@ from uuid import UUID
 
 from ...formats.update import Update
 from ...updates.kinds import kind_of
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from ..catalogue.builds import load_data
 
 _DENIED_OBJECT, _WRITE_PROPERTY = 6, 0x20
@@ -25,10 +25,10 @@ _OBJECT, _INHERITED = 1, 2
 
 def requires_hardening(update: Update) -> bool:
     """Return whether an update is from May 2022 or later, and for Exchange 2013 or later."""
-    if not kind_of(update).by_build:
+    if not kind_of(update).is_shown_by_build:
         return False
-    build = parts(update["result"]["build"])
-    first = {parts(each)[:3]: parts(each) for each in load_data("hardening.yml")["first"]}
+    build = build_numbers(update["result"]["build"])
+    first = {build_numbers(each)[:3]: build_numbers(each) for each in load_data("hardening.yml")["first"]}
     if build[:3] in first:
         return build >= first[build[:3]]
     return build > max((each for each in first.values() if each[:2] == build[:2]), default=build)

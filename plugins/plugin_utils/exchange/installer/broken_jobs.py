@@ -19,7 +19,7 @@ from ...hosts.errors import Unreadable
 from ...hosts.jobs import ABOUT_FILE, JobState, boot_epoch
 from ...hosts.session import Session
 from ...updates.kinds import kind_of
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from ..catalogue import security_updates
 from ..catalogue.modern_exchange import read_installed
 from . import windows_installer
@@ -32,7 +32,7 @@ _KEY_FROM_PACKAGE = re.compile(r"exchange(?:201[369]|se)-\w+-(kb\d+)")
 
 def describe_job(update: Update) -> str:
     """Return build and KB article of a security update for its job, so that no later run needs its catalogue entry."""
-    if not kind_of(update).one_of_many:
+    if not kind_of(update).is_security_update:
         return ""
     return f"{update['result']['build']} {update['kb'] or ''}".strip()
 
@@ -56,7 +56,7 @@ def read_broken_update(session: Session, key: str, job: SetupJob, state: JobStat
     if not build_and_kb:
         return None
     installed_build = _read_build(session)
-    new_build = parts(build_and_kb[0])
+    new_build = build_numbers(build_and_kb[0])
     if new_build and installed_build > new_build:
         return None
     started_boot_time = boot_epoch(state.started_boot) if state.started_boot else None
@@ -96,5 +96,5 @@ def _read_build(session: Session) -> tuple[int, ...]:
     """Return the build of the server, or nothing if that cannot be read, as while WMI is off."""
     with suppress(Unreadable):
         if installed := read_installed(session):
-            return parts(installed.build)
+            return build_numbers(installed.build)
     return ()

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from ...formats.host import Exchange
 from ...formats.update import Update
 from ...updates import levels
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from .outcome import Outcome, exit_code_text
 from .setup_log import LOG_PATH, SetupRun, read_setup_log
 from .setup_troubles import explain, manual_recovery_advice
@@ -40,7 +40,7 @@ def judge_setup(
     setup.
     """
     run = read_setup_log(lines)
-    has_update = levels.has(update, levels.Level.of(after))
+    has_update = levels.has_update(update, levels.Level.of(after))
     if interruption:
         problem = _problem(f"Setup was interrupted {interruption}", _SETUP_RESUMES)
         return Outcome(success=False, restart_required=False, problems=[problem])
@@ -70,7 +70,7 @@ def _problems_in_log(
         what = f"Setup wrote nothing to {LOG_PATH}{exit_code_clause}"
         remedy = "Check that the setup account can read the installation media (package.path)."
         return [_problem(what, remedy)]
-    if run.version and parts(run.version)[:3] != parts(update["result"]["build"])[:3]:
+    if run.version and build_numbers(run.version)[:3] != build_numbers(update["result"]["build"])[:3]:
         what = f"Setup version {run.version} ran instead of Setup for {update['title']}"
         return [_problem(what, "Set package.path to Setup.exe on the new installation media.")]
     if run.result == "succeeded":

@@ -20,8 +20,13 @@ from ...hosts.jobs import JobState
 from ...hosts.lost_contact import GONE
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
-from ...updates.cumulative import PARTS
-from ...updates.directory_requirements import Due, find_due, late, numbers_needed
+from ...updates.cumulative import DIRECTORY_PARTS
+from ...updates.directory_requirements import (
+    PendingPreparation,
+    find_pending_preparation,
+    lagging_controllers,
+    numbers_needed,
+)
 from ..directory.ldap_errors import DirectoryError
 from . import medium
 from .cumulative_progress import SetupProgress
@@ -75,16 +80,16 @@ def prepare(
     """
     setup = _setup_job(session)
     limit = Limit(session, timeout)
-    pending = find_due(update, read_directory())
-    required_versions = {part: int(numbers_needed(update)[part]) for part in PARTS}
-    before = dict(pending.found) if pending else required_versions
+    pending = find_pending_preparation(update, read_directory())
+    required_versions = {part: int(numbers_needed(update)[part]) for part in DIRECTORY_PARTS}
+    before = dict(pending.lowest_numbers) if pending else required_versions
     state = setup.job.observe()
     if state.phase == "running":
         # A running setup may already have written everything that is needed.
         stop_if_call_only(operator_options)
         session.progress(f"continuing {_TITLE}, which was already started")
         _wait_until_ended(setup, state, limit)
-        pending = find_due(update, read_directory())
+        pending = find_pending_preparation(update, read_directory())
     if pending is None:
         stop_if_call_only(operator_options)
         clear(session)
@@ -119,7 +124,7 @@ def _setup_job(session: Session) -> SetupJob:
 
 def _prepare_by_job(
     setup: SetupJob,
-    pending: Due,
+    pending: PendingPreparation,
     source: str | None,
     share_account: tuple[str | None, str | None],
     setup_account: tuple[str | None, str | None],
@@ -185,7 +190,7 @@ def _wait_until_ended(setup: SetupJob, state: JobState, limit: Limit) -> JobStat
 
 def _prepare_by_operator(
     session: Session,
-    pending: Due,
+    pending: PendingPreparation,
     read_directory: ReadDirectory,
     source: str | None,
     limit: Limit,
@@ -210,7 +215,7 @@ def _prepare_by_operator(
     )
 
     def is_prepared() -> bool | None:
-        remaining = find_due(pending.update, read_directory())
+        remaining = find_pending_preparation(pending.update, read_directory())
         return True if remaining is None or not remaining.parts else None
 
     wait_for_operator(
@@ -223,7 +228,7 @@ def _wait_for_replication(session: Session, update: Update, read_directory: Read
     lagging_before: dict[str, str] = {}
 
     def is_replicated() -> bool | None:
-        lagging = late(update, read_directory())
+        lagging = lagging_controllers(update, read_directory())
         if lagging and lagging != lagging_before:
             session.progress(f"waiting for replication to {', '.join(lagging)}")
         lagging_before.clear()

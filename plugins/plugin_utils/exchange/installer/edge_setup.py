@@ -24,7 +24,7 @@ def account_for(kind: Kind, setup_account: Account) -> Account:
     local account that logs on from another computer. The setup of a cumulative update is meant for an administrator [V,
     Microsoft's document on unattended setup]. No source says whether the system can run it.
     """
-    if kind.by_system:
+    if kind.installs_as_system:
         return SYSTEM, None
     return setup_account
 

@@ -99,7 +99,7 @@ def _setup_job(session: Session, installer: Installer) -> SetupJob:
 
 def _refuse_to_remove_evidence(setup: SetupJob, installer: Installer) -> None:
     """Raise Refused if the job must not be removed, because it shows that a security update is half installed."""
-    if not installer.kind.one_of_many:
+    if not installer.kind.is_security_update:
         return
     broken = broken_jobs.read_broken_update(setup.session, installer.key, setup, setup.job.observe())
     if broken and broken["half_installed"]:
@@ -224,7 +224,7 @@ def install(
         progress = InstallerProgress(session, installer.minutes, limit.remaining_seconds)
         return _start_job(setup, installer, lines, account, password)
 
-    if installer.kind.one_of_many and installer.is_installed_on(before) and setup.failure_report is not None:
+    if installer.kind.is_security_update and installer.is_installed_on(before) and setup.failure_report is not None:
         _refuse_to_remove_evidence(setup, installer)
     # ``resume`` may forget a job that has ended, which must not happen while its programs are running.
     state = setup.job.observe() if installer_processes.is_still_running(session, installer) else setup.resume()
@@ -273,7 +273,7 @@ def install(
     # Only after a successful start. A run that continues the installation does the same.
     incomplete_recovery.reset_health_baseline(session)
     stop_if_call_only(operator_options)
-    if installer.kind.judged_by == "setup" and watch is None:
+    if installer.kind.result_source == "setup" and watch is None:
         watch = SetupProgress(session).poll
     try:
         state = setup.wait(state, limit, watch, progress)
@@ -338,7 +338,7 @@ def clear(session: Session, update: Update) -> None:
     setup.forget()
     setup_session.forget(session, installer)
     installer_backup.forget(session, installer)
-    if installer.kind.whole:
+    if installer.kind.is_cumulative_update:
         medium.forget(session, installer.folder)
     put_earlier_away(session)
 
@@ -363,7 +363,7 @@ def _evaluate_ended_job(
     # Some hotfixes return long before they are done (documented for 5.5), so wait for their processes. The setup of a
     # cumulative update does not: another program of that name may be anybody's.
     try:
-        if state.exit_code is None or not installer.kind.whole:
+        if state.exit_code is None or not installer.kind.is_cumulative_update:
             installer_processes.wait_for_processes(session, installer, limit.remaining_seconds)
     except WaitTimeout as error:
         error.remedy = _timeout_advice(session, installer)
@@ -387,10 +387,12 @@ def _evaluate_ended_job(
     if store_problems := installer_processes.store_problems(installer.update, after):
         outcome = replace(outcome, success=False, problems=[*outcome.problems, *store_problems])
     save_files_in_use(session, installer, lines, outcome.success, may_exist=may_have_in_use_file)
-    if not outcome.success and state.exit_code and installer.kind.one_of_many:
+    if not outcome.success and state.exit_code and installer.kind.is_security_update:
         causes = windows_installer.add_installer_cause(session, outcome.problems, installer.log_to_read, began_at)
         outcome = replace(outcome, problems=causes)
-    half_installed = installer.kind.one_of_many and broken_jobs.has_failed(state) and installer.is_installed_on(after)
+    half_installed = (
+        installer.kind.is_security_update and broken_jobs.has_failed(state) and installer.is_installed_on(after)
+    )
     if not outcome.success and not half_installed and can_run_old_version(installer, state, lines):
         outcome = _start_services_after_failure(session, installer, outcome)
     if not outcome.success:

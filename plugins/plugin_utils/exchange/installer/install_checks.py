@@ -19,7 +19,7 @@ from ...hosts.session import Session
 from ...legacy_loader import legacy_for_host, require_legacy
 from ...updates import cumulative, levels
 from ...updates.kinds import kind_of
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from ..catalogue.load import is_msu
 from ..catalogue.modern_exchange import REPLICATION, has_tools_alone
 from .installer import Installer
@@ -40,7 +40,7 @@ def check_applies(session: Session, installer: Installer, exchange: Exchange) ->
         if missing_choices := cumulative.missing_choices(update):
             reason, remedy = missing_choices
             raise Refused(reason, remedy=remedy)
-    if session.caller.may_assume and installer.kind.whole:
+    if session.caller.may_assume and installer.kind.is_cumulative_update:
         session.run_facts.remember(_upgrade_fact(session, update))
 
 
@@ -50,11 +50,19 @@ def earlier_update(session: Session, update: Update, product: str, build: object
     A security update of another product fits only if an earlier task in check mode would have upgraded the server.
     """
     kind = kind_of(update)
-    if kind.whole and (lowest_build := update["upgrades"].get(product)) and product != str(update["product"]):
-        is_behind = parts(build) < parts(lowest_build)
+    if (
+        kind.is_cumulative_update
+        and (lowest_build := update["upgrades"].get(product))
+        and product != str(update["product"])
+    ):
+        is_behind = build_numbers(build) < build_numbers(lowest_build)
         return Expected(f"{session.host} has build {lowest_build} or later", "update_install") if is_behind else None
     is_same_product = product == str(update["product"]) or session.run_facts.knows(_upgrade_fact(session, update))
-    if kind.one_of_many and is_same_product and parts(build)[:3] < parts(update["result"]["build"])[:3]:
+    if (
+        kind.is_security_update
+        and is_same_product
+        and build_numbers(build)[:3] < build_numbers(update["result"]["build"])[:3]
+    ):
         return Expected(f"{session.host} has {update['cumulative_update']}", "update_install")
     return None
 
@@ -71,7 +79,7 @@ def package_copied(session: Session, update: Update) -> Expected:
 
 def check_may_install(session: Session, installer: Installer, peers: Sequence[NodeReport] = ()) -> None:
     """Raise Refused if the installer must not be started on this host now."""
-    if not installer.procedure.frees_nodes:
+    if not installer.procedure.needs_empty_node:
         require_legacy([installer.update]).check_may_install(session, installer.update, peers)
     else:
         services = session.services(SERVICES)
@@ -88,7 +96,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
             session.caller.refuse(
                 error, Expected(f"the Cluster service of {session.host} is stopped", "cluster_service")
             )
-    is_modern = installer.kind.by_build or is_msu(installer.update)
+    is_modern = installer.kind.is_shown_by_build or is_msu(installer.update)
     other_installers = MODERN_INSTALLERS if is_modern else CONFLICTING
     running_programs = running_on(session, {*other_installers, *installer.programs})
     if running_programs:

@@ -45,9 +45,9 @@ def save_services(session: Session, installer: Installer) -> None:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
     else:
         services = snapshot.enable()
-        if installer.kind.judged_by == "setup":
+        if installer.kind.result_source == "setup":
             _start_one_service(session, services)
-    if installer.kind.judged_by == "setup":
+    if installer.kind.result_source == "setup":
         service_snapshot.forget_setups(session)
 
 

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from ...formats.update import Update
 from ...hosts import logs
 from ...hosts.session import Session
-from ...updates.levels import hotfix_of
+from ...updates.levels import hotfix_number
 from ..servers.exchange_info import WINDOWS_KEY, exchange_root
 from .installer import Installer
 from .outcome import files_in_use, relevant_phrases
@@ -58,7 +58,7 @@ def with_exchange_folder(session: Session, update: Update) -> Update:
 
 def missing_log_warning(installer: Installer, *, log_was_written: bool) -> str:
     """Return a warning if the setup of a service pack has left no log, or "" if it has or no log is known."""
-    if log_was_written or installer.log is None or not installer.kind.as_product:
+    if log_was_written or installer.log is None or not installer.kind.has_product_setup:
         return ""
     return (
         f"Setup for {installer.title} left no log ({installer.log}), so only the version shows that it succeeded. "
@@ -78,10 +78,10 @@ class ManualInstallLogs:
         self._session = session
         self._update = installer.update
         self._paths = [installer.log] if installer.log else []
-        if installer.kind.own_log:
+        if installer.kind.writes_own_log:
             windows_folder = session.registry_key(WINDOWS_KEY).value("SystemRoot")
             if windows_folder:
-                self._paths.append(f"{windows_folder}\\{hotfix_of(installer.update)}.log")
+                self._paths.append(f"{windows_folder}\\{hotfix_number(installer.update)}.log")
         self._line_counts_at_start = logs.line_counts(session, self._paths)
 
     def has_changed(self) -> bool:

@@ -33,7 +33,7 @@ def finished_if_logged(session: Session, installer: Installer, state: JobState, 
     ``exchange``: as ``read_exchange``. The build alone is no proof, because files are replaced before the installation
     is complete. Windows Installer must also have logged the success.
     """
-    is_interrupted_security_update = state.phase == "interrupted" and installer.kind.one_of_many
+    is_interrupted_security_update = state.phase == "interrupted" and installer.kind.is_security_update
     if not (is_interrupted_security_update and state.started_boot and installer.is_installed_on(exchange)):
         return state
     # A job only starts where the update is missing, so an earlier success would be followed by its removal.
@@ -53,7 +53,7 @@ def wait_for_restart(session: Session, installer: Installer, state: JobState) ->
     """
     boot_time = state.started_boot
     may_be_restarting = state.phase == "finished" and state.exit_code in (None, _RESTART_STARTED)
-    if not (boot_time and may_be_restarting and installer.kind.one_of_many) or state.restart_since:
+    if not (boot_time and may_be_restarting and installer.kind.is_security_update) or state.restart_since:
         return state
     with suppress(WaitTimeout):
         session.wait(

@@ -114,7 +114,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         who_restarts = "That is left to a later task (mailops.exchange.host_restart)."
 
     steps = [f"Log on to {computer} as {installer.kind.rights}. {advice}".strip()]
-    if installer.kind.elevated:
+    if installer.kind.needs_elevated_prompt:
         steps.append(_ELEVATION_STEP)
     from_location = f", from {location}" if location else ""
     steps.append(f"Run Setup for {installer.title}{from_location}.")

@@ -26,7 +26,7 @@ from ...formats.update import Update
 from ...hosts.console.commands import Raw, command, quote
 from ...hosts.errors import CommandFailed, Refused
 from ...hosts.session import Session
-from ...updates.security import parts
+from ...updates.security import build_numbers
 from ..maintenance.edge import is_edge
 from . import medium_hashes
 from .shares import SHARE, OpenedShare
@@ -186,7 +186,7 @@ def _source_path(update: Update, source: str | None) -> str | None:
 
 def _check_version(session: Session, update: Update, program: str, path: str) -> None:
     version = session.file_version(program) or ""
-    if parts(version)[:3] != parts(update["result"]["build"])[:3]:
+    if build_numbers(version)[:3] != build_numbers(update["result"]["build"])[:3]:
         shown = f"version {version}" if version else "no readable version"
         raise CommandFailed(
             f"the installation media at {path} has {shown}, but {update['title']} is {update['result']['build']}",

@@ -45,8 +45,8 @@ def shown_at_once(update: Update, exchange: Exchange) -> bool:
 def _shows_update(update: Update, exchange: Exchange, *, suite: bool) -> bool:
     """Return whether a host shows the update. ``suite``: the other parts of Small Business Server count, too."""
     level = levels.Level.of(exchange, suite=suite)
-    has_level = levels.has(update, level)
-    if not has_level or kind_of(update).told_by != "service_pack":
+    has_level = levels.has_update(update, level)
+    if not has_level or kind_of(update).shown_by != "service_pack":
         return has_level
     # The number alone does not prove an installation, so the build has to match. That of a later service pack does not
     # matter.
@@ -225,18 +225,18 @@ def _file_name_in_line(text: str, phrase: str) -> str:
 def _expected_level(update: Update) -> str:
     result = update["result"]
     kind = kind_of(update)
-    if kind.by_build:
+    if kind.is_shown_by_build:
         return f"build {result['build']}"
-    if kind.told_by == "hotfix":
+    if kind.shown_by == "hotfix":
         return str(result["hotfix"])
     return f"service pack {result['service_pack']} (build {result['build']})"
 
 
 def _actual_level(update: Update, exchange: Exchange) -> str:
     kind = kind_of(update)
-    if kind.by_build:
+    if kind.is_shown_by_build:
         return f"build {exchange['build']}"
-    if kind.told_by == "hotfix":
+    if kind.shown_by == "hotfix":
         return ", ".join(exchange["hotfixes"]) or "no hotfix"
     return f"service pack {exchange['service_pack']} (build {exchange['build']})"
 

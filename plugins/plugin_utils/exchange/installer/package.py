@@ -59,7 +59,7 @@ def observe(
     In the result, ``needed`` says that the package has to be copied to the host, and ``staged`` that it is there and
     matches the catalogue.
     """
-    if kind_of(update).whole:
+    if kind_of(update).is_cumulative_update:
         return medium.observe(session, update, source, folder)
     origin = source_path(update, source)
     path = _path_on_host(update, origin, folder)
@@ -130,7 +130,7 @@ def prove_again(session: Session, update: Update, folder: str, proof: PackagePro
     ``path``: of the package on the host; ``folder``: the update's own there. ``proof``: from ``prove``. It is valid as
     long as the file is not written again.
     """
-    if kind_of(update).whole:
+    if kind_of(update).is_cumulative_update:
         medium.prove_again(session, update, path, folder)
     elif update["package"]["verify"] != "sha256":
         _verify(session, update, path, None)
@@ -160,7 +160,7 @@ def stage(
     if it does not match the catalogue.
     """
     origin = source_path(update, source)
-    if kind_of(update).whole:
+    if kind_of(update).is_cumulative_update:
         return medium.stage(session, update, source, folder, share_user, share_password, timeout, files)
     # A session that can copy a file can also read it back, so the host's own programs do not matter.
     reader = files if files is not None and origin is not None and _is_on_control_node(origin) else session

@@ -71,7 +71,7 @@ def of_control_node(updates: Iterable[Update]) -> Files:
         if not origin.startswith("/"):
             continue
         files[origin.casefold()] = {"size": None, "sha256": None}
-        if kind_of(update).whole:
+        if kind_of(update).is_cumulative_update:
             # Its version is proved after it was copied. A given size is that of its Setup.exe.
             if Path(origin).exists():
                 files[origin.casefold()]["size"] = update["package"]["size"] or Path(origin).stat().st_size

@@ -105,7 +105,7 @@ def _may_matter(installer: Installer, exchange: Exchange) -> bool:
 
 def _has_session_rule(installer: Installer) -> bool:
     """Return whether KB 328839 asks for a restart after such an update, and no other rule decides that."""
-    applies_to_kind = installer.kind.as_product and installer.procedure.session_restart
+    applies_to_kind = installer.kind.has_product_setup and installer.procedure.restarts_after_session
     return applies_to_kind and installer.update["restart"] == "asked"
 
 

@@ -60,5 +60,7 @@ def _is_self_contained(installer: Installer, name: str) -> bool:
     """
     catalogue_name = str(installer.update["package"]["file"] or "")
     return (
-        not installer.kind.whole and name.casefold().endswith(".exe") and name.casefold() == catalogue_name.casefold()
+        not installer.kind.is_cumulative_update
+        and name.casefold().endswith(".exe")
+        and name.casefold() == catalogue_name.casefold()
     )

@@ -29,7 +29,9 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
 
     Raises ReadOnlyViolation in a session that may change nothing.
     """
-    run_from_source = [update for update in updates if kind_of(update).whole and not update["package"].get("copy")]
+    run_from_source = [
+        update for update in updates if kind_of(update).is_cumulative_update and not update["package"].get("copy")
+    ]
     media_paths = [str(source_path(update, None) or "") for update in run_from_source]
     file = next((path for path in media_paths if SHARE.match(path)), None)
     result: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}

@@ -24,14 +24,14 @@ from .setup_log import read_setup_log
 
 def phrases(installer: Installer) -> list[str]:
     """Return the phrases to search for in the log."""
-    return setup_troubles.phrases() if installer.kind.judged_by == "setup" else relevant_phrases(installer.update)
+    return setup_troubles.phrases() if installer.kind.result_source == "setup" else relevant_phrases(installer.update)
 
 
 def was_blocked_by_other_installer(
     installer: Installer, state: JobState, read_log: Callable[[], Sequence[str]]
 ) -> bool:
     """Return whether another installation prevented this one. ``read_log``: returns the log of a setup."""
-    if installer.kind.judged_by != "setup" or not state.exit_code:
+    if installer.kind.result_source != "setup" or not state.exit_code:
         return installer.was_blocked_by_other_installer(state.exit_code)
     run = read_setup_log(read_log())
     return run is not None and setup_troubles.is_transient(run)
@@ -48,14 +48,14 @@ def verdict(
     interruption = ""
     if state.phase == "interrupted":
         interruption = "by a restart of the host" if state.restart_since else "without leaving an exit code"
-    if installer.kind.judged_by == "setup":
+    if installer.kind.result_source == "setup":
         return judge_setup(installer.update, state.exit_code, lines, after, interruption=interruption)
     outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
     if not interruption:
         return outcome
     if installer.is_repeated_on(after):
         remedy = "Check the System log for the cause. The next run installs the same package again."
-    elif installer.kind.one_of_many:
+    elif installer.kind.is_security_update:
         remedy = manual_repair_advice(installer.folder)
     else:
         remedy = (
@@ -70,7 +70,7 @@ def verdict(
 
 def can_run_old_version(installer: Installer, state: JobState, lines: Sequence[str]) -> bool:
     """Return whether a server whose update has failed still has its old version, and can run with it."""
-    if not installer.kind.resumes:
+    if not installer.kind.resumes_if_interrupted:
         # Only the Setup of a cumulative update stops halfway, to be resumed.
         return True
     return has_changed_nothing(lines) and state.phase != "interrupted"

@@ -75,7 +75,7 @@ _LINES = (
 def are_due(updates: Sequence[Update], exchange: Exchange) -> bool:
     """Return whether a host still gets an update with these prerequisites. ``exchange``: as ``read_exchange``."""
     build = exchange["build"]
-    patches = [each for each in updates if kind_of(each).one_of_many and security.for_cumulative(each, build)]
+    patches = [each for each in updates if kind_of(each).is_security_update and security.is_for_same_cu(each, build)]
     return cumulative.is_due(updates, exchange) or any(not security.has_update(each, build) for each in patches)
 
 

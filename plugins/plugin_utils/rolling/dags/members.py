@@ -16,7 +16,7 @@ from ...dag.names import short
 from ...dag.state import BLOCKED, HEALTHY, Dag, Member
 from ...formats.estate import Estate
 from ...updates.procedures import PROCEDURES
-from ...updates.saved_progress import STARTED
+from ...updates.saved_progress import INSTALLER_STARTED_PHASES
 from ...updates.updates import Updates
 from ..data_format import Step
 from ..model import Host, Model
@@ -37,7 +37,7 @@ def read_dags(estate: Estate) -> dict[str, Dag]:
 
 def dag_of(dags: Mapping[str, Dag], computer: str, product: str) -> str | None:
     """Return the DAG of a computer, or None."""
-    if PROCEDURES[product].member is None:
+    if PROCEDURES[product].member_role is None:
         return None
     return next((name for name, dag in dags.items() if computer in dag.members), None)
 
@@ -81,7 +81,9 @@ def with_failback_copies_ready(dag: Dag, hosts: Mapping[str, Host], original: Ma
     that follows at once still plans the failback. original: database -> member on which it was active.
     """
     for host in hosts.values():
-        had_turn = host.state_file and (host.is_updated or not STARTED.isdisjoint(host.installation_phases.values()))
+        had_turn = host.state_file and (
+            host.is_updated or not INSTALLER_STARTED_PHASES.isdisjoint(host.installation_phases.values())
+        )
         if had_turn and host.dag == dag.name and host.node and not dag.members[host.node].away:
             failing_back = [
                 name

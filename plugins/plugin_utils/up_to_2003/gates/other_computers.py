@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...gates.interfering import monitors
+from ...gates.interfering import running_monitors
 from ...gates.model import FAILED, INFORMATION, WARNING, Finding, View, preflight_facts
 from ...updates.procedures import procedure_for
 
@@ -29,12 +29,13 @@ def server_monitors(view: View) -> Iterator[Finding]:
     """Check that no computer that was read runs a server monitor while a server is updated that it can monitor."""
     due = [
         host
-        for host in view.open
-        if view.procedure(host).watched and any(procedure_for(update).watched for update in view.chain(host))
+        for host in view.hosts_to_update
+        if view.procedure(host).has_server_monitors
+        and any(procedure_for(update).has_server_monitors for update in view.chain(host))
     ]
     if not due:
         return
-    running = {name: monitors(processes, view.keep_services) for name, processes in _processes(view).items()}
+    running = {name: running_monitors(processes, view.keep_services) for name, processes in _processes(view).items()}
     failing = False
     for host in due:
         watching = [
@@ -64,8 +65,8 @@ def server_monitors(view: View) -> Iterator[Finding]:
 
 def terminal_services(view: View) -> Iterator[Finding]:
     """Warn if the server is an application server of Terminal Services, on which the setup has special requirements."""
-    for host in view.open:
-        mode = _TERMINAL.get(view.procedure(host).terminal)
+    for host in view.hosts_to_update:
+        mode = _TERMINAL.get(view.procedure(host).terminal_services_rule)
         if mode and view.chain(host) and view.facts(host).get("application_server"):
             asked = mode[1].format(product=view.product(host))
             text = f"the server is a Terminal Services application server: {asked}"

@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import interference_table, monitors
+from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.interfering import (
+    interference_table,
+    running_monitors,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.packages_and_levels import _wrong_name
 from ansible_collections.mailops.exchange.tests.unit.gates.support import (
     FILES_55,
@@ -129,7 +132,7 @@ def test_an_interrupted_update_of_exchange_55_is_finished(left: dict[str, Any]) 
 def test_every_monitor_has_its_source() -> None:
     for entry in interference_table()["monitors"]:
         assert entry["why"] and entry["source"] and entry["sureness"] in ("V", "R")
-    assert monitors(["store.exe", "ADMIN.EXE"]) == {"ADMIN.EXE": interference_table()["monitors"][0]["why"]}
+    assert running_monitors(["store.exe", "ADMIN.EXE"]) == {"ADMIN.EXE": interference_table()["monitors"][0]["why"]}
 
 
 @pytest.mark.parametrize(

@@ -47,7 +47,7 @@ class AddonOutcome(SetupOutcome):
 
 def newest(updates: Sequence[Update]) -> Update | None:
     """Return the last service pack among these updates whose product has add-ons. They are upgraded to its level."""
-    packs = [update for update in updates if procedure_for(update).addons and kind_of(update).brings_parts]
+    packs = [update for update in updates if procedure_for(update).addons and kind_of(update).brings_components]
     return packs[-1] if packs else None
 
 

@@ -114,7 +114,7 @@ def newest_build(exchange: Exchange, updates: Sequence[Update]) -> int:
     builds = [
         int(update["result"]["build"])
         for update in updates
-        if update["product"] == PRODUCT and kind_of(update).new_level
+        if update["product"] == PRODUCT and kind_of(update).is_service_pack
     ]
     # Without a service pack on the host, no add-on can be behind it.
     own = int(exchange["build"] or 0) if exchange["service_pack"] else 0

@@ -119,7 +119,7 @@ def install_on_node(
 
 def _outage_to_watch(session: Session, update: Update) -> Outage | None:
     """Return the outage to record if a service pack is installed on the node that owns the group, or else None."""
-    if procedure_for(update).frees_nodes or kind_of(update).cluster55 != "in_place":
+    if procedure_for(update).needs_empty_node or kind_of(update).cluster55 != "in_place":
         return None
     service = session.services([SERVICE]).get(SERVICE)
     if service is None or service.state == "stopped":

@@ -187,7 +187,7 @@ def _no_way(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
     target = draft.target(name)
     up = [other for other in group.possible_owners if other in cluster.up and other != node]
     way = [other for other in up if draft.model.host_of(name, other).lacks_virtual_server_update is group.upgraded]
-    if group.virtual_server and way and target and len(draft.updates.given) > 1:
+    if group.virtual_server and way and target and len(draft.updates.specified) > 1:
         # It may be upgraded on a newer node, but not while that node still has to be freed for the next update. An
         # older node can take over the virtual server after it has got the service pack.
         there = "does not have it yet" if group.upgraded else f"has {target.update}"

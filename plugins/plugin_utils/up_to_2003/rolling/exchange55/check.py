@@ -16,9 +16,9 @@ from dataclasses import replace
 from ....rolling.draft import Draft
 from ....rolling.model import MIXED, OFFLINE, ONLINE, PARKED, Cluster, Group, Host
 from ....updates.kinds import kind_of
-from ....updates.levels import words_of
+from ....updates.levels import describe_service_pack
 from ....updates.problems import Problems
-from ....updates.saved_progress import BEGUN
+from ....updates.saved_progress import BEGUN_PHASES
 from ....updates.updates import Updates
 from .rules import HALF_WAY, hotfix_missing, pack_missing
 from .state import PRODUCT
@@ -41,7 +41,7 @@ def stopped_for_pack(node: str, nodes: Mapping[str, str], hosts: Mapping[str, Ho
     others = [hosts[name] for other, name in nodes.items() if other != node]
     if node.upper() in owners or not all(other.is_updated for other in others):
         return False
-    return bool(host.missing_updates) or any(phase in BEGUN for phase in host.installation_phases.values())
+    return bool(host.missing_updates) or any(phase in BEGUN_PHASES for phase in host.installation_phases.values())
 
 
 def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
@@ -73,7 +73,7 @@ def _check_chains(draft: Draft, cluster: Cluster, problems: Problems) -> None:
     """Refuse updates and restarts that do not fit into the order of a 5.5 cluster."""
     updates, waits = draft.updates, pack_missing(draft.model, cluster, draft.updates)
     if waits and hotfix_missing(draft.model, cluster, updates):
-        packs = [str(entry["id"]) for entry in updates.of(PRODUCT) if kind_of(entry).cluster55 == "in_place"]
+        packs = [str(entry["id"]) for entry in updates.for_product(PRODUCT) if kind_of(entry).cluster55 == "in_place"]
         fixes = updates.hotfixes(PRODUCT)
         problems.add(
             cluster.name,
@@ -115,8 +115,8 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
             problems.add(
                 where,
                 f"The group {group.name} is on {group.owner}, which has "
-                f"{words_of(owner.level.service_pack)}, while {node} has "
-                f"{words_of(host.level.service_pack)}: {node} was updated first, or the group was moved "
+                f"{describe_service_pack(owner.level.service_pack)}, while {node} has "
+                f"{describe_service_pack(host.level.service_pack)}: {node} was updated first, or the group was moved "
                 "since. Databases opened by a newer Exchange build do not start on an older one.",
                 f"Look for MSExchangeIS Private events 1197 and 1005 on {group.owner}. Then move the group to "
                 f'{node} manually (cluster group "{group.name}" /moveto:{node}), bring it online there. '

@@ -72,7 +72,7 @@ def check_install(model: Model, step: Step, updates: Updates) -> None:
     if not host.cluster:
         state = state_of(host)
         runs = bool(state.running) and host.installation_phases.get(key) != "running"
-        require(not kind.needs_stopped or not runs, step, f"these services run: {', '.join(state.running)}")
+        require(not kind.needs_services_stopped or not runs, step, f"these services run: {', '.join(state.running)}")
         return
     cluster = model.clusters[host.cluster]
     require(bool(kind.cluster55), step, "no order is known in which a cluster of Exchange 5.5 gets it")
@@ -101,7 +101,7 @@ def apply_installation(model: Model, step: Step, updates: Updates) -> None:
                 state = ONLINE if kind_of(updates.by_id[key]).cluster55 == "in_place" else group.state
                 changes = {**_version_of(host), "state": state}
                 model.change_group(host.cluster, group.name, **changes)
-    elif kind_of(updates.by_id[key]).new_level:
+    elif kind_of(updates.by_id[key]).is_service_pack:
         model.change_host(host.name, product_state=replace(state_of(host), optimizer=DUE))
 
 

@@ -24,7 +24,7 @@ from .state import BEGUN, BY_SETUP, PRODUCT, State55, state_of
 
 def packs(draft: Draft, chain: Sequence[str]) -> list[str]:
     """Return the service packs of a chain."""
-    return [key for key in chain if kind_of(draft.updates.by_id[key]).needs_stopped]
+    return [key for key in chain if kind_of(draft.updates.by_id[key]).needs_services_stopped]
 
 
 def has_left(draft: Draft, host: Host) -> bool:
