@@ -52,8 +52,9 @@ endif
 .cache/importer/importer.ready: requirements/importer.txt requirements/uv.txt requirements/install.sh
 	@requirements/install.sh importer .cache/importer
 
+# The compiler's optimizations would take minutes, and gain nothing in a test.
 .venv/kerberos.ready .venv/pykerberos.ready: .venv/%.ready: requirements/%.txt .venv/dev.ready
-	@requirements/install.sh $* .venv
+	@CFLAGS="$${CFLAGS:-} -O0 -g0" requirements/install.sh $* .venv
 
 .cache/powershell/powershell.ready:
 	@command -v micromamba >/dev/null || { echo "This needs micromamba; a pwsh on the PATH will do as well." >&2; exit 1; }
@@ -64,6 +65,14 @@ endif
 FORCE:
 
 setup: .venv/dev.ready ## Create the environment for all tests and linters
+
+# For .ci/run and .ci/release. conda-forge's Python runs the tests much faster than one without profile-guided optimization, such as
+# pyenv's. An existing environment and PYTHON=... are kept, and without micromamba the newest Python of this machine is taken.
+NEWEST_PYTHON := 3.14
+
+newest-setup:
+	@[ -n "$${PYTHON:-}" ] || [ -e .venv ] || PYTHON=$$(requirements/install.sh python $(NEWEST_PYTHON)) || true; \
+		$(MAKE) setup PYTHON="$${PYTHON:-}"
 
 kerberos: .venv/kerberos.ready .venv/pykerberos.ready ## Compile what the tests with a real KDC need (Debian: libkrb5-dev, krb5-kdc, krb5-admin-server)
 
@@ -305,6 +314,9 @@ topologies: .venv/dev.ready ## A whole update of each topology that `make integr
 foreign-programs: peers ## The tests with AWX's modules, PowerShell, Samba, OpenLDAP, MIT Kerberos, systemd and Mono
 	@$(PYTEST) --durations=10 $(SWEEPS:%=--ignore=%) -m "foreign_programs and not integration" tests/lab $(ARGS)
 
+other-failures: ## The tests of `make failures` that `make integration` leaves out
+	@$(MAKE) failures ARGS="-m 'failures and not integration'"
+
 one-scenario: ## The molecule scenario of a DAG
 	@$(MAKE) molecule ARGS="-s exchange_dag"
 
@@ -315,4 +327,4 @@ clean: ## Remove everything that make has made
 .PHONY: FORCE help setup kerberos install powershell lock generate rehearse lab practice picture test integration rehearsals ansible-versions
 .PHONY: sweep coverage lint ansible-lint copy sanity quick-sanity slow-sanity molecule build import docs nightly night peers
 .PHONY: conformance failures benchmark benchmark-sizes next-month least-outages all-rehearsals legacy-rehearsals new-estates new-faults new-weather year clean
-.PHONY: everything release-check ci last-release oldest-ansible oldest-python topologies foreign-programs one-scenario
+.PHONY: newest-setup other-failures everything release-check ci last-release oldest-ansible oldest-python topologies foreign-programs one-scenario
