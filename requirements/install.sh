@@ -70,7 +70,8 @@ choose_python() { # sets $python
 
 get_python() { # sets $python to the version $1
   local prefix=$root/.cache/python/$1/conda-forge
-  python=$({ PYTHON='' find_python && inspect "$prefix/bin/python3"; } | sed -n "s/^$1 //p" | sed -n 1p)
+  # The system's comes first: users have that one, and it is usually the fastest.
+  python=$({ inspect "/usr/bin/python$1" && PYTHON='' find_python && inspect "$prefix/bin/python3"; } | sed -n "s/^$1 //p" | sed -n 1p)
   [ -z "$python" ] || return 0
   if ! command -v micromamba >/dev/null; then
     say "Python $1 was not found. Install it, or install micromamba, which gets it from conda-forge."
