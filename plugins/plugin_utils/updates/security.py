@@ -29,7 +29,7 @@ LAST_UPDATE_BY_CU: Final = "served"
 """Key of an entry: the last security update in the catalogue for each cumulative update (15.2.1258 -> its key)."""
 ALL_IN_FOLDER = "newest"
 """The name for all updates with a package in the catalogue's folder."""
-_RELEASE = re.compile(r"exchange-(?P<year>20\d\d)-(?P<month>0[1-9]|1[0-2])-(?P<kind>su|hu)(?:-v(?P<version>\d))?")
+_RELEASE = re.compile(r"exchange-(?P<year>20\d\d)-(?P<month>0[1-9]|1[0-2])-(?P<type>su|hu)(?:-v(?P<version>\d))?")
 _MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),
     *("August", "September", "October", "November", "December"),
@@ -62,7 +62,7 @@ def is_release(name: str) -> bool:
 def is_hotfix_update(entry: Update) -> bool:
     """Return whether an entry's release is a hotfix update, and not a security update."""
     match = _RELEASE.fullmatch(entry["release"] or "")
-    return match is not None and match["kind"] == "hu"
+    return match is not None and match["type"] == "hu"
 
 
 def asks_for_newest(entries: Iterable[Update]) -> bool:
@@ -75,7 +75,7 @@ def describe_release(name: str) -> str:
     match = _RELEASE.fullmatch(name)
     if match is None:
         return name
-    kind = "security" if match["kind"] == "su" else "hotfix"
+    kind = "security" if match["type"] == "su" else "hotfix"
     version = f", version {match['version']}" if match["version"] else ""
     return f"{kind} update of {_MONTHS[int(match['month']) - 1]} {match['year']}{version}"
 
