@@ -86,6 +86,10 @@ def test_a_failed_check_a_refused_plan_and_a_short_window_are_not_ready(tmp_path
         assert to_do(run) == ([], [DOWNLOADED], [*checks, "the maintenance window is too short for ex1"])
         assert run.record["readiness"]["opens"] == opens.isoformat()
         overrides = [{"gate": gate, "reason": "Known."} for gate in ("disk_space", "release_notes")]
+        # With an override, it does not matter that the confirmation expires.
+        all_overridden = [*overrides, {"gate": "backup_system_state", "reason": "Monitored."}]
+        run = lab.run("ready", extra={**window, "mailops_exchange_overrides": all_overridden})
+        assert to_do(run) == ([], [], ["the maintenance window is too short for ex1"])
         run = lab.run("ready", extra={"mailops_exchange_overrides": overrides, "mailops_exchange_rehearsed": True})
         assert to_do(run) == ([], [], ["there is no plan that apply would accept"])
         assert "dress_rehearsal has to succeed" in last_lines(run)
