@@ -4,7 +4,7 @@
 #   ansible-playbook mailops.exchange.catalogue [-e catalogue_source=FOLDER] [-e catalogue_file=FILE]
 
 - name: Bring the catalogue up to date
-  hosts: localhost
+  hosts: "{{ 'localhost' | mailops.exchange.without_limit }}"
   connection: local
   strategy: ansible.builtin.linear
   gather_facts: false

@@ -3,7 +3,7 @@
 #   ansible-playbook mailops.exchange.packages [-e package_sources=FOLDER,CATALOGUE_FILE]
 
 - name: Identify the packages
-  hosts: localhost
+  hosts: "{{ 'localhost' | mailops.exchange.without_limit }}"
   connection: local
   strategy: ansible.builtin.linear
   gather_facts: false

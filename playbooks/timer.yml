@@ -7,7 +7,7 @@
 #   ansible-playbook mailops.exchange.timer -e timer_state=absent
 
 - name: Set up the timer for unattended updates
-  hosts: localhost
+  hosts: "{{ 'localhost' | mailops.exchange.without_limit }}"
   connection: local
   strategy: ansible.builtin.linear
   gather_facts: false

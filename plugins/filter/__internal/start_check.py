@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible import constants, context
 from ansible.errors import AnsibleError, AnsibleFilterError
-from ansible.inventory.manager import InventoryManager
+from ansible.inventory.manager import InventoryManager, split_host_pattern
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook import Playbook
 from ansible.utils.display import Display
@@ -78,6 +78,17 @@ def with_servers(servers: str, groups: Mapping[str, Sequence[str]]) -> str | lis
     if problem := _nothing_to_do(groups, servers):
         raise AnsibleFilterError(problem)
     return servers
+
+
+def without_limit(hosts: str) -> str:
+    """Return the hosts of a play on the control node. Raises AnsibleFilterError if ``--limit`` may exclude it.
+
+    Ansible would skip the play, and end with exit code 0.
+    """
+    limit = context.CLIARGS.get("subset")
+    if limit and hosts not in split_host_pattern(limit):
+        raise AnsibleFilterError("This playbook works on the control node alone. Run it without --limit.")
+    return hosts
 
 
 def _nothing_to_do(groups: Mapping[str, Sequence[str]], servers: str) -> str:
@@ -205,4 +216,4 @@ class FilterModule:
 
     def filters(self) -> dict[str, Callable[..., object]]:
         """Return the filters by their names."""
-        return {"start_check": start_check, "with_servers": with_servers}
+        return {"start_check": start_check, "with_servers": with_servers, "without_limit": without_limit}
