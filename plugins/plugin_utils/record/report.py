@@ -215,7 +215,7 @@ def _badge_and_sentence(record: ChangeRecord) -> dict[str, str]:
     if not (verdicts and record["check_mode"]):
         return {"badge": record["outcome"], "colour": record["outcome"], "sentence": SENTENCES[record["outcome"]]}
     given = {server["verdict"] for server in verdicts}
-    # WORDS begins with the worst verdict.
+    # VERDICT_NAMES begins with the worst verdict.
     worst = next(verdict for verdict in VERDICT_NAMES if verdict in given)
     colour = {PATCHED: "done", MISSING: "stopped", NOT_KNOWN: "refused"}[worst]
     return {

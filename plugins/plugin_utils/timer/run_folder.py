@@ -48,7 +48,7 @@ class Stage(StrEnum):
 
 @dataclass(frozen=True)
 class RunStatus:
-    """What the last lines of a run have besides its record."""
+    """The parts of a run's last lines that its record does not have."""
 
     stage: Stage
     has_begun: bool
