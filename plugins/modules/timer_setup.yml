@@ -6,9 +6,8 @@ DOCUMENTATION:
   module: timer_setup
   short_description: "Internal: Write the vault, the settings and the systemd units for unattended updates"
   version_added: 1.4.0
-  description:
-    - Only for the collection's own roles and playbooks.
-    - An omitted option keeps its value from the last run. The first run asks for it on a terminal.
+  description: Only for the collection's own roles and playbooks.
+  # An omitted option keeps its value from the last run. The first run asks for it on a terminal.
   options:
     state:
       description: Whether the timer is set up or removed.

@@ -35,7 +35,7 @@ _PRODUCT_BY_CODE = {procedure.file_name_code: name for name, procedure in PROCED
 
 
 class _Objection(NamedTuple):
-    """What is wrong with a package, and what to do."""
+    """A problem of a package, and its remedy."""
 
     observed: str
     remedy: str

@@ -23,7 +23,7 @@ NO_START = (
 )
 NO_FINISH = (
     "mailops.exchange.start_run is only the beginning of a run. Without its end, nothing would fail back or release the"
-    " locks. Run mailops.exchange.apply, or import start_run in a playbook, and write after your own play:"
+    " locks. Import start_run in a playbook of your own, and write after your play:"
     f"\n{_FINISH}"
 )
 OTHER_CHECK_MODE = (
@@ -55,10 +55,14 @@ def servers_in_order(plan: Plan) -> list[str]:
     return [host for wave in plan["waves"] for host in wave]
 
 
-def smallest_batches(plan: Plan) -> list[int]:
-    """Return the value of ``serial`` that updates one server at a time, but each Exchange 2003 pool as a whole."""
+def smallest_batches(plan: Plan, hosts: Collection[str] = ()) -> list[int]:
+    """Return the value of ``serial`` that updates one server at a time, but each Exchange 2003 pool as a whole.
+
+    ``hosts``: those of the play. Each one that needs no update comes first, in a batch of its own.
+    """
+    without_update = [host for host in hosts if host not in plan["turns"]]
     pools = dict.fromkeys(tuple(_updated_together(plan, host)) for host in servers_in_order(plan))
-    return [len(pool) for pool in pools]
+    return [1] * len(without_update) + [len(pool) for pool in pools]
 
 
 def play_refusal(plan: Plan, play: OwnPlay, done: Collection[str] = ()) -> str:

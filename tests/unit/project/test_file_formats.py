@@ -43,7 +43,8 @@ def test_the_schema_describes_a_record() -> None:
     )
     made, described = record.to_dict(), schema("record")
     parts = described["$defs"]
-    assert set(made) == set(described["properties"])
+    # Only the playbook ready adds this key.
+    assert {*made, "readiness"} == set(described["properties"])
     assert set(made["steps"][0]) <= set(parts["step"]["properties"])
     assert set(GATE_KEYS) == set(parts["gate"]["properties"])
     assert set(PLAN_KEYS) == set(described["properties"]["plan"]["properties"])

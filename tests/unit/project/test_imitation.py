@@ -167,7 +167,7 @@ def test_it_refuses_what_it_would_ignore(tmp_path: Path, task: dict[str, Any]) -
 
 
 @pytest.mark.parametrize(
-    "more", [{"vars": {}}, {"handlers": []}, {"any_errors_fatal": True}, {"strategy": "debug"}], ids=str
+    "more", [{"vars_files": []}, {"handlers": []}, {"any_errors_fatal": True}, {"strategy": "debug"}], ids=str
 )
 def test_it_refuses_such_plays(monkeypatch: pytest.MonkeyPatch, more: dict[str, Any]) -> None:
     monkeypatch.setattr(roles, "read", lambda path: [{"hosts": "both", "tasks": [], **more}])

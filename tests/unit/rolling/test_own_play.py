@@ -58,6 +58,7 @@ def test_the_long_form_may_keep_strategy_linear() -> None:
 def test_the_lines_to_write_follow_the_plan() -> None:
     sizes = smallest_batches(PLAN)
     assert sizes == [2, 1, 1, 1, 1]
+    assert smallest_batches(PLAN, ["a1", "returned"]) == [1, *sizes]
     assert play_refusal(PLAN, OwnPlay(in_batches([host for wave in WAVES for host in wave], sizes), "linear")) == ""
     assert "\n  hosts: exchange_servers_to_update\n" in refusal("a2")
     assert "\n  serial: [2, 1, 1, 1, 1]\n" in refusal("a2", follows_start_run=False, group_is_in_order=False)

@@ -16,9 +16,7 @@
 
 - name: Record the batch sizes that keep each pool of front-ends together
   ansible.builtin.set_fact:
-    exchange_roll_batches: >-
-      {{ [1] * (ansible_play_hosts_all | reject('in', exchange_roll_current.turns) | list | length)
-      + exchange_roll_current | mailops.exchange.smallest_batches }}
+    exchange_roll_batches: "{{ exchange_roll_current | mailops.exchange.smallest_batches(ansible_play_hosts_all) }}"
   delegate_to: localhost
   delegate_facts: true
   run_once: true
