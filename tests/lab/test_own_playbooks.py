@@ -126,7 +126,14 @@ def test_verify_asks_for_what_is_due_after_a_service_pack_by_modules(tmp_path: P
         here.run(host, tasks).succeeded()
         verified = here.bench.run("verify")
         said = json.dumps([verified.record, verified.said])
-        assert f"{host}: full backup due" in said and "Performance Optimizer" in said
+        assert "Performance Optimizer" in said and "left services stopped" not in said
+        if not others:
+            # The update is not finished without the optimizer, and the backup follows it.
+            assert verified.status != 0
+            here.run(host, [task("performance_optimizer", state="run")]).succeeded()
+            verified = here.bench.run("verify")
+            said = json.dumps([verified.record, verified.said])
+        assert f"{host}: full backup due" in said
 
 
 def test_the_dag_playbook_continues_after_a_failed_installer(tmp_path: Path) -> None:

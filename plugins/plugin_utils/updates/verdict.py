@@ -26,7 +26,7 @@ from .offered import download_of, exchange_offers
 from .paid_updates import no_contract_reason
 from .problems import Problems, why_not_read
 from .question import Question
-from .saved_progress import SETUP_AT_WORK, saved_progress
+from .saved_progress import SETUP_AT_WORK, parts_with_services, saved_progress
 from .serviced import SERVICED_CUS, count_later_cus, describe_left_out_cu, is_surely_serviced
 from .task_updates import WINDOWS_UPDATES, article_names, articles_of, full_title, left_out_offers, task_update_facts
 from .windows_builds import describe_old_windows
@@ -146,7 +146,9 @@ def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
         yield "unfinished", " ".join(describe_broken_update(broken))
     if progress.in_maintenance:
         yield "unfinished", "Its maintenance mode has not ended."
-    if progress.stopped_services:
+    if any(part.get("optimizer") for part in parts_with_services(facts)):
+        yield "unfinished", "The Performance Optimizer has not finished since its service pack."
+    if any(part.get("note") for part in parts_with_services(facts)):
         yield "unfinished", "A run has left services stopped."
 
 
