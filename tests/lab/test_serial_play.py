@@ -27,7 +27,7 @@ ESTATES = {role: estate for role, (estate, _first) in ROLES.items()} | {
 }
 DAG, CLUSTER, POOL = ESTATES["exchange_dag"], ESTATES["exchange2003_cluster"], ESTATES["exchange2003_frontend"]
 BATCHES = "{{ hostvars['localhost']['exchange_roll_batches'] | default(1) }}"
-KEYWORDS = {"exchange2003_frontend": {"serial": BATCHES}, "exchange55_cluster": {"pre_tasks": [], "post_tasks": []}}
+KEYWORDS = {"exchange2003_frontend": {"serial": BATCHES}}
 """Role -> what its play needs, as the manual says."""
 FAILS = {"ansible.builtin.fail": {"msg": "Not now"}, "when": "inventory_hostname == failing_on | default('')"}
 
@@ -155,10 +155,11 @@ def test_the_end_of_the_window_is_the_cause_of_the_next_step(tmp_path: Path) -> 
 def test_a_pool_and_a_cluster_in_one_play_with_both_roles(tmp_path: Path) -> None:
     estate = merge(CLUSTER, POOL)
     roles = ["mailops.exchange.exchange2003_frontend", "mailops.exchange.exchange2003_cluster"]
+    site_wide = {"become": True, "become_method": "runas", "become_user": "SYSTEM", "any_errors_fatal": True}
     with lab_of(tmp_path, estate) as lab:
-        run = lab.run(playbook(tmp_path, "", roles=roles, serial=BATCHES, become=True, any_errors_fatal=True))
+        run = lab.run(playbook(tmp_path, "", roles=roles, serial=BATCHES, **site_wide))
         assert_updated(lab, run, estate)
-        assert len(run.steps) == len(run.plan["steps"])
+        assert len(run.steps) == len([step for step in run.plan["steps"] if not step.get("unpredictable")])
 
 
 def test_with_a_limit(tmp_path: Path) -> None:
@@ -176,7 +177,6 @@ def test_with_a_limit(tmp_path: Path) -> None:
         ("exchange2003_cluster", {"check_mode": True}, "This play sets check_mode", False),
         ("exchange2003_frontend", {}, "have to be updated together", True),
         ("exchange2003_frontend", {"serial": BATCHES, "strategy": "free"}, "strategy: ansible.builtin.linear", False),
-        ("exchange55_cluster", {}, "mail would stay offline", True),
     ],
 )
 def test_a_play_that_cannot_work_is_refused(
@@ -188,6 +188,16 @@ def test_a_play_that_cannot_work_is_refused(
         assert problems(run).count(words) == 1, problems(run)
         assert not [file for file in left_behind(lab) if file.endswith("run.json")]
         assert {step["phase"] for step in run.record["steps"]} == (set() if before_locks else {"prepare"})
+
+
+def test_tasks_that_can_fail_are_refused_while_a_hotfix_keeps_a_55_cluster_offline(tmp_path: Path) -> None:
+    node = {"service_pack": 4}
+    estate = merge(ESTATES["exchange55_cluster"], {"update": "exchange55-kb894689", "hosts": {"n1": node, "n2": node}})
+    with lab_of(tmp_path, estate) as lab:
+        run = lab.run(playbook(tmp_path, "exchange55_cluster"))
+        assert (run.status, installations(lab), unavailable(lab), left_behind(lab)) == (FAILED, {}, [], [])
+        assert problems(run).count("mail would stay offline") == 1
+        assert_updated(lab, lab.run(playbook(tmp_path, "exchange55_cluster", pre_tasks=[], post_tasks=[])), estate)
 
 
 @pytest.mark.parametrize(

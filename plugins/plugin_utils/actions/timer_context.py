@@ -107,7 +107,7 @@ def _configuration_problems(folder: Path) -> Iterator[tuple[str, str]]:
     callbacks, origin = constants.config.get_config_value_and_origin("CALLBACKS_ENABLED")
     if str(origin).startswith("env") or RECORD not in callbacks:
         yield (
-            f"{own} does not enable the change record, from which the mails are written",
+            f"the timer's runs take their callbacks from {own} alone, and need the change record for their mails",
             f"Add {RECORD} to callbacks_enabled there, below [defaults], and unset ANSIBLE_CALLBACKS_ENABLED.",
         )
     for setting, key in (("DEFAULT_ASK_PASS", "ask_pass"), ("DEFAULT_ASK_VAULT_PASS", "ask_vault_pass")):

@@ -23,7 +23,7 @@ from unittest.mock import patch
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import inventory, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.settle import settle
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule, forget_solved, now
+from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule, now
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions import run_identity
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.unreachable_tasks import WATCH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.data_format import read_record
@@ -104,8 +104,8 @@ class _Recorder(CallbackModule):
         """Return the record at the end of the run."""
         record = self._record
         assert record is not None
-        forget_solved(record, self._problems, failed | unreachable)
-        record.run_finished(now())
+        self._ours = True
+        self._complete(failed | unreachable)
         return record.to_dict()
 
 
