@@ -47,6 +47,8 @@ USERS = {"approvers": APPROVER, "operators": OPERATOR, "administrators": ADMINIS
 TEAMS = {kind: [user.team] for kind, user in USERS.items()}
 RELEASES = Path(__file__).with_name("awx_releases")
 NEEDS_MODULES = pytest.mark.skipif(not MODULES.exists(), reason="the collection awx.awx could not be fetched")
+# A run of AWX's modules takes about a minute. The release check has each kind of run once, and the night has the variants.
+ONLY_NIGHTLY = pytest.mark.rehearsals
 WINDOW = "mailops_exchange_start_after"
 
 
@@ -360,6 +362,7 @@ def test_the_objects_of_an_earlier_release_are_upgraded_in_place(tmp_path: Path,
 
 
 @NEEDS_MODULES
+@ONLY_NIGHTLY
 def test_administrators_can_cancel_a_scheduled_workflow_unless_the_site_declines_the_role(tmp_path: Path) -> None:
     awx = Awx()
     awx.add("organizations", name="Default")
@@ -385,6 +388,7 @@ def test_administrators_can_cancel_a_scheduled_workflow_unless_the_site_declines
 
 
 @NEEDS_MODULES
+@ONLY_NIGHTLY
 def test_a_removed_team_loses_its_roles_and_a_foreign_team_keeps_them(tmp_path: Path) -> None:
     awx, former = Awx("/api/controller/"), 'Büro "Nord", alt'
     awx.add("organizations", name="Default")
@@ -510,6 +514,7 @@ def test_a_waiting_job_says_that_it_blocks_others_and_can_be_cancelled(tmp_path:
     assert job.status == "canceled", job.output
 
 
+@ONLY_NIGHTLY
 def test_plan_and_approval_are_passed_on_if_a_result_is_too_large_for_its_event(tmp_path: Path) -> None:
     """ansible-runner drops a result above MAX_EVENT_RES: by default 700,000 characters. A DAG of 16 comes close."""
     small: dict[str, Any] = {"environment": {"MAX_EVENT_RES": "2000"}, "launched": "workflow"}
