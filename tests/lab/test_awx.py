@@ -47,7 +47,7 @@ USERS = {"approvers": APPROVER, "operators": OPERATOR, "administrators": ADMINIS
 TEAMS = {kind: [user.team] for kind, user in USERS.items()}
 RELEASES = Path(__file__).with_name("awx_releases")
 NEEDS_MODULES = pytest.mark.skipif(not MODULES.exists(), reason="the collection awx.awx could not be fetched")
-# A run of AWX's modules takes about a minute. The release check has each kind of run once, and the night has the variants.
+# AWX's modules are slow. The release check has each kind of run once, and the night has the variants.
 ONLY_NIGHTLY = pytest.mark.rehearsals
 WINDOW = "mailops_exchange_start_after"
 
