@@ -71,7 +71,7 @@ class MeasuredOutages:
         for name, gaps in gaps_by_server.items():
             outages = _as_outages(gaps, run)
             if outages and name in still_without_mail:
-                # The return to service does not start again what has just failed to start.
+                # The return to service does not retry a start that has just failed.
                 outages[-1]["to"] = None
             switching_steps = [step for step in run.steps if step["host"] == name and "switched" in step]
             outages = [with_user_downtime(outage, switching_steps) for outage in outages]

@@ -40,7 +40,7 @@ def decide_outcome(
         if refused_only:
             has_begun = any(step["changed"] and step.get("phase") != "prepare" for step in steps)
         else:
-            # An attempted step counts even without a change: it may have waited in vain for what an earlier run has
+            # An attempted step counts even without a change: it may have timed out on what an earlier run has
             # left. A run that resumes an earlier one has begun, even if the maintenance window left it no time.
             has_begun = bool(steps or plan["resumes"] or touched)
         return "stopped" if has_begun else "refused"
