@@ -26,10 +26,19 @@ possible_folders() {
   printf '%s\n' "$PWD" "$HOME" {"$HOME",/opt,/srv}/{*,*/*}/ /*/
 }
 
+# make install runs the environment's Python. Anybody can put a link to a file of this account into a folder such as /tmp.
+is_own_installation() {
+  local path
+  [ -O "$1" ] || return 1
+  for path in "$1/venv" "$1/venv/run.ready"; do
+    [[ -O $path && ! -L $path ]] || return 1
+  done
+}
+
 earlier_installations() {
   local folder
   possible_folders | while IFS= read -r folder; do
-    if [ -O "$folder/venv/run.ready" ]; then (cd "$folder" && pwd -P); fi
+    if is_own_installation "$folder"; then (cd "$folder" && pwd -P); fi
   done | sort -u
 }
 

@@ -118,6 +118,16 @@ def test_the_folder_of_an_earlier_release_is_found_or_asked_for(tmp_path: Path) 
     assert find_folders(tmp_path)[0] == [of_this_checkout]
 
 
+@pytest.mark.parametrize("part", ["venv", "venv/run.ready"])
+def test_a_link_to_a_file_of_the_account_proves_no_installation(tmp_path: Path, part: str) -> None:
+    (tmp_path / ".ansible/collections/ansible_collections/mailops/exchange").mkdir(parents=True)
+    planted = earlier_installation(tmp_path / "planted", ROOT)
+    assert planted in find_folders(tmp_path)[0]
+    link = Path(planted, part)
+    link.symlink_to(link.rename(tmp_path / "own"))
+    assert planted not in find_folders(tmp_path)[0]
+
+
 def test_it_refuses_while_a_playbook_of_the_installation_runs(tmp_path: Path) -> None:
     programs = tmp_path / "exchange/venv/bin"
     programs.mkdir(parents=True)
