@@ -188,3 +188,15 @@ def serving(folder: Path, estate: dict[str, Any], faults: list[dict[str, Any]] |
         yield Serving(out)
     finally:
         subprocess.run([*lab, "stop", "--out", str(out)], cwd=ROOT, check=True, timeout=LIMIT)
+
+
+#: Settings that lead to the lab instead of real servers: its ports, its clock, and a logon without Kerberos.
+PLUMBING = ("time_scale", "poll_interval", "web_port", "shell")
+
+
+def lead_to_lab(folder: Path, lab: dict[str, Any]) -> None:
+    """Write the addresses of the lab next to the inventory, which stays as ``begin`` has written it."""
+    for name, variables in lab["hosts"].items():
+        write(folder / "host_vars", f"{name}.yml", variables)
+    settings = {f"mailops_exchange_{name}": lab["vars"][f"mailops_exchange_{name}"] for name in PLUMBING}
+    write(folder / "group_vars", "exchange_servers.yml", {**settings, "mailops_exchange_transport": "ntlm"})

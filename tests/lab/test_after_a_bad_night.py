@@ -6,42 +6,26 @@
 from __future__ import annotations
 
 import json
-import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from ansible_collections.mailops.exchange.lab.errors import Win32Error
-from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.protocols.winrm import WinrmServer
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
+from ansible_collections.mailops.exchange.tests.lab.bad_nights import SE, SITES, UPDATED, in_three_hours, lab_of
 from ansible_collections.mailops.exchange.tests.lab.driven import administrator
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import STATE_FILE, after, left_behind, server
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended
 
-SE, UPDATED = {"product": "se"}, "15.2.2562.56"
 MEMBERS = ["m1", "m2", "m3"]
 DAG = {"members": MEMBERS, "databases": {"Staff": {"copies": MEMBERS}}}
-SITES = {name: {**SE, "site": name.title()} for name in ("bergen", "oslo")}
 LOCAL = {"mailops_exchange_cmdlets": "local"}
-
-
-@contextmanager
-def lab_of(folder: Path, faults: list[dict[str, Any]] | None = None, **estate: Any) -> Iterator[Bench]:
-    usual = {"speed": 0, "weather": "calm", "update": "exchange-2026-10-su", "hosts": {"post": SE}}
-    with bench(complete(usual | estate), folder, faults=faults) as lab:
-        yield lab
 
 
 def last_lines(run: Ended) -> str:
     return "\n".join(summary(run.record, ""))
-
-
-def in_three_hours() -> dict[str, str]:
-    return {"mailops_exchange_start_after": time.strftime("%Y-%m-%d %H:%M", time.localtime(time.time() + 3 * 3600))}
 
 
 def test_an_installer_that_has_ended_unobserved_leaves_no_task_and_no_job(

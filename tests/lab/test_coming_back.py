@@ -12,10 +12,11 @@ import pytest
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.record.summary import summary
+from ansible_collections.mailops.exchange.tests.lab.bad_nights import SE
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
-from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import SE
-from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import (
+from ansible_collections.mailops.exchange.tests.lab.monthly_updates import Seen, site_tool
+from ansible_collections.mailops.exchange.tests.lab.ways_back import (
     ALONE,
     FAILED,
     ROLES,
@@ -23,7 +24,6 @@ from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import 
     interrupt,
     lab_of,
 )
-from ansible_collections.mailops.exchange.tests.lab.test_every_month import Seen, site_tool
 
 SCANNED = {**ALONE, "hosts": {"post": {**SE, "services": {"ScanMail_Master": "running"}}}}
 STANDING = {"mailops_exchange_overrides": [{"gate": "backup_system_state", "reason": "The backup team watches it."}]}

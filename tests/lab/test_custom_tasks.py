@@ -15,18 +15,12 @@ from typing import Any
 import pytest
 
 from ansible.errors import AnsibleError
+from ansible_collections.mailops.exchange.tests.lab.bad_nights import in_three_hours
 from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import server, unavailable, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
 from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import in_three_hours
-from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import (
-    ALONE,
-    FAILED,
-    installations,
-    interrupt,
-    lab_of,
-)
+from ansible_collections.mailops.exchange.tests.lab.ways_back import ALONE, FAILED, installations, interrupt, lab_of
 
 Tasks = list[dict[str, Any]]
 HOOKS = (

@@ -10,12 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
 
 from ansible_collections.mailops.exchange.lab.estate.loader import complete
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.monthly_updates import MONTH, Seen, kill_when, site_tool
 
-MONTH = ["KB890830", "KB9900101", "KB9900102"]
 SU = "exchange-2026-10-su"
 SERVER = {"product": "2019"}
 COPIES = {"DB01": {"copies": ["ex1", "ex2"]}, "DB02": {"copies": ["ex2", "ex3"]}, "DB03": {"copies": ["ex3", "ex1"]}}
@@ -27,48 +26,9 @@ def estate(update: Any, dags: Any = None, **hosts: dict[str, Any]) -> dict[str, 
     return complete(written | ({"dags": dags} if dags else {}))
 
 
-class Seen:
-    """The restarts in a lab, and the calls of Windows Update: host, state, downloads, who was in maintenance mode."""
-
-    def __init__(self, lab: Bench) -> None:
-        self.lab = lab
-        self.restarts: list[str] = []
-        self.calls: list[tuple[str, str, list[str], list[str]]] = []
-        lab.world.observers.append(self._take)
-
-    def _take(self, kind: str, facts: dict[str, Any]) -> None:
-        world = self.lab.world
-        if kind == "shutdown":
-            self.restarts.append(facts["host"].name)
-        elif kind == "windows_update":
-            out = [name for name, host in world.hosts.items() if world.referee.today.final(host).get("components")]
-            self.calls.append((facts["host"].name, facts["state"], facts["downloaded"], out))
-
-    def installed(self, host: str) -> list[str]:
-        client = self.lab.world.hosts[host].more.update_client
-        assert client is not None
-        return sorted(client.installed)
-
-    def violations(self) -> list[dict[str, Any]]:
-        self.lab.settle()
-        return list(self.lab.world.referee.report()["violations"])
-
-
 def done(run: Ended) -> Ended:
     assert run.outcome == "done", run.record["problems"]
     return run
-
-
-def kill_when(moment: Callable[[], object]) -> Callable[[Callable[[], None]], None]:
-    return lambda kill: kill() if moment() else None
-
-
-def site_tool(folder: Path, tasks: list[dict[str, Any]], check: list[dict[str, Any]] | None = None) -> dict[str, Any]:
-    """Return the settings for an update that is a task file."""
-    entry = {"title": "The site's tool", "tasks": "patch.yml", **({"check": "check.yml"} if check else {})}
-    for name, content in (("site.yml", {"site-tool": entry}), ("patch.yml", tasks), ("check.yml", check or [])):
-        (folder / name).write_text(yaml.safe_dump(content), encoding="utf-8")
-    return {"mailops_exchange_update": "site-tool", "mailops_exchange_catalogue": [str(folder / "site.yml")]}
 
 
 def fact(**facts: Any) -> dict[str, Any]:

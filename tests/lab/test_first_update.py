@@ -15,8 +15,7 @@ import yaml
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.first_inventory import (
     CONFIGURATION_WITHOUT_INVENTORY,
 )
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving, write
-from ansible_collections.mailops.exchange.tests.lab.test_main_job import lead_to_lab
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, lead_to_lab, serving, write
 
 UPDATE = "exchange-2026-10-su"
 MEMBERS = ["ex1", "ex2", "ex3"]

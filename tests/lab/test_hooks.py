@@ -17,35 +17,18 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.action import organization_info
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import HostError
 from ansible_collections.mailops.exchange.tests.lab.driven import topologies
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import maintain
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Ended, bench
+from ansible_collections.mailops.exchange.tests.lab.hook_tasks import AROUND, balancer, hooks, printed
 from ansible_collections.mailops.exchange.tests.lab.support import write
 
 STATE_FILE = r"C:\Windows\mailops\roll\hooks.json"
-AROUND = ("before_run", "before_wave", "before_turn", "after_turn", "after_wave", "after_run", "always")
 ENDING = ("after_installation", *AROUND[3:])
-HOOK = [
-    {"ansible.builtin.debug": {"msg": "begun {{ exchange_roll_hook }} {{ exchange_roll_turn.host | default('') }}"}},
-    {"ansible.builtin.fail": {"msg": "Not now."}, "when": "exchange_roll_hook == failing | default('')"},
-    {"ansible.builtin.debug": {"msg": "ended {{ exchange_roll_hook }}"}},
-    {
-        "ansible.builtin.debug": {"msg": "outcome {{ exchange_roll_outcome }} {{ exchange_roll_problems | join }}"},
-        "when": "exchange_roll_hook == 'always'",
-    },
-]
 
 
 def estate(*names: str, **more: Any) -> dict[str, Any]:
     hosts = {name: {"product": "se"} for name in names} | more
     return complete({"update": "exchange-2026-10-su", "speed": 0, "weather": "calm", "hosts": hosts})
-
-
-def hooks(folder: Path, *places: str) -> dict[str, Any]:
-    return {"mailops_exchange_hooks": dict.fromkeys(places, str(write(folder, "hook.yml", HOOK)))}
-
-
-def printed(run: Ended, word: str = "ended") -> list[str]:
-    """Return the rest of each line that custom tasks have printed after a word."""
-    return [line.partition(f": {word} ")[2].strip() for line in run.said if f": {word} " in line]
 
 
 def restarts(run: Ended) -> int:
@@ -107,23 +90,6 @@ def test_always_runs_once_if_the_hook_before_the_run_fails(tmp_path: Path, serve
         run = lab.run(extra={"failing": "before_run"})
     assert [line.split()[0] for line in printed(run, "outcome")] == ["stopped"]
     assert "install_update" not in [step[1] for step in run.steps]
-
-
-def maintain(lab: Bench, host: str, state: str, **more: Any) -> Ended:
-    return lab.run("maintenance", limit=[host], extra={"maintenance": state, **more})
-
-
-def balancer(folder: Path, state: str) -> dict[str, Any]:
-    """Return the settings for a load balancer that has the server in this state at first."""
-    fact = "ansible.builtin.set_fact"
-    files = {"state": [{fact: {"mailops_exchange_rotation_state": "{{ switched | default(at_first) }}"}}]}
-    for name, result in (("leave", "out"), ("join", "in")):
-        told = f"ended {name} {{{{ load_balancing_pool }}}} {{{{ exchange2003_frontend_set }}}}"
-        files[name] = [{fact: {"switched": result}}, {"ansible.builtin.debug": {"msg": told}}]
-    found = {"mailops_exchange_load_balanced": "owa", "mailops_exchange_rotation": "hook", "at_first": state}
-    for name, tasks in files.items():
-        found[f"mailops_exchange_rotation_{name}_tasks"] = str(write(folder, f"{name}.yml", tasks))
-    return found
 
 
 @pytest.mark.integration

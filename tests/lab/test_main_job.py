@@ -18,7 +18,7 @@ import pytest
 import yaml
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, serving, write
+from ansible_collections.mailops.exchange.tests.lab.support import LIMIT, ROOT, lead_to_lab, serving
 from ansible_collections.mailops.exchange.tests.unit.files.programs import Authority, needs_osslsigncode, program
 
 COLLECTION = "ansible_collections/mailops/exchange"
@@ -35,8 +35,6 @@ ESTATE: dict[str, Any] = {
     "hosts": {"ex1": MEMBER, "ex2": {**MEMBER, "setup": {"exit_code": 1641, "exit_code_lost": True}}},
     "dags": {"DAG1": {"members": ["ex1", "ex2"], "witness": "fs1", "databases": {"DB01": {"copies": ["ex1", "ex2"]}}}},
 }
-#: Settings that lead to the lab instead of real servers: its ports, its clock, and a logon without Kerberos.
-PLUMBING = ("time_scale", "poll_interval", "web_port", "shell")
 
 
 def download(folder: Path, collection: Path) -> None:
@@ -49,14 +47,6 @@ def download(folder: Path, collection: Path) -> None:
     authority.sign(file)
     with (collection / "plugins/plugin_utils/files/data/signers.pem").open("ab") as trusted:
         trusted.write(authority.certificate.public_bytes(Encoding.PEM))
-
-
-def lead_to_lab(folder: Path, lab: dict[str, Any]) -> None:
-    """Write the addresses of the lab next to the inventory, which stays as ``begin`` has written it."""
-    for name, variables in lab["hosts"].items():
-        write(folder / "host_vars", f"{name}.yml", variables)
-    settings = {f"mailops_exchange_{name}": lab["vars"][f"mailops_exchange_{name}"] for name in PLUMBING}
-    write(folder / "group_vars", "exchange_servers.yml", {**settings, "mailops_exchange_transport": "ntlm"})
 
 
 @pytest.fixture

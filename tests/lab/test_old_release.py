@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.guide_file import as_text
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import bench
 from ansible_collections.mailops.exchange.tests.lab.driven.win_updates import real_plugin
-from ansible_collections.mailops.exchange.tests.lab.test_every_month import kill_when
+from ansible_collections.mailops.exchange.tests.lab.monthly_updates import kill_when
 from ansible_collections.mailops.exchange.tests.lab.test_verdict import (
     CU,
     MSU,

@@ -14,9 +14,10 @@ import yaml
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import left_behind, unavailable
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
 from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import LONG_FORM
 from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import (
+from ansible_collections.mailops.exchange.tests.lab.ways_back import (
     ALONE,
     FAILED,
     OCTOBER,
@@ -24,7 +25,6 @@ from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import 
     installations,
     lab_of,
 )
-from ansible_collections.mailops.exchange.tests.lab.test_hooks import hooks, printed
 
 DAG, FIRST = ROLES["exchange_dag"]
 TOOL = {"name": "Run the patch tool", "ansible.builtin.raw": "labupdate tool site-tool"}

@@ -16,9 +16,9 @@ import pytest
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.hook_tasks import balancer
 from ansible_collections.mailops.exchange.tests.lab.support import write
-from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import ALONE, FAILED, installations, lab_of
-from ansible_collections.mailops.exchange.tests.lab.test_hooks import balancer
+from ansible_collections.mailops.exchange.tests.lab.ways_back import ALONE, FAILED, installations, lab_of
 from ansible_collections.mailops.exchange.tests.unit.files.programs import program
 
 KEY, FILE = "exchangese-rtm-kb5128895", "ExchangeSubscriptionEdition-KB5128895-x64-en.exe"

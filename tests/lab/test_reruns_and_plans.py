@@ -12,16 +12,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.callback.change_record import CallbackModule
+from ansible_collections.mailops.exchange.tests.lab.bad_nights import SE, SITES, UPDATED, in_three_hours, lab_of
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, server, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import _Recorder
-from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import (
-    SE,
-    SITES,
-    UPDATED,
-    in_three_hours,
-    lab_of,
-)
-from ansible_collections.mailops.exchange.tests.lab.test_hooks import balancer
+from ansible_collections.mailops.exchange.tests.lab.hook_tasks import balancer
 
 POOL = {name: {**SE, "load_balanced": "owa", "balancer": "nlb"} for name in ("web1", "web2")}
 

@@ -15,10 +15,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.record.next_step 
 from ansible_collections.mailops.exchange.tests.lab.driven import topologies
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, left_behind, unavailable, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.hook_tasks import hooks, printed
 from ansible_collections.mailops.exchange.tests.lab.manual_playbooks import DAG_WITH_ROLE, LONG_FORM, README_CLUSTER
 from ansible_collections.mailops.exchange.tests.lab.support import merge, write
-from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import FAILED, ROLES, installations, lab_of
-from ansible_collections.mailops.exchange.tests.lab.test_hooks import hooks, printed
+from ansible_collections.mailops.exchange.tests.lab.ways_back import FAILED, ROLES, installations, lab_of
 
 START, PLAY, FINISH = yaml.safe_load(DAG_WITH_ROLE)
 ESTATES = {role: estate for role, (estate, _first) in ROLES.items()} | {

@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable, wait
+from ansible_collections.mailops.exchange.tests.lab.bad_nights import SE, SITES, in_three_hours, lab_of
+from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, maintain, unavailable, wait
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
+from ansible_collections.mailops.exchange.tests.lab.hook_tasks import AROUND, hooks, printed
 from ansible_collections.mailops.exchange.tests.lab.support import merge, serving, write
-from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import SE, SITES, in_three_hours, lab_of
-from ansible_collections.mailops.exchange.tests.lab.test_hooks import AROUND, hooks, maintain, printed
 
 ENTER = """
 - hosts: oslo

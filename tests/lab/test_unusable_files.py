@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE
+from ansible_collections.mailops.exchange.tests.lab.bad_nights import SE, in_three_hours
 from ansible_collections.mailops.exchange.tests.lab.driven.administrator import after, unavailable
-from ansible_collections.mailops.exchange.tests.lab.test_after_a_bad_night import SE, in_three_hours
-from ansible_collections.mailops.exchange.tests.lab.test_back_in_service import (
+from ansible_collections.mailops.exchange.tests.lab.ways_back import (
     ALONE,
     FAILED,
     OCTOBER,

@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.tests.lab.driven import win_updates
-from ansible_collections.mailops.exchange.tests.lab.test_every_month import Seen
+from ansible_collections.mailops.exchange.tests.lab.monthly_updates import Seen
 from ansible_collections.mailops.exchange.tests.lab.test_windows_updates import CU, LATER, OTHER, server, serves
 
 Report = dict[str, Any]

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.lab.estate.loader import complete
 from ansible_collections.mailops.exchange.lab.exchange import registry_views
 from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended, bench
 from ansible_collections.mailops.exchange.tests.lab.driven.win_updates import real_plugin
-from ansible_collections.mailops.exchange.tests.lab.test_every_month import MONTH, Seen, kill_when
+from ansible_collections.mailops.exchange.tests.lab.monthly_updates import MONTH, Seen, kill_when
 
 CU, OTHER, LATER = "KB9900101", "KB9900104", "KB9900105"
 DEFINITIONS = "KB2267602"

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.dag.manual_commands import end_maintenance_commands
-from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench
+from ansible_collections.mailops.exchange.tests.lab.driven.lab_runs import Bench, Ended
 
 PLACE = r"C:\Windows\mailops"
 STATE_FILE = rf"{PLACE}\roll\server.json"
@@ -132,3 +132,7 @@ def left_behind(lab: Bench) -> list[str]:
                 if folder in ("roll", "cmdlets") or file in ("run.cmd", "go.txt", "started.txt", "exit.txt")
             ]
     return found
+
+
+def maintain(lab: Bench, host: str, state: str, **more: Any) -> Ended:
+    return lab.run("maintenance", limit=[host], extra={"maintenance": state, **more})
