@@ -99,6 +99,8 @@ def site(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.Mon
                 "ansible_winrm_transport": "kerberos",
                 "ansible_winrm_ca_trust_path": authority,
                 "ansible_winrm_kinit_env_vars": ["KRB5_CONFIG"],
+                # The lab answers only when PowerShell has ended, which takes over 30 seconds on a busy machine.
+                "ansible_winrm_read_timeout_sec": LIMIT,
             },
         }[request.param]
         company = {"ansible_connection": request.param, "ansible_port": lab.https_port, "ansible_user": USER}
