@@ -141,7 +141,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Picture | None
             bars += [_outage_line(host, outage, scale, y) for outage in servers[host]["outages"]]
         rows.append(_lane(host, y, bars))
         y += LANE_HEIGHT
-    used_kinds = {bar["kind"] for row in rows if "bars" in row for bar in row["bars"]}
+    used_kinds = {stretch["kind"] for row in rows if "bars" in row for stretch in row["bars"]}
     return {
         "width": WIDTH,
         "height": y + 30,
@@ -200,9 +200,9 @@ def _outage_bar(name: str, outage: RecordedOutage, scale: _Scale, y: float) -> B
     tooltip = f"{name} was unavailable for {downtime}"
     if not outage["to"]:
         tooltip += ", and still is at the end of the record"
-    bar = scale.stretch(outage["from"], end, y, kind="outage", title=tooltip, failed=not outage["to"])
-    has_room_for_text = bar["width"] > 8 * len(downtime)
-    return {**bar, "text": downtime if has_room_for_text else ""}
+    stretch = scale.stretch(outage["from"], end, y, kind="outage", title=tooltip, failed=not outage["to"])
+    has_room_for_text = stretch["width"] > 8 * len(downtime)
+    return {**stretch, "text": downtime if has_room_for_text else ""}
 
 
 class _Scale:
