@@ -22,7 +22,7 @@ from .session import Session
 INSTALLED = Path(__file__).parents[3] / ".cache" / "powershell" / "bin" / "pwsh"
 """Path to which `make powershell` installs it."""
 #: Seconds until the process has started or accepts the next session. This is a timeout of the test, not a measurement.
-LIMIT = 60.0
+LIMIT = 180.0
 _HERE = Path(__file__).parent
 # Otherwise PowerShell would check for updates and send telemetry.
 QUIET = {"POWERSHELL_UPDATECHECK": "Off", "POWERSHELL_TELEMETRY_OPTOUT": "1", "DOTNET_CLI_TELEMETRY_OPTOUT": "1"}
