@@ -1,8 +1,9 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each way in which a run returns a server to service, by Ansible itself. These tests run for every change.
+"""Each way in which a run returns a server to service, by Ansible itself.
 
+Each way runs for every change. `make failures` adds the further causes that lead to the same way.
 test_silent_server.py has those for a rerun that cannot read another server.
 """
 
@@ -106,7 +107,6 @@ def test_the_record_shows_that_a_mailbox_server_is_back_in_its_pool(tmp_path: Pa
         assert ("post", "join_rotation", "owa", True) in run.steps
 
 
-@pytest.mark.integration
 def test_after_a_failed_second_update_with_the_restart_of_the_first(tmp_path: Path) -> None:
     extra = site_tool(tmp_path, [{"ansible.builtin.fail": {"msg": "Not tonight."}}])
     extra["mailops_exchange_catalogue"].append(str(tmp_path / CATALOGUE))
@@ -116,7 +116,6 @@ def test_after_a_failed_second_update_with_the_restart_of_the_first(tmp_path: Pa
         assert (installations(lab), lab.world.hosts["post"].pending_restart) == ({"post": 1}, False)
 
 
-@pytest.mark.integration
 def test_after_a_hook_that_could_not_reach_its_delegate(tmp_path: Path) -> None:
     """Ansible runs no rescue for an unreachable host. The keywords in ``apply`` of hook.yml make a failure of it."""
     hook = write(tmp_path, "hook.yml", [{"ansible.builtin.raw": "echo", "delegate_to": "monitoring"}])
@@ -139,7 +138,6 @@ def test_by_a_rerun_that_finishes_the_update(tmp_path: Path) -> None:
         assert installations(lab) == {"post": 1}
 
 
-@pytest.mark.integration
 def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "installer_started")
@@ -154,7 +152,6 @@ def test_by_a_rerun_before_it_waits_for_its_window(tmp_path: Path) -> None:
         assert "roles/exchange_roll/tasks/run/interrupted_server.yml" in run.files
 
 
-@pytest.mark.integration
 def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
     # The interrupted server is not the first host, which alone would go on after a failed task with run_once.
     with lab_of(tmp_path, {**ALONE, "hosts": dict(reversed(SITES.items()))}) as lab:
@@ -165,7 +162,6 @@ def test_by_a_rerun_whose_plan_is_not_approved(tmp_path: Path) -> None:
         assert (run.outcome, installations(lab)) == ("stopped", {"bergen": 1})
 
 
-@pytest.mark.integration
 def test_by_a_rerun_in_which_the_server_fails_a_preflight_check(tmp_path: Path) -> None:
     with lab_of(tmp_path, ALONE) as lab:
         interrupt(lab, "out")
@@ -174,7 +170,6 @@ def test_by_a_rerun_in_which_the_server_fails_a_preflight_check(tmp_path: Path) 
         assert installations(lab) == {}
 
 
-@pytest.mark.integration
 def test_by_a_rerun_after_the_window_that_cannot_finish_the_update(tmp_path: Path) -> None:
     """The cumulative update would need Active Directory to be prepared, and nothing begins after the window."""
     with lab_of(tmp_path, {**CU, "hosts": {"post": {"product": "2019"}}}) as lab:

@@ -113,7 +113,6 @@ def shape(seen: dict[str, Any]) -> dict[str, Any]:
     return {f"{part}.{key}": type(value) for part in parts for key, value in parts[part].items() if key not in internal}
 
 
-@pytest.mark.integration
 def test_a_hook_for_updates_finds_all_its_variables_in_maintenance(tmp_path: Path) -> None:
     seen = "{'plan': exchange_roll_current, 'turn': exchange_roll_turn, 'wave': exchange_roll_wave | default('')}"
     file = write(tmp_path, "plan.yml", [{"ansible.builtin.debug": {"msg": f"seen {{{{ {seen} | to_json }}}}"}}])

@@ -29,7 +29,6 @@ ENTER = """
 """
 
 
-@pytest.mark.integration
 def test_the_other_server_is_returned_to_service_and_can_be_updated_with_a_limit(tmp_path: Path) -> None:
     hosts = {name: {"product": "se", "site": name.title()} for name in ("bergen", "oslo")}
     (tmp_path / "enter.yml").write_text(ENTER)

@@ -45,7 +45,7 @@ def with_folder(folder: Path) -> dict[str, Any]:
 
 @pytest.mark.parametrize(
     "mishap",
-    [pytest.param(name, marks=[pytest.mark.integration] * (name in ("cabinet", "no YAML"))) for name in MISHAPS],
+    [pytest.param(name, marks=[pytest.mark.integration] * (name == "cabinet")) for name in MISHAPS],
 )
 def test_the_server_comes_back_restarted_and_no_update_starts(tmp_path: Path, mishap: str) -> None:
     happen, word = MISHAPS[mishap]

@@ -24,8 +24,13 @@ from ansible_collections.mailops.exchange.tests.lab.support import write
 FORCED = {"mailops_exchange_rehearsal": "true"}
 
 
-@pytest.mark.integration
-@pytest.mark.parametrize("playbook", [DAG_WITH_ROLE, MODULES_ALONE], ids=["a role", "modules"])
+@pytest.mark.parametrize(
+    "playbook",
+    [
+        pytest.param(DAG_WITH_ROLE, id="a role"),
+        pytest.param(MODULES_ALONE, id="modules", marks=pytest.mark.integration),
+    ],
+)
 def test_the_playbooks_of_the_manual_need_check_mode(tmp_path: Path, playbook: str) -> None:
     hook = write(tmp_path, "hook.yml", [{"ansible.builtin.raw": "net stop W3SVC /y"}])
     with estate(PAIR, tmp_path) as here:
