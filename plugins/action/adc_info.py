@@ -23,7 +23,7 @@ class ActionModule(UpdateAction, HostAction):
         updates = [known[key] for key in options["updates"]]
         shipped = options["shipped_maps"]
         maps = options["maps"] or {}
-        connector = self.reach(
+        connector = self.read_with_retries(
             session, lambda: read_connector(session, updates, shipped, maps), options["reach_timeout"]
         )
         result: dict[str, Any] = {"connector": connector, "msg": _describe_connector(connector)}

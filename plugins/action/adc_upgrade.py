@@ -63,7 +63,7 @@ class ActionModule(UpdateAction, OperatorAction):
             for kind, path in (options["maps"] or {}).items()
         }
         has_local_maps = any((path or "").startswith("/") for path in maps.values()) and options["state"] != "cleared"
-        with self.copying(session) if has_local_maps else nullcontext() as files:
+        with self.file_copy_session(session) if has_local_maps else nullcontext() as files:
             return self._perform(session, {**options, "maps": maps}, files)
 
     def _perform(self, session: Session, options: dict[str, Any], files: Session | None) -> ConnectorResult:
@@ -78,7 +78,7 @@ class ActionModule(UpdateAction, OperatorAction):
             after: ObjectState = {"staged": True}
             return {"changed": bool(staged), "before": {"staged": False}, "after": after, "msg": f"Map files: {paths}."}
         updates = self.named_updates(options)
-        method = self.method(options, options["command"])
+        method = self.choose_method(options, options["command"])
         outcome = connector_setup.upgrade(
             session,
             updates,

@@ -42,7 +42,9 @@ class ActionModule(ControlAction):
                 earlier_connection.close()
         _open_connections[:] = [self._connection]
         # Ansible would not close a connection beside its own at the end of the loop, so that one ends with each item.
-        self._beside = self._switch_to_own_connection(self._variables_of_host(task_vars or {})) or self._beside
+        self._own_connection = (
+            self._switch_to_own_connection(self._variables_of_host(task_vars or {})) or self._own_connection
+        )
         connection: Any = self._connection
         connection.lasting = True
         task = copy.copy(self._task)

@@ -30,7 +30,7 @@ class ActionModule(HostAction):
         if session.read_only:
             return self.observe(session, options)
         return _result(
-            self.reach(
+            self.read_with_retries(
                 session,
                 lambda: pending_hooks.update(session, options["pending"], options["finished"]),
                 options["reach_timeout"],

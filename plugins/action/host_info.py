@@ -128,7 +128,7 @@ class ActionModule(UpdateAction, HostAction):
         return False
 
     def _read_when_reachable(self, session: Session, seconds: float, read: Any) -> Any:
-        return self.reach(session, read, seconds)
+        return self.read_with_retries(session, read, seconds)
 
 
 def _leftover_notices(host: str, leftovers: Leftovers) -> list[str]:
@@ -138,7 +138,8 @@ def _leftover_notices(host: str, leftovers: Leftovers) -> list[str]:
         " The next update deletes it."
         for name in leftovers["tasks"]
     ]
-    return [*leftovers["told"], *tasks]
+    other_notices = leftovers["told"]
+    return [*other_notices, *tasks]
 
 
 def _facts_during_setup(session: Session, error: SetupAtWork, other: OtherRun | None) -> ServerStateResult:

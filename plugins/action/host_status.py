@@ -37,11 +37,14 @@ class ActionModule(HostAction):
                 status = read_host_status(session, pool, options["method"], shell)
         if status.get("unreachable"):
             return {"standing": status, "msg": _describe_status(status)}
-        if options["web_port"] and status["today"] and status["today"]["service"] != "out":
-            status["today"]["unreached"] = _unreachable_pages(plain(self._address), options["web_port"])
+        # This part is only there for Exchange 2013 and later.
+        modern = status["today"]
+        if options["web_port"] and modern and modern["service"] != "out":
+            modern["unreached"] = _unreachable_pages(plain(self._address), options["web_port"])
         # Nobody should return a server to service on which another run may be installing an update.
-        if status["today"] and status["today"]["by_hand"] and other_run(lock_file.read(session), self.own_run(session)):
-            status["today"]["by_hand"] = []
+        # ``by_hand`` has the commands for that.
+        if modern and modern["by_hand"] and other_run(lock_file.read(session), self.own_run(session)):
+            modern["by_hand"] = []
         result: HostStatusResult = {"standing": status, "msg": _describe_status(status)}
         with suppress(HostError):
             # The change record finds by this whether the server has restarted during the run.

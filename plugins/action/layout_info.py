@@ -9,7 +9,7 @@ from contextlib import suppress
 from typing import Any
 
 from ..plugin_utils.actions import account_options
-from ..plugin_utils.actions.action import EXPECTED, display
+from ..plugin_utils.actions.action import EXPECTED_ERRORS, display
 from ..plugin_utils.actions.client_inventory import ClientInventoryAction
 from ..plugin_utils.actions.cmdlets import organization_shell
 from ..plugin_utils.cmdlets.result_fields import Answer
@@ -49,7 +49,7 @@ class ActionModule(ClientInventoryAction):
             try:
                 organization, _problems = read_organization(shell, [options["routes_by"]], ["routes"], self._say)
                 result["routes"] = organization["routes"]
-            except EXPECTED as error:
+            except EXPECTED_ERRORS as error:
                 return {**result, **self._failure(error, changed=False)}
         if options["clients_of"]:
             result |= self._read_clients(shell, options, dags, component_rows)

@@ -32,7 +32,7 @@ class ActionModule(ControlAction):
             return {"files": files, "msg": "No custom task of the plan has changed."}
         changed = changes[0][0]
         copies = [copy_of(file) for file in files]
-        if not places[0].restores or changed_tasks(rows, places[0], copies, tasks):
+        if not places[0].is_needed_to_restore or changed_tasks(rows, places[0], copies, tasks):
             raise changed_since_plan(changed)
         text = f"{changed} has changed since the plan was made. The run has used its own copy. Find out who changed it."
         return {"files": copies, "msg": text, "warnings": [text], "due": [text]}

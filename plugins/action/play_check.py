@@ -81,7 +81,11 @@ class ActionModule(ControlAction):
         """Return the servers that have had their turn before this batch."""
         # With strategy free, other servers of this batch may be ahead. They must all get the same answer.
         batch = self._task_variables["ansible_play_batch"]
-        return [host for host in hosts.those(hosts.plan["turns"], lambda state: state.has_turn) if host not in batch]
+        return [
+            host
+            for host in hosts.select_by_state(hosts.plan["turns"], lambda state: state.has_turn)
+            if host not in batch
+        ]
 
     def _is_in_post_tasks(self) -> bool:
         """Return whether the role is in the last section of its play, after which Ansible runs handlers only once."""

@@ -31,9 +31,10 @@ class ActionModule(UpdateAction):
         """Return the answer as ``readiness``, and its reasons as ``problems``."""
         planned = options["planned"]
         has_plan = "schedule" in planned and not planned.get("failed")
-        found = Findings(
+        preflight_result = options["judged"]
+        findings = Findings(
             view=self._view(options),
-            checks=read_as(list[CheckResult], options["judged"]["gates"], "gates"),
+            checks=read_as(list[CheckResult], preflight_result["gates"], "gates"),
             # The preflight checks have warned of a file that cannot be used.
             statements=[*read_statements(options["statements"]), *usable_confirmations([])],
             overrides=read_overrides(options["overrides"]),
@@ -41,7 +42,7 @@ class ActionModule(UpdateAction):
             schedule=read_as(Schedule, planned["schedule"], "schedule") if has_plan else None,
             opens=self._start_of_window(),
         )
-        readiness, problems = assess(found)
+        readiness, problems = assess(findings)
         result: ReadinessResult = {"readiness": readiness, "msg": describe_readiness(readiness)}
         if readiness["ready"]:
             return dict(result)
@@ -56,7 +57,7 @@ class ActionModule(UpdateAction):
             directory=None,
             updates=with_required(known, options["updates"]),
             now=time.time(),
-            question=self.question(options, known, catalogue_date()),
+            question=self.patch_level_question(options, known, catalogue_date()),
         )
 
     def _start_of_window(self) -> str | None:

@@ -25,7 +25,7 @@ class ActionModule(server_lock.ActionModule):
 
     def perform(self, session: Session, options: dict[str, Any]) -> LockResult:
         """Read or write the lock. After a refusal, the remaining servers of the task are left alone."""
-        if session.run_facts.knows(self._gives_way):
+        if session.run_facts.knows(self._yielding_key):
             return {"msg": "This run yields to another one.", "locked": False}
         state = "observed" if options["only_read"] else "taken"
         result = super().perform(session, {**options, "state": state, "maintenance": None, "silent": False})
@@ -49,11 +49,11 @@ class ActionModule(server_lock.ActionModule):
                 f" {_UNCHANGED} If {host} will not return, list it in mailops_exchange_dead_members."
             )
         if "refusal" in result:
-            session.run_facts.remember(self._gives_way)
+            session.run_facts.remember(self._yielding_key)
         return {"locked": not (other or options["only_read"]), **result}
 
     def _last_servers_beside(self, server: Server) -> list[str]:
-        """See ``last_servers_of_site``. A server that is declared dead holds no other one back."""
+        """Return the server of this run that is the only other Mailbox server in the site, unless this one is dead."""
         variables = self._task_variables
         if any(same_server(server, name) for name in self._setting(variables, "dead_members") or ()):
             return []

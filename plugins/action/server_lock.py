@@ -24,7 +24,7 @@ from ..plugin_utils.hosts.computer import computer_name
 from ..plugin_utils.hosts.errors import Refused, Unreadable
 from ..plugin_utils.wording.servers import Server
 
-_GIVES_WAY = "yields to another run"
+_YIELDS = "yields to another run"
 
 
 def _held_server(options: dict[str, Any]) -> Server:
@@ -43,10 +43,10 @@ class ActionModule(HostAction):
         return {"other": None if is_own else other_run(observed, run, options["take_over"])}
 
     @property
-    def _gives_way(self) -> str:
+    def _yielding_key(self) -> str:
         """A fact of the run about the servers of one task. It does not concern one that has a task of its own."""
         # A run that could not lock all of its servers still locks one to return it to service.
-        return f"{_GIVES_WAY} in {type(self).__module__}: {self._task_variables.get('inventory_hostname')}"
+        return f"{_YIELDS} in {type(self).__module__}: {self._task_variables.get('inventory_hostname')}"
 
     def _read_lock(self, session: Session, options: dict[str, Any]) -> LockResult:
         other = self.observe(session, options)["other"]
@@ -78,24 +78,24 @@ class ActionModule(HostAction):
         held_server = _held_server(options)
         key = lock_file.lock_key(session)
         if options["state"] == "observed":
-            return self.reach(session, partial(self._read_lock, session, options), options["reach_timeout"])
+            return self.read_with_retries(session, partial(self._read_lock, session, options), options["reach_timeout"])
         if options["state"] == "released":
             lock_file.release(session, run.run, held_server)
             session.run_facts.forget(key)
             return {"other": None, "msg": "This run does not hold the lock."}
         silent_seconds = lock_file.LONG_WORK_TIMEOUT if options["silent"] else 0.0
         held = session.run_facts.knows(key)
-        if session.run_facts.knows(self._gives_way) and not held:
+        if session.run_facts.knows(self._yielding_key) and not held:
             return {"other": None, "msg": "This run yields to another one."}
         is_over = partial(is_abandoned, take_over=options["take_over"], own=run)
         acquire = partial(lock_file.acquire, session, run, is_over, held_server, silent_seconds, held=held)
-        observed = self.reach(session, acquire, options["reach_timeout"])
+        observed = self.read_with_retries(session, acquire, options["reach_timeout"])
         if observed and is_own_maintenance(observed, run, held_server):
             # The lock stays that of the earlier run, so that a failure of this one does not release it.
             return {"other": None, "msg": f"{held_server.name} is already in maintenance mode."}
         other = other_run(observed, run)
         if other:
-            session.run_facts.remember(self._gives_way)
+            session.run_facts.remember(self._yielding_key)
             return {"other": other, "msg": f"{other['words']}."}
         session.run_facts.remember(key)
         return {"other": None, "msg": "This run holds the lock."}

@@ -238,7 +238,7 @@ class ActionModule(ControlAction):
 
     def _servers_without_logon(self, password: OwnVariable) -> list[str]:
         without_password = [server for server, definition in password.of_servers.items() if not definition]
-        return [server for server in without_password if not any(map(self._reader_of(server), _KEY_VARIABLES))]
+        return [server for server in without_password if not any(map(self._variable_reader(server), _KEY_VARIABLES))]
 
     def _vault_files(self, key: VaultKey, password: str) -> Iterator[WantedFile]:
         """Yield the vault, after the files that let Ansible open it, and that keep its password out of Git."""
@@ -272,8 +272,10 @@ class ActionModule(ControlAction):
         """Yield what the user should know about the inventory. ``names``: the variables in the timer's files."""
         if not answers.override_reason and not site_variables.overrides_system_state(own[OVERRIDES]):
             yield _NO_OVERRIDE
-        controllers = self._members("controllers")
-        if without_logon := [host for host in controllers if not any(map(self._reader_of(host), _LOGON_VARIABLES))]:
+        controllers = self._hosts_of_group("controllers")
+        if without_logon := [
+            host for host in controllers if not any(map(self._variable_reader(host), _LOGON_VARIABLES))
+        ]:
             hosts = ", ".join(without_logon)
             yield f"Only the Exchange servers get the stored password. Set ansible_password for {hosts}, too."
         if self._account == "root":

@@ -106,7 +106,7 @@ class ActionModule(HostAction):
                 return read_restart_reasons(session)
             except HostError:
                 if not wait_after_restart(session, self._address):
-                    return self.reach(session, lambda: read_restart_reasons(session), SETTLE, starting=True)
+                    return self.read_with_retries(session, lambda: read_restart_reasons(session), SETTLE, starting=True)
 
 
 def _begin(session: Session, calls: Calls, selection: Selection, articles: Any) -> str:

@@ -17,7 +17,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 
 
 def control_file(path: str, setting: str) -> str:
-    """See ``folders.control_file``."""
+    """Return the full path of a file that a setting specifies: next to the inventory, or in the working folder."""
     try:
         return folders.control_file(path, setting)
     except Refused as error:

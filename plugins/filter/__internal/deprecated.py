@@ -1,7 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters that list task files of the role exchange_roll. The roles no longer use them."""
+"""Filters that list task files of the role exchange_roll. The roles no longer use them.
+
+The arguments keep their released names. ``name`` is the host, and ``own`` has the steps that custom tasks replace.
+``found``, ``now`` and ``pages`` are ignored.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +40,7 @@ def prepare_parts(plan: Plan, own: Collection[str], pages: bool) -> list[Part]:
     """Return a part for each kind of preparation in the plan. Its file pages the operator itself."""
     planned = {step["step"] for steps in plan["prepare"].values() for step in steps}
     preparations = filter(planned.__contains__, _PREPARATIONS.split())
-    return [{"file": _task_file(word, own), "word": word, "label": title(word)} for word in preparations]
+    return [{"file": _task_file(name, own), "word": name, "label": title(name)} for name in preparations]
 
 
 def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list[Part]:
@@ -50,8 +54,8 @@ def finish_parts(steps: Sequence[Step], name: str, own: Collection[str]) -> list
     ]
 
 
-def _task_file(word: str, own: Collection[str]) -> str:
-    return "custom_step.yml" if word in own else f"steps/{task_of(word)}.yml"
+def _task_file(step_name: str, custom_steps: Collection[str]) -> str:
+    return "custom_step.yml" if step_name in custom_steps else f"steps/{task_of(step_name)}.yml"
 
 
 class FilterModule:

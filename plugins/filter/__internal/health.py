@@ -18,7 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.serving i
 
 def to_recheck(host: str, facts: Mapping[str, Any], estate: Estate | None) -> list[str]:
     """Return the host if it has a saved health check. With ``estate``, add the excluded servers that cover for any."""
-    hosts = [host] if (facts.get("unwell") or {}).get("before") else []
+    saved_health = (facts.get("unwell") or {}).get("before")
+    hosts = [host] if saved_health else []
     if not estate:
         return hosts
     estate = with_complete_facts(estate)

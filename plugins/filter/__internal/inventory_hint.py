@@ -13,7 +13,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadab
 
 
 def inventory_hint(group: str, groups: Iterable[str]) -> str:
-    """See ``settings.unreadable_inventory.hint``."""
+    """Return why the inventory has no server in a group, and what to do. Empty if the reason is unknown."""
     return explain_empty_group(group, groups, context.CLIARGS.get("inventory") or (), Path.cwd())
 
 

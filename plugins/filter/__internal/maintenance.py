@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters for the maintenance of one server: who stands in its way, and the plan for its hooks."""
+"""Filters for the maintenance of one server: the runs and servers that it depends on, and the plan for its hooks."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ def other_runs(loop: Mapping[str, Any], needed: Collection[str]) -> list[str]:
     ``loop``: the result of ``server_lock`` in a loop over servers. A run sends heartbeats only to the servers on which
     it is working. So its locks on the others count as long as one of them has a heartbeat.
     """
-    locks = [each for each in loop.get("results") or () if each.get("other")]
-    alive = {each["other"]["run"] for each in locks if not each["other"]["over"]}
-    in_the_way = [each["other"] for each in locks if each["item"] in needed and each["other"]["run"] in alive]
-    return [f"{lock['words']}. Nothing was changed. {lock_remedy(lock)}" for lock in in_the_way]
+    locks = [(result["item"], result["other"]) for result in loop.get("results") or () if result.get("other")]
+    live_runs = {lock["run"] for _server, lock in locks if not lock["over"]}
+    blocking_locks = [lock for server, lock in locks if server in needed and lock["run"] in live_runs]
+    return [f"{lock['words']}. Nothing was changed. {lock_remedy(lock)}" for lock in blocking_locks]
 
 
 def site_peers(servers: Mapping[str, Mapping[str, Any]], name: str, dead: Iterable[str] = ()) -> Sequence[str]:
@@ -32,15 +32,17 @@ def site_peers(servers: Mapping[str, Mapping[str, Any]], name: str, dead: Iterab
     site = servers.get(name, {}).get("site") or ""
     return [
         other
-        for other, each in servers.items()
-        if other not in left_out and each["site"] == site and "mailbox" in each["roles"] and each["product"]
+        for other, entry in servers.items()
+        if other not in left_out and entry["site"] == site and "mailbox" in entry["roles"] and entry["product"]
     ]
 
 
 def in_service(servers: Mapping[str, Mapping[str, Any]]) -> list[str]:
     """Return the servers whose components were read, and that are not in maintenance mode."""
-    read = {name: each["components"] for name, each in servers.items() if isinstance(each.get("components"), Mapping)}
-    return [name for name, inactive in read.items() if "ServerWideOffline" not in inactive]
+    inactive_components = {
+        name: server["components"] for name, server in servers.items() if isinstance(server.get("components"), Mapping)
+    }
+    return [name for name, inactive in inactive_components.items() if "ServerWideOffline" not in inactive]
 
 
 def maintenance_plan(

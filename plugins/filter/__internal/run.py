@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters: combined data of the hosts of a run."""
+"""Filters: combined data of the hosts of a run.
+
+The names of the filters and of their arguments are released. So some functions have plainer names than their filters.
+"""
 
 from __future__ import annotations
 
@@ -79,7 +82,7 @@ def by_item(result: Mapping[str, Any], key: str) -> dict[str, Any]:
 def survey(
     hosts: Iterable[str], variables: Mapping[str, Mapping[str, Any]], listed: Mapping[str, Any] | None = None
 ) -> dict[str, Any]:
-    """Return what the tasks for a whole run ask about its servers. ``listed``: see ``remote_shell``."""
+    """Return what the tasks for a whole run need to know of its servers. ``listed``: those of the directory."""
     hosts = list(hosts)
     facts_by_host = read_hosts(of_hosts(hosts, variables, "exchange_roll_facts", {}), "hosts")
     facts = facts_by_host.values()
@@ -100,17 +103,20 @@ def survey(
 def custom_places(hosts: Iterable[str], variables: Mapping[str, Mapping[str, Any]], name: str, own: Any) -> list[str]:
     """Return the places at which any server has custom tasks.
 
-    ``name``: of the setting. ``own``: its value for the current host, which also has the variables of the play.
+    ``name``: of the setting. ``own``: its value for the current host, which includes the play's variables.
     """
     written_values = of_hosts(hosts, variables, f"mailops_exchange_{name}").values()
     tasks_of_hosts = [own, *(setting(value, name) for value in written_values)]
     return list(dict.fromkeys(place for tasks_by_place in tasks_of_hosts for place in tasks_by_place))
 
 
-def outside(
+def describe_excluded_hosts(
     hosts: Iterable[str], variables: Mapping[str, Mapping[str, Any]], servers: Mapping[str, Mapping[str, Any]]
 ) -> dict[str, Any]:
-    """See ``settings.excluded_hosts``."""
+    """Return which of the hosts that a run excludes are front-ends, and their load-balanced pools.
+
+    ``servers``: the servers of Active Directory.
+    """
     return inventory.describe_excluded_hosts(hosts, variables, servers, setting)
 
 
@@ -126,10 +132,10 @@ def remote_shell(
     """Return the options that actions with Exchange's cmdlets share.
 
     The servers themselves are asked, as the user of the connection. ``servers``: the data of each, or the names that an
-    earlier call has returned. ``said``: the operator's own setting, which has priority. ``away``: servers that come
-    last, because their endpoints go down meanwhile. ``host``: variables of the server whose account it is. Those of
-    its connection, such as ``ansible_psrp_user``, have priority over ``user`` and ``password``. ``listed``: the
-    servers of the directory, which confirm the names that servers give.
+    earlier call has returned. ``said``: the setting ``mailops_exchange_shell``, which has priority. ``away``: servers
+    that come last, because they become unavailable meanwhile. ``host``: variables of the server whose account it is.
+    Those of its connection, such as ``ansible_psrp_user``, have priority over ``user`` and ``password``. ``listed``:
+    the servers of the directory, which confirm the names that servers give.
     """
     if host is not None:
         user, password = account_of(host, Account(user, password))
@@ -156,14 +162,14 @@ def _has_shell(exchange: Exchange) -> bool:
     return is_modern(exchange) and exchange["role"] not in ("edge", "tools")
 
 
-def taken_servers(plan: Plan, estate: Estate) -> list[str]:
-    """Return the hosts that a run locks while it carries out a plan. See ``rolling.locked_servers``."""
-    return standing_in(locked_servers.affected_hosts(plan), estate, plan["waves"])
+def servers_locked_by_plan(plan: Plan, estate: Estate) -> list[str]:
+    """Return the hosts that a run locks while it carries out a plan."""
+    return with_covering_servers(locked_servers.affected_hosts(plan), estate, plan["waves"])
 
 
-def standing_in(working: Iterable[str], estate: Estate, waves: Collection[Iterable[str]] = ()) -> list[str]:
-    """See ``locked_servers.servers_to_lock``."""
-    return locked_servers.servers_to_lock(working, with_complete_facts(estate), waves)
+def with_covering_servers(hosts: Iterable[str], estate: Estate, waves: Collection[Iterable[str]] = ()) -> list[str]:
+    """Return these hosts and the servers that cover for them, in the order in which every run locks them."""
+    return locked_servers.servers_to_lock(hosts, with_complete_facts(estate), waves)
 
 
 def summary(
@@ -176,7 +182,12 @@ def summary(
     host: str = "",
     in_awx: bool = False,
 ) -> Mapping[str, object]:
-    """See ``server_summary.summarise``. With ``before``, it is also the released name of the filter ``way_back``."""
+    """Return the conditions of a server that tasks depend on, such as whether it has to return to service.
+
+    ``listed``: the servers of the directory. With ``before``, the facts from the beginning of the run, add how the
+    server returns to service after a failure: this is the released name of the filter ``way_back``. ``installed``: the
+    result of this run's last installation on the server.
+    """
     host_facts = read_host_facts(facts, "facts")
     # Ansible evaluates each entry that is read, so those of the other servers are left alone.
     name = str(host_facts["exchange"]["computer_name"]).upper() if "exchange" in host_facts else ""
@@ -191,14 +202,18 @@ def summary(
 
 
 def hosts_with_pending_hooks(hosts: object) -> dict[str, list[str]]:
-    """See ``run_end.pending_hooks``."""
+    """Return hook of a wave or run -> the hosts on which it is pending. ``hosts``: the facts of each host."""
     return pending_hooks({host: facts["pending_hooks"] for host, facts in read_hosts(hosts, "hosts").items()})
 
 
 def steps_of_role(
     turns: Sequence[object], custom: Collection[str], facts: object = None, stage: str = ""
 ) -> Sequence[Mapping[str, object]]:
-    """See ``rolling.role_steps``."""
+    """Return the planned steps of these servers by their names, for the role of their topology.
+
+    ``custom``: the steps that a site replaces with custom tasks. Each gets a section of its own. ``stage``: only the
+    steps that ``free`` a cluster node, or those that ``update`` it.
+    """
     return role_steps([read_turn(turn, "turn") for turn in turns], custom, read_host_facts(facts, "facts"), stage)
 
 
@@ -225,7 +240,7 @@ def domain_host(facts: Mapping[str, HostFacts | None], default: str) -> str:
     return next(iter(sorted(domain_members, key=lambda host: roles.get(host) == "tools")), "")
 
 
-def mend_first(estate: Estate) -> str:
+def describe_needed_repairs(estate: Estate) -> str:
     """Return what has to be repaired before a run can continue. ``estate``: ``hosts`` and ``dags``."""
     estate = with_complete_facts(estate)
     # The run itself returns servers in maintenance to service.
@@ -243,17 +258,17 @@ class FilterModule:
             "custom_places": custom_places,
             "domain_host": domain_host,
             "hosts_without": hosts_without,
-            "mend_first": mend_first,
+            "mend_first": describe_needed_repairs,
             "observed": collect_observations,
             "of_hosts": of_hosts,
-            "outside": outside,
+            "outside": describe_excluded_hosts,
             "packed": pack,
             "pending_hooks": hosts_with_pending_hooks,
             "remote_shell": remote_shell,
             "role_steps": steps_of_role,
             "shell_host": shell_host,
-            "standing_in": standing_in,
+            "standing_in": with_covering_servers,
             "summary": summary,
             "survey": survey,
-            "taken_servers": taken_servers,
+            "taken_servers": servers_locked_by_plan,
         }

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Filters: the next state of a run or of a host, and what is due on a host. See ``rolling.run_state``."""
+"""Filters: the next state of a run or of a host, and what is due on a host."""
 
 from __future__ import annotations
 
@@ -43,13 +43,14 @@ def progress(
 ) -> Mapping[str, Any]:
     """Return the progress of the run from what the hosts have recorded, or what is ``due`` in one part of it.
 
+    ``name``: the current host. ``play``: the hosts with which the play began. ``there``: those that are still in it.
     ``keywords``: for the function in ``_DUE``. Among them, ``rehearsal`` is the released name for check mode.
     """
     facts = read_host_results(variables)
     # Use the plan that the host has recorded, because Ansible would evaluate each part of a passed one as a template
     # again.
     recorded = facts[name].get("exchange_roll_current", plan) if facts else plan
-    hosts = rolling.Hosts(recorded, name, facts or variables, play, there)
+    hosts = rolling.Hosts(recorded, name, facts or variables, play, still_in_play=there)
     return _choose(_DUE, due)(hosts, **keywords) if due else rolling.progress(hosts)
 
 

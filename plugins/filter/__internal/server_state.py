@@ -30,23 +30,30 @@ def decide_way_back(
     *,
     restart_due: bool = False,
 ) -> WayBack:
-    """See ``rolling.way_back``. ``installed``: the result of this run's last installation on the server."""
+    """Return whether and how a server returns to service outside of its plan, such as after a failure.
+
+    ``now`` and ``before``: its current facts, and those from the beginning of the run. ``installed``: the result of
+    this run's last installation on the server.
+    """
     attempt = Attempt.of(installed or {}, restart_due=restart_due)
     return way_back(Occasion(occasion), read_host_facts(now, "now"), read_host_facts(before or {}, "before"), attempt)
 
 
 def excluded_to_identify(estate: Estate) -> list[str]:
-    """See ``excluded_servers.servers_to_identify``."""
+    """Return the hosts that --limit excludes, and whose computer names the run has to read."""
     return excluded_servers.servers_to_identify(with_complete_facts(estate))
 
 
 def excluded_to_read(estate: Estate, *, before_window: bool = False) -> list[str]:
-    """See ``excluded_servers.servers_to_read``."""
+    """Return the excluded DAG members in maintenance mode. Before the window, return all excluded servers to lock."""
     return excluded_servers.servers_to_read(with_complete_facts(estate), before_window=before_window)
 
 
 def with_excluded(dags: Mapping[str, DagFacts], loop: Mapping[str, Any]) -> Mapping[str, DagFacts]:
-    """See ``excluded_servers.mark_members``. ``loop``: the result of ``server_lock`` in a loop over servers."""
+    """Return the DAGs with a mark on each excluded member that a run has put into maintenance mode.
+
+    ``loop``: the result of ``server_lock`` in a loop over the excluded servers.
+    """
     excluded = _facts_by_host(loop)
     return excluded_servers.mark_members(dags, excluded) if excluded else dags
 

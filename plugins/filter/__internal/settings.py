@@ -58,7 +58,7 @@ def resolve_window(start: Any, stop: Any = None, length: bool = False) -> dict[s
 
 
 def with_stated(statements: Any, text: Any, at: float | str = 0.0) -> list[Any]:
-    """Return the configured statements with those from the command line. Standing ones say where they are stored.
+    """Return the configured confirmations with those in the variable ``stated``. Stored ones name their place.
 
     ``at``: when these were given, in epoch seconds. By default now.
     """
@@ -71,7 +71,7 @@ def with_stated(statements: Any, text: Any, at: float | str = 0.0) -> list[Any]:
 
 
 def _with_origin(statements: Any, variable: str) -> list[Any]:
-    """Return the statements of a variable. Unless a person has passed it for this run, they get the key ``stored``."""
+    """Return the confirmations of a variable. Unless a person has passed it for this run, they get ``stored``."""
     extra_vars = load_extra_vars(DataLoader())
     if variable not in extra_vars:
         origin = "the inventory"

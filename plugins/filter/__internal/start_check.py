@@ -31,10 +31,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec imp
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.unreadable_inventory import explain_empty_group
 
 COLLECTION_PREFIX = "mailops.exchange."
-RECORD = "mailops.exchange.change_record"
+RECORD_CALLBACK = "mailops.exchange.change_record"
 NO_RECORD = (
     "This run writes no change record and does not list the backups that are due: callbacks_enabled in ansible.cfg "
-    f"(ANSIBLE_CALLBACKS_ENABLED) does not include {RECORD}."
+    f"(ANSIBLE_CALLBACKS_ENABLED) does not include {RECORD_CALLBACK}."
 )
 LISTINGS = ("listhosts", "listtasks", "listtags", "syntax")
 RUN_AS_WHOLE = "These playbooks must run as a whole: rerun this one without"
@@ -62,7 +62,7 @@ def start_check(hosts: str, groups: Mapping[str, Sequence[str]] | None = None, s
         # This changes Ansible's own variables: from the next play on, the values of the inventory apply.
         del extra[name]
     extra.update(window_of_workflow(extra))
-    if RECORD not in constants.config.get_config_value("CALLBACKS_ENABLED"):
+    if RECORD_CALLBACK not in constants.config.get_config_value("CALLBACKS_ENABLED"):
         Display().warning(NO_RECORD)
     load_kerberos_configuration()
     return hosts

@@ -17,7 +17,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import d
 def window_problem(
     stated: str, start: str | None, stop: str | None, backup_age: float, stated_at: float | str = 0.0
 ) -> str:
-    """Return the problem and its remedy, or an empty text. The settings must have been checked."""
+    """Return the problem and its remedy, or an empty text. The settings must have been checked.
+
+    ``stated``: the confirmations of the command line. ``stated_at``: when they were given, in epoch seconds.
+    """
     now = time.time()
     resolved = window.resolve(start, stop, now)
     if resolved.closes <= now:

@@ -22,6 +22,7 @@ from ansible.utils.display import Display
 from ..formats import run_clock
 
 LONGEST = 1000
+"""Most characters of an event."""
 _COLOUR_LENGTH = 12
 """Characters that a colour adds to a line."""
 _EVENT_KEYS = ("uuid", "event", "res")

@@ -32,7 +32,7 @@ class ClientInventoryAction(ControlAction):
         hosts: dict[str, InventoryHost] = {}
         for host in dict.fromkeys([*facts, *group]):
             settings = by_setting(Variables(task_vars, self._templar).of(host, _SETTINGS))
-            address = str(self._reader_of(host)("ansible_host") or host)
+            address = str(self._variable_reader(host)("ansible_host") or host)
             exchange = facts[host].get("exchange") if host in facts else None
             name = (exchange and exchange["computer_name"]) or computer_of(address) or computer_of(host) or host
             accepts = [name for name in client_cover.HEALTH_CHECKS if value_of(f"{name}_failure", settings) != "stop"]

@@ -24,7 +24,7 @@ from ..hosts.realms import is_realm
 from ..hosts.session import Session
 from ..hosts.winrm.transport import silence
 from . import lockout_guard
-from .credential_hints import TRANSPORTS
+from .credential_hints import CONNECTION_PREFIX
 
 LOCAL = "local"
 """Value of the option ``cmdlets``: the Exchange Management Shell on the task's host."""
@@ -136,7 +136,7 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], cloc
         lockout_guard.folder(),
         user,
         options["password"],
-        enough=1,
+        max_refusing_hosts=1,
         where="for Exchange's cmdlets",
     )
     endpoints = [
@@ -164,7 +164,7 @@ def organization_shell(
     connection: Any, options: Mapping[str, Any], trace: Callable[[str], None]
 ) -> Iterator[ExchangeShell]:
     """Yield the cmdlets for reading the whole organisation, for a task that otherwise needs no connection to a host."""
-    if options["cmdlets"] == LOCAL and str(getattr(connection, "transport", "")).startswith(TRANSPORTS):
+    if options["cmdlets"] == LOCAL and str(getattr(connection, "transport", "")).startswith(CONNECTION_PREFIX):
         with (
             connection.open_session(read_only=True) as session,
             exchange_shell(options, read_only=True, trace=trace, session=session) as shell,

@@ -118,7 +118,7 @@ class HostConnection(ConnectionBase):
             progress=progress,
         )
         session.run_facts = self.run_facts
-        session.trying = partial(try_on_one_host_first, self.run_facts.run, enough=1)
+        session.trying = partial(try_on_one_host_first, self.run_facts.run, max_refusing_hosts=1)
         self._sessions.append(session)
         if session_key and session.may_last:
             # Ansible keeps a connection for the next item of a loop only if it is connected.

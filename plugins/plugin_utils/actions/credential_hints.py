@@ -23,7 +23,7 @@ from ..files import limits
 from ..hosts.errors import Refused
 from ..hosts.winrm.ansible_winrm_options import USERS, short_name
 
-TRANSPORTS = "mailops.exchange."
+CONNECTION_PREFIX = "mailops.exchange."
 PASSWORDS = (
     "ansible_password",
     "ansible_winrm_pass",
@@ -57,8 +57,8 @@ def foreign_connection(transport: str) -> Refused:
     local = ", which would act on the control node instead" if name == "local" else ""
     return Refused(
         f"the connection of this host is {name or 'unknown'}{local}",
-        remedy=f"set ansible_connection to psrp, winrm or {TRANSPORTS}winrm, or to {TRANSPORTS}rpc for a server without"
-        " WinRM",
+        remedy=f"set ansible_connection to psrp, winrm or {CONNECTION_PREFIX}winrm, or to {CONNECTION_PREFIX}rpc"
+        " for a server without WinRM",
     )
 
 

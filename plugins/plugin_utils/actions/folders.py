@@ -29,8 +29,8 @@ from ..hosts.certificates import as_pem
 from ..hosts.errors import Refused
 from .awx import awx_variable
 
-RECORD = "mailops.exchange.change_record"
-USUAL = "mailops-exchange-record"
+RECORD_CALLBACK = "mailops.exchange.change_record"
+DEFAULT_RECORD_FOLDER = "mailops-exchange-record"
 
 
 def control_file(path: str, setting: str) -> str:
@@ -140,9 +140,9 @@ def record_folder() -> Path:
 
 def _named_record_folder() -> str:
     try:
-        plugin = callback_loader.get(RECORD, class_only=True)
+        plugin = callback_loader.get(RECORD_CALLBACK, class_only=True)
         # The loader saves the definitions under the name by which it loaded the plugin, which is not the plugin's own.
-        name = getattr(plugin, "_load_name", RECORD)
+        name = getattr(plugin, "_load_name", RECORD_CALLBACK)
         return str(constants.config.get_config_value("directory", plugin_type="callback", plugin_name=name) or "")
     except AnsibleError as error:
         raise Refused(
@@ -151,7 +151,7 @@ def _named_record_folder() -> str:
 
 
 @cache
-def record_stays() -> bool:
+def is_record_kept() -> bool:
     """Return whether the change record can still be opened after the run. Call this before anything is written there.
 
     A job of AWX has its own container, which is removed with it. Only a mounted folder stays.
@@ -173,7 +173,7 @@ def outlives_run(path: Path) -> bool:
     """Return whether a file that this run writes can still be opened after the run."""
     if not awx_variable(load_extra_vars(DataLoader()), "job_id"):
         return True
-    return record_stays() and record_folder() in path.absolute().parents
+    return is_record_kept() and record_folder() in path.absolute().parents
 
 
 def _default_record_folder(search_folders: Folders) -> Path:
@@ -181,7 +181,7 @@ def _default_record_folder(search_folders: Folders) -> Path:
     inventory_folders = [Path(place) for place in search_folders.inventory]
     working_folders = [Path(place) for place in search_folders.working]
     for place in (*inventory_folders, *working_folders):
-        if (place / USUAL).is_dir():
-            return place / USUAL
+        if (place / DEFAULT_RECORD_FOLDER).is_dir():
+            return place / DEFAULT_RECORD_FOLDER
     configured = [place for place in inventory_folders if (place / "ansible.cfg").is_file()]
-    return next(iter([*configured, *working_folders, Path()])) / USUAL
+    return next(iter([*configured, *working_folders, Path()])) / DEFAULT_RECORD_FOLDER

@@ -1,7 +1,12 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Decide from the saved health of a server which of its problems hold other servers, or keep it out of its pool."""
+"""Decide from the saved health of a server which of its problems hold other servers, or keep it out of its pool.
+
+In the state file, ``found`` is the health before the update, and ``last`` that after it. Each maps an aspect, such as
+the databases, to its things and the problem of each. ``excused`` has the things that hold no server, and ``kept_out``
+is there while the server stays out of its pool. The argument ``stops`` has the aspects that stop a run.
+"""
 
 from __future__ import annotations
 

@@ -45,7 +45,7 @@ def logons(*servers: Callable[[str], Any]) -> Iterator[str]:
 
 
 def is_kerberos_chosen(*servers: Callable[[str], Any]) -> bool:
-    """Return whether the operator has chosen Kerberos as the only logon for any of the servers. See ``logons``."""
+    """Return whether the operator has chosen Kerberos as the only logon for any server. Each returns its variables."""
     return "kerberos" in logons(*servers)
 
 

@@ -68,8 +68,8 @@ class _LogonResults:
     is_local: bool
     """True for an account of the asking host itself, and not of its domain."""
 
-    def is_wrong(self, enough: int, again: int = 2) -> bool:
-        """Return whether nobody accepted it, but the domain, ``enough`` hosts, or this one ``again`` refused it.
+    def is_wrong(self, max_refusing_hosts: int, max_own_refusals: int = 2) -> bool:
+        """Return whether nobody has accepted it, and the domain has refused it or a limit of refusals is reached.
 
         A host that is starting refuses the right password, too. If a password was accepted in this run, a host may
         therefore try it again and again: even if it was changed since, it does not lock the account, because a domain
@@ -78,7 +78,11 @@ class _LogonResults:
         """
         if self.was_accepted:
             return self.is_local and self.own_refusal_count >= REFUSED_LOGONS
-        return self.refused_by_domain or len({*self.refused_by}) >= enough or self.own_refusal_count >= again
+        return (
+            self.refused_by_domain
+            or len({*self.refused_by}) >= max_refusing_hosts
+            or self.own_refusal_count >= max_own_refusals
+        )
 
     @property
     def names(self) -> str:
@@ -128,7 +132,7 @@ class _Attempts:
                 os.close(handle)
 
     @contextmanager
-    def turn(self, enough: int, again: int = 2) -> Iterator[_LogonResults]:
+    def wait_to_try(self, max_refusing_hosts: int, max_own_refusals: int = 2) -> Iterator[_LogonResults]:
         """Wait until the password is known to be right or wrong, or this host may try it alone within the block."""
         started = time.monotonic()
         lock = None
@@ -138,7 +142,7 @@ class _Attempts:
                 known = self.read()
                 if (
                     known.was_accepted
-                    or known.is_wrong(enough, again)
+                    or known.is_wrong(max_refusing_hosts, max_own_refusals)
                     or lock is not None
                     or self._path in files_of_thread
                 ):
@@ -187,17 +191,24 @@ def folder() -> Path:
 
 @contextmanager
 def try_on_one_host_first(
-    run: Path, user: str, password: str, host: str, *, enough: int = 2, again: int = 2, where: str = "here"
+    run: Path,
+    user: str,
+    password: str,
+    host: str,
+    *,
+    max_refusing_hosts: int = 2,
+    max_own_refusals: int = 2,
+    where: str = "here",
 ) -> Iterator[None]:
     """Let one host at a time try a password within the block, until one of them has accepted it.
 
     ``run``: the folder of this run. Without it nobody waits. Raises NotTried before the block if the password was
-    refused by the domain itself, by ``enough`` hosts, which may have reasons of their own, or by this host ``again``
-    times.
+    refused by the domain itself, by ``max_refusing_hosts`` hosts, which may have reasons of their own, or by this host
+    ``max_own_refusals`` times.
     """
     attempts = _Attempts(run, user, password, host)
-    with attempts.turn(enough, again) as known:
-        if known.is_wrong(enough, again):
+    with attempts.wait_to_try(max_refusing_hosts, max_own_refusals) as known:
+        if known.is_wrong(max_refusing_hosts, max_own_refusals):
             raise NotTried(user, where, known.names)
         try:
             yield
@@ -225,7 +236,7 @@ def is_accepted(user: str, password: str, host: str) -> bool:
 
 def guard_for_controllers() -> Callable[[str, str, str], AbstractContextManager[None]]:
     """Return the context in which a domain controller tries a password. One that refused it is not asked again."""
-    return partial(try_on_one_host_first, folder(), again=1)
+    return partial(try_on_one_host_first, folder(), max_own_refusals=1)
 
 
 def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], AccountTrial]) -> AccountTrial:
@@ -235,8 +246,8 @@ def try_job_logon(account: str, password: str, host: str, attempt: Callable[[], 
     ``exit_code`` shows whether the account was refused as such, and not only by this ``host``.
     """
     attempts = _Attempts(folder(), account, password, host)
-    with attempts.turn(enough=1) as known:
-        if known.is_wrong(enough=1):
+    with attempts.wait_to_try(max_refusing_hosts=1) as known:
+        if known.is_wrong(max_refusing_hosts=1):
             if known.own_refusal_count:
                 # The gates of the same run ask again, and have to stay closed.
                 problem = "the server has already refused its password in this run"

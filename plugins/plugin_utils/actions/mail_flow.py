@@ -41,7 +41,7 @@ _INTERVAL = 5.0
 """Seconds between two checks of a queue. Most messages have left it before the first one."""
 _MAX_FILES_READ = 20
 """Maximum of files that are read to find the test message among those that stay in the queue."""
-GOOD = ("delivered", "through", "taken")
+GOOD_RESULTS = ("delivered", "through", "taken")
 _SEARCH_INTERVAL = 10.0
 """Seconds between two searches of the tracking logs. Most messages are delivered before the second one."""
 
@@ -54,9 +54,9 @@ class Server:
     address: str = ""
     folders: Sequence[str] = field(default_factory=list)
     """Folders of the queue."""
-    lacks: str = ""
+    untestable_reason: str = ""
     """Reason why nothing can be tested."""
-    logs: bool = False
+    has_tracking_logs: bool = False
     """True if tracking logs show where a message is."""
 
 
@@ -87,27 +87,31 @@ def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequ
     services = answers.services
     registry = answers.registry
     if TRANSPORT in services:
-        return [Server(host, address, logs=True)]
+        return [Server(host, address, has_tracking_logs=True)]
     cluster = services.get(SERVICE)
     is_exchange_55 = DIRECTORY_55 in services
-    lacks = "it has no Internet Mail Service" if is_exchange_55 and INTERNET_MAIL not in services else ""
+    untestable_reason = "it has no Internet Mail Service" if is_exchange_55 and INTERNET_MAIL not in services else ""
     root = registry.key(_INTERNET_MAIL_KEY).value("RootDir")
     incoming = [rf"{root}\In"] if is_exchange_55 and root else []
     legacy = legacy_for_host(session)
     if legacy and cluster is not None and cluster.start_type != "disabled":
         return [
-            Server(name, virtual_address, incoming or queues.get(network_name.upper(), []), lacks)
+            Server(name, virtual_address, incoming or queues.get(network_name.upper(), []), untestable_reason)
             for name, virtual_address, network_name in legacy.virtual_servers(session, cluster.state)
         ]
     programs = registry.key(SETUP_KEY).value("Services")
     default_queue = [rf"{programs}\{_QUEUE}"] if programs and not is_exchange_55 else []
-    return [Server(host, address, incoming or queues.get(computer_name(session).upper()) or default_queue, lacks)]
+    return [
+        Server(
+            host, address, incoming or queues.get(computer_name(session).upper()) or default_queue, untestable_reason
+        )
+    ]
 
 
 def check_recipient(server: Server, port: int, recipient: str) -> MailTest:
     """Return whether a server would accept mail for the recipient. Nothing is sent."""
-    if server.lacks:
-        return _test_result(server, "untested", server.lacks)
+    if server.untestable_reason:
+        return _test_result(server, "untested", server.untestable_reason)
     try:
         submit_message(server.address, port, recipient, None)
     except MessageRefused as error:
@@ -121,17 +125,17 @@ def send_test_message(
     port: int,
     recipient: str,
     timeout: float,
-    closed: Collection[str] = (),
+    refused_before_update: Collection[str] = (),
     shell: ExchangeShell | None = None,
 ) -> MailTest:
     """Send a test message through a server, and return what became of it.
 
-    ``timeout``: seconds to accept the message, and again as many to deliver it. ``closed``: servers that accepted no
-    mail before the update either, so that a refusal says nothing about the update. ``shell``: finds the message in the
+    ``timeout``: seconds to accept the message, and again as many to deliver it. ``refused_before_update``: servers that
+    accepted no mail then either, so that a refusal says nothing about the update. ``shell``: finds the message in the
     tracking logs.
     """
-    if server.lacks:
-        return _test_result(server, "untested", server.lacks)
+    if server.untestable_reason:
+        return _test_result(server, "untested", server.untestable_reason)
     marker = secrets.token_hex(8)
     mail = message(recipient, server.name, marker)
     before = _queue_files(session, server)
@@ -143,18 +147,18 @@ def send_test_message(
             submit_message(server.address, port, recipient, mail, timeout)
         except MessageRefused as error:
             last_refusal = str(error)
-            return None if error.again and server.name not in closed else False
+            return None if error.again and server.name not in refused_before_update else False
         return True
 
     try:
         accepted = session.wait(submit, what=f"{server.name} to accept a test message", timeout=timeout)
     except WaitTimeout:
         accepted = False
-    if not accepted and server.name in closed:
+    if not accepted and server.name in refused_before_update:
         return _test_result(server, "untested", f"{last_refusal}, as before the update")
     if not accepted:
         return _test_result(server, "refused", last_refusal)
-    if shell is not None and server.logs:
+    if shell is not None and server.has_tracking_logs:
         return _wait_for_delivery(
             session, server, Trail(shell, str(mail["Message-ID"]), computer_name(session)), timeout
         )

@@ -79,9 +79,13 @@ class Terminal:
 
 
 class OperatorAction(HostAction):
-    """An action that may have to call an operator. Its arguments include the option ``call``."""
+    """An action that may have to call an operator.
 
-    def method(self, options: dict[str, Any], command: Any) -> str:
+    With ``call: only``, the task ends with the call, so that a hook can page somebody. With ``call: made``, the next
+    task waits for that operator.
+    """
+
+    def choose_method(self, options: dict[str, Any], command: Any) -> str:
         """Return operator or command. If the task does not choose, return command if there is a command line."""
         chosen = str(options["method"])
         if chosen == "auto":
@@ -95,7 +99,7 @@ class OperatorAction(HostAction):
         terminal = Terminal(self._host_name, lambda text: str(hide(text, self._secrets)))
         return OperatorOptions(terminal, call=options["call"] != "made", wait=options["call"] != "only")
 
-    def call_for(self, problem: str) -> NoReturn:
+    def call_operator(self, problem: str) -> NoReturn:
         """End the task, so that the next one can page somebody. ``problem``: why the server does not respond."""
         impact = "An installer was running there. Until the server is back, its users may have no mail."
         steps = [

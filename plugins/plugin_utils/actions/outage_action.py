@@ -37,7 +37,7 @@ class OutageAction(HostAction):
     """An action after which its server is unavailable for a while."""
 
     def outage_guard(self, session: Session, need: str, cluster_node: str | None = None) -> OutageGuard:
-        """Return the guard for the task's host. For the arguments see ``OutageGuard``."""
+        """Return the guard for the task's host. ``need``: what takes it down, such as "a restart"."""
         return OutageGuard(session, partial(self._open_shell, session), need, cluster_node)
 
     def check_dag(self, guard: OutageGuard) -> bool:
@@ -68,7 +68,7 @@ class OutageAction(HostAction):
         others = [host for host in batch if host != own_host]
         for host in others:
             run_facts.remember(f"task {task._uuid} has {guard.name} in the batch of {host}")
-        addresses = [self._reader_of(host)("ansible_host") for host in others]
+        addresses = [self._variable_reader(host)("ansible_host") for host in others]
         batch_computers = (
             set() if task.delegate_to else {server_names.computer_of(name) for name in (*others, *addresses)}
         )

@@ -15,7 +15,7 @@ from ansible.errors import AnsibleError
 from ..hosts.accounts import same_account
 from ..hosts.winrm.ansible_winrm_options import value_for, variables_for
 from ..wording.lists import join_names
-from .credential_hints import PASSWORDS, TRANSPORTS
+from .credential_hints import CONNECTION_PREFIX, PASSWORDS
 from .kerberos import has_ticket, logons
 from .own_connection import can_go_beside
 
@@ -103,4 +103,4 @@ def _reader(variables: Mapping[str, Any]) -> Callable[[str], Any]:
 
 
 def _is_for_windows(connection: Any) -> bool:
-    return str(connection).startswith(TRANSPORTS) or can_go_beside(connection)
+    return str(connection).startswith(CONNECTION_PREFIX) or can_go_beside(connection)

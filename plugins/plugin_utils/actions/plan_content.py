@@ -48,7 +48,7 @@ class Covered(NamedTuple):
     kind: str
     name: str
     sha256: str
-    earlier: str
+    sha256_in_v1_2: str
     """The hash that version 1.2.0 has made of it, which may cover less."""
 
 
@@ -56,7 +56,7 @@ class Content(NamedTuple):
     """The packages, command lines and custom tasks of a plan."""
 
     rows: list[ContentRow]
-    earlier: list[ContentRow]
+    rows_in_v1_2: list[ContentRow]
     """The same with the hashes of version 1.2.0."""
     uses: list[Use]
     sources: dict[str, dict[str, str]]
@@ -70,7 +70,7 @@ def read_content(
 ) -> Content:
     """Return the content of a plan, and the task files in it.
 
-    ``servers``: the ``SETTINGS`` of each, see ``scopes.by_setting``. ``updates_of``: returns the updates of the run,
+    ``servers``: the variables of each, by their ``SETTINGS``. ``updates_of``: returns the updates of the run,
     with the options in which a server differs.
     """
     cache_by_options: dict[str, tuple[Updates, list[Covered]]] = {}
@@ -95,7 +95,7 @@ def read_content(
             {host: [(item.kind, item.name, item.sha256) for item in covered] for host, covered in items.items()}
         ),
         content_rows(
-            {host: [(item.kind, item.name, item.earlier) for item in covered] for host, covered in items.items()}
+            {host: [(item.kind, item.name, item.sha256_in_v1_2) for item in covered] for host, covered in items.items()}
         ),
         uses,
         sources,
@@ -125,10 +125,10 @@ def _cover_updates(updates: Iterable[Update]) -> Iterator[Covered]:
 def _cover_command(name: str, lines: Any) -> Covered:
     """Return command lines with a hash of all their characters."""
     public = scrub(lines)
-    earlier = sha256(public)
+    public_hash = sha256(public)
     if HIDDEN not in canonical(public):
-        return Covered(COMMANDS, name, earlier, earlier)
-    return Covered(COMMANDS, name, _slow_hash(json.dumps(lines, sort_keys=True, default=str), earlier), earlier)
+        return Covered(COMMANDS, name, public_hash, public_hash)
+    return Covered(COMMANDS, name, _slow_hash(json.dumps(lines, sort_keys=True, default=str), public_hash), public_hash)
 
 
 @cache
@@ -183,7 +183,7 @@ def _hash_package(update: Update) -> str:
 
 
 def _cover_settings(given: Mapping[str, GivenVariable]) -> Iterator[Covered]:
-    """Yield the command lines in the settings of a server. ``given``: see ``scopes.by_setting``."""
+    """Yield the command lines in the settings of a server. ``given``: its variables by setting."""
     for name in filter(given.__contains__, _COMMANDS):
         yield _cover_command(PREFIX + name, value_of(name, given))
 
@@ -202,7 +202,7 @@ def _cover_tasks(uses: Iterable[Use], tasks: CustomTasks) -> Iterator[Covered]:
 def of_task_file(reading: Reading, place: Place) -> Iterator[Covered]:
     """Yield a task file, and the files and roles that it includes."""
     for name, digest in reading.hashes:
-        yield Covered(TASKS, f"The {name} in {place}", digest, reading.earlier.get(digest, digest))
+        yield Covered(TASKS, f"The {name} in {place}", digest, reading.hashes_in_v1_2.get(digest, digest))
 
 
 def list_name(place: Place) -> str:

@@ -45,7 +45,7 @@ def check_content(
     ``read_updates``: returns the updates of the run. It takes the options in which a server differs from the task.
     """
     content = plan_content.read_content(settings_by_host, read_updates, custom_tasks)
-    comparison = compare_content(approved_digest, approved, plan, content.rows, content.earlier)
+    comparison = compare_content(approved_digest, approved, plan, content.rows, content.rows_in_v1_2)
     cover_content(plan, comparison.content)
     keep_copies(content.uses, custom_tasks)
     verdict = custom_tasks.evaluate(content.uses, lambda use: strategy_of(use.place, use.host, plan))

@@ -54,17 +54,17 @@ def begins_playbook(play: Any) -> bool:
     return _first_lines[file] == line
 
 
-def precedes_own_play(play: Any) -> bool:
+def precedes_user_play(play: Any) -> bool:
     """Return whether a play belongs to start_run, and a user's playbook has imported that instead of apply."""
     return _file_and_line(play)[0] == START and bool(play.vars.get(_OWN_PLAY))
 
 
-def is_in_own_playbook(task: Any) -> bool:
+def is_in_user_playbook(task: Any) -> bool:
     """Return whether a task is in a user's play, or in the start_run before one."""
     if not _has_file(task) or not hasattr(task, "get_play"):
         return False
     play = task.get_play()
-    return play is not None and (precedes_own_play(play) or not is_our_play(play))
+    return play is not None and (precedes_user_play(play) or not is_our_play(play))
 
 
 def finishes_run(play: Any) -> bool:
@@ -74,7 +74,7 @@ def finishes_run(play: Any) -> bool:
 
 def playbook_name(play: Any) -> str:
     """Return the name of the playbook that begins with a play, or an empty text if that is a user's own."""
-    if precedes_own_play(play):
+    if precedes_user_play(play):
         return ""
     file = _file_and_line(play)[0]
     if file == START and play.vars.get(reinstall.VARIABLE):

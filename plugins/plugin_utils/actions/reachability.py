@@ -28,7 +28,7 @@ from .folders import record_folder
 
 T = TypeVar("T")
 
-LATELY = 4 * 3600.0
+RECENT_SECONDS = 4 * 3600.0
 """Seconds. A setup takes two hours at most, even if its run was killed, and may restart the host at its end."""
 _PAUSE = 2.0
 _SLOW = 5.0
@@ -107,7 +107,7 @@ def _read_with_one_retry(session: Session, read: Callable[[], T]) -> T:
 def remember_change(address: str) -> None:
     """Mark a host as about to be changed. If the mark cannot be written, the run continues without it."""
     for folder in _folders():
-        mark = folder / name_of(address)
+        mark = folder / file_name_of(address)
         with suppress(OSError):
             was_marked = _is_recent(mark)
             folder.mkdir(parents=True, exist_ok=True)
@@ -127,7 +127,7 @@ def remember_change(address: str) -> None:
 
 def was_changed_recently(address: str) -> bool:
     """Return whether any run on this control node has changed the host recently."""
-    return any(_is_recent(folder / name_of(address)) for folder in _folders())
+    return any(_is_recent(folder / file_name_of(address)) for folder in _folders())
 
 
 def own_folder() -> Path:
@@ -144,7 +144,7 @@ def _folders() -> Iterator[Path]:
             yield record / _FOLDER
 
 
-def name_of(address: str) -> str:
+def file_name_of(address: str) -> str:
     """Return the name of a file about a host."""
     return re.sub(r"[^\w.:%-]", "_", address.casefold())
 
@@ -152,11 +152,11 @@ def name_of(address: str) -> str:
 def _is_mark(path: Path) -> bool:
     """Return whether a file is one that ``remember_change`` makes: empty, and named after a host."""
     status = path.lstat()
-    return stat.S_ISREG(status.st_mode) and not status.st_size and path.name == name_of(path.name)
+    return stat.S_ISREG(status.st_mode) and not status.st_size and path.name == file_name_of(path.name)
 
 
 def _is_recent(path: Path) -> bool:
     try:
-        return abs(time.time() - path.stat().st_mtime) < LATELY
+        return abs(time.time() - path.stat().st_mtime) < RECENT_SECONDS
     except OSError:
         return False

@@ -24,11 +24,11 @@ from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
 from ..hosts.jobs import boot_epoch, has_boot_time_changed
 from ..hosts.restart import BACK, GOING, SETTLE, settle
 from ..hosts.session import Session
-from .reachability import name_of, own_folder, read_when_reachable
+from .reachability import file_name_of, own_folder, read_when_reachable
 
-MOST = 5
+MAX_RESTARTS = 5
 """Maximum of restarts to wait for. If Windows restarts more often, something is wrong."""
-_SOON = 7200.0
+_RESTART_PERIOD_SECONDS = 7200.0
 """Seconds after a start in which Windows may restart again."""
 _SHUTDOWN_SOURCE = "User32"
 _SHUTDOWN_EVENT = 1074
@@ -56,7 +56,7 @@ def has_restarted(address: str, boot_time: str) -> bool:
 def may_restart_again() -> bool:
     """Return whether a run has restarted any host recently, which may then restart again."""
     with suppress(OSError):
-        return any(time.time() - file.stat().st_mtime < _SOON for file in _folder().iterdir())
+        return any(time.time() - file.stat().st_mtime < _RESTART_PERIOD_SECONDS for file in _folder().iterdir())
     return False
 
 
@@ -81,7 +81,7 @@ def wait_after_restart(session: Session, address: str) -> bool:
         if session.clock.now() - started > GOING or not _shutdown_pending(session, boot_time):
             return False
         session.clock.sleep(_PAUSE)
-    if len(boot_times) > MOST:
+    if len(boot_times) > MAX_RESTARTS:
         forget_restart(address)
         raise WaitTimeout(
             f"Windows has restarted on its own {len(boot_times)} times since the run restarted it",
@@ -128,13 +128,13 @@ def _folder() -> Path:
 
 
 def _path(address: str) -> Path:
-    return _folder() / name_of(address)
+    return _folder() / file_name_of(address)
 
 
 def _read_boot_times(address: str) -> list[str]:
     path = _path(address)
     with suppress(OSError, UnicodeDecodeError, Unreadable):
-        if abs(time.time() - path.stat().st_mtime) < _SOON:
+        if abs(time.time() - path.stat().st_mtime) < _RESTART_PERIOD_SECONDS:
             boot_times = limits.read(path).decode().split()
             return [boot_time for boot_time in boot_times if boot_epoch(boot_time)]
     return []

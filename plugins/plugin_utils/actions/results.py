@@ -17,7 +17,7 @@ from ..hosts.clock import Clock, RehearsalClock
 from ..reports.times import to_timestamp
 from ..rolling.data_format import Step, read_step
 
-RECORDED: Final = (
+_RECORDED_STEP_KEYS: Final = (
     "index",
     "of",
     "host",
@@ -58,19 +58,19 @@ def plain(value: Any) -> Any:
     raise TypeError(f"{type(value).__name__} is no JSON type")
 
 
-def failure(shown: Mapping[str, Any], words: str, problems: Sequence[Mapping[str, str]]) -> dict[str, Any]:
-    """Return the result ``shown`` as a failed one: see ``failed_with``."""
-    return {**shown, **failed_with(words, problems)}
+def failure(result: Mapping[str, Any], heading: str, problems: Sequence[Mapping[str, str]]) -> dict[str, Any]:
+    """Return the result as a failed one. Its message is the heading, followed by all problems."""
+    return {**result, **failed_with(heading, problems)}
 
 
-def failed_with(words: str, problems: Sequence[Mapping[str, str]]) -> Result:
-    """Return the keys of a failure: ``words`` followed by all problems, and each remedy once.
+def failed_with(heading: str, problems: Sequence[Mapping[str, str]]) -> Result:
+    """Return the keys of a failure: ``heading`` followed by all problems, and each remedy once.
 
     problems: ``what`` and ``remedy`` of each.
     """
     what = "; ".join(problem["what"].rstrip(".") for problem in problems)
     remedy = " ".join(dict.fromkeys(problem["remedy"] for problem in problems))
-    return {"failed": True, "msg": f"{words}: {what}.", "remedy": remedy}
+    return {"failed": True, "msg": f"{heading}: {what}.", "remedy": remedy}
 
 
 def hide(value: Any, secrets: Sequence[str]) -> Any:
@@ -181,4 +181,4 @@ def predict_steps(steps: Iterable[Step]) -> list[dict[str, Any]]:
 
 def recorded_step(step: Step) -> dict[str, Any]:
     """Return the keys of a planned step that the change record keeps."""
-    return {key: step[key] for key in RECORDED if key in step}
+    return {key: step[key] for key in _RECORDED_STEP_KEYS if key in step}

@@ -25,14 +25,14 @@ from ..settings import dates, statement_text, window
 from ..settings.spec import PREFIX
 from ..settings.suggestions import did_you_mean, nearest
 from ..settings.values import Mistake
-from .action import EXPECTED
+from .action import EXPECTED_ERRORS
 from .custom_tasks import task_files
-from .custom_tasks.inspection import MODULES, CustomTasks
+from .custom_tasks.inspection import BROKEN_TASK_REMEDY, CustomTasks
 from .folders import control_file, site_settings, with_ca_file
 from .update_action import UpdateAction
 
 Check = Callable[[], object]
-"""A call that raises one of the ``EXPECTED`` errors if a value is invalid."""
+"""A call that raises one of the ``EXPECTED_ERRORS`` errors if a value is invalid."""
 
 _UPDATE = f"{PREFIX}update"
 _CATALOGUE = f"{PREFIX}catalogue"
@@ -197,7 +197,9 @@ def check_task_file(path: str, setting: str, loader: Any, custom_tasks: CustomTa
     for finding in custom_tasks.read(file).findings:
         # Ansible would end the run when it reaches the file, and restore nothing.
         if finding.kind is task_files.Kind.BROKEN and not finding.included:
-            raise Refused(f"{setting} names {file}, which Ansible cannot run: {finding.what}", remedy=MODULES)
+            raise Refused(
+                f"{setting} names {file}, which Ansible cannot run: {finding.what}", remedy=BROKEN_TASK_REMEDY
+            )
 
 
 def find_mistake_in_stated(text: str) -> Mistake | None:
@@ -247,7 +249,7 @@ def _run_check(setting: str, check: Check) -> Mistake | None:
     """Return the mistake that a check finds in a setting, or None."""
     try:
         check()
-    except EXPECTED as error:
+    except EXPECTED_ERRORS as error:
         what = str(error).rstrip(".")
         if setting not in what:
             what = f"{setting}: {what}"

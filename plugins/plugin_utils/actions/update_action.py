@@ -43,18 +43,18 @@ class UpdateAction(ControlAction):
     If it works on a host, ``HostAction`` is its second base class.
 
     A server's return to service must not depend on a package folder or a catalogue file. So in the collection's roles
-    a fault of these fails no task: it is added to ``unusable``, which the preflight checks and the plan refuse.
+    a fault of these fails no task: it is added to ``catalogue_faults``, which the preflight checks and the plan refuse.
     """
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Begin without a catalogue."""
-        self.unusable: dict[str, str] = {}
+        self.catalogue_faults: dict[str, str] = {}
         """What is wrong with package folders and catalogue files -> its remedy."""
         self._catalogues: dict[tuple[str, ...], dict[str, Update]] = {}
         return super().run(tmp, task_vars)
 
     @property
-    def defers_faults(self) -> bool:
+    def defers_catalogue_faults(self) -> bool:
         """True if a later task reports the faults of package folders and catalogue files."""
         return self._task_variables.get("ansible_collection_name") == "mailops.exchange"
 
@@ -81,7 +81,7 @@ class UpdateAction(ControlAction):
         return [known[key] for key in options["updates"]]
 
     def updates_of_run(self, options: dict[str, Any], *, packaged: bool = False) -> list[Update]:
-        """Return these entries with the updates that they require. ``packaged``: see ``with_required``."""
+        """Return these entries with their prerequisites. ``packaged``: leave out prerequisites without a package."""
         known = self.known_updates(options, options["updates"])
         return with_required(known, options["updates"], packaged=packaged)
 
@@ -94,7 +94,7 @@ class UpdateAction(ControlAction):
         try:
             known, keys_by_name = self._with_keys(options, keys)
         except (CatalogueError, Refused) as error:
-            if options.get("update") or (isinstance(error, UnknownUpdate) and not self.unusable):
+            if options.get("update") or (isinstance(error, UnknownUpdate) and not self.catalogue_faults):
                 raise
             self._defer(error)
             known = catalogue.load()
@@ -144,7 +144,7 @@ class UpdateAction(ControlAction):
             self._defer(error)
             return harmful()
 
-    def question(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> Question:
+    def patch_level_question(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> Question:
         """Return what the servers are compared with.
 
         ``known``: the result of ``known_updates``. ``built_in``: the date of the collection's own catalogue.
@@ -184,7 +184,9 @@ class UpdateAction(ControlAction):
             except OSError as error:
                 # The later tasks would read the files again, and take whatever is there by then.
                 what = f"The catalogue of this run cannot be saved in Ansible's temporary folder: {error.strerror}."
-                self.unusable[what] = "Free space on the control node, or set ANSIBLE_LOCAL_TEMP to another folder."
+                self.catalogue_faults[what] = (
+                    "Free space on the control node, or set ANSIBLE_LOCAL_TEMP to another folder."
+                )
 
     def _with_keys(self, options: dict[str, Any], names: list[str]) -> tuple[dict[str, Update], dict[str, list[str]]]:
         """Return the catalogue, and the keys for each name. Raises the same errors as ``update``."""
@@ -216,12 +218,12 @@ class UpdateAction(ControlAction):
                 self._defer(error)
 
     def _defer(self, error: CatalogueError | Refused) -> None:
-        """Add an error to ``unusable``, or raise it if no later task would report it."""
-        if not self.defers_faults:
+        """Add an error to ``catalogue_faults``, or raise it if no later task would report it."""
+        if not self.defers_catalogue_faults:
             raise error
-        self.unusable[sentence(str(error))] = sentence(error.remedy, capital=True)
+        self.catalogue_faults[sentence(str(error))] = sentence(error.remedy, capital=True)
 
-    def settle(self, session: Session, options: dict[str, Any]) -> None:
+    def resolve_options(self, session: Session, options: dict[str, Any]) -> None:
         """Replace the name of a release by its security update for this host. Raises Refused if there is none."""
         name = options.get("update")
         if not name or not (security.is_release(str(name)) or name == security.ALL_IN_FOLDER):

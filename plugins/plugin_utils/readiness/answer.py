@@ -39,7 +39,7 @@ class Findings:
     """False if the plan was refused, or was not made."""
     schedule: Schedule | None = None
     opens: str | None = None
-    """See ``Readiness``."""
+    """The start of the maintenance window in ISO 8601, if that is still to come."""
 
 
 def assess(findings: Findings) -> tuple[Readiness, list[Problem]]:

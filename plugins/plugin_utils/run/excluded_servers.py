@@ -57,12 +57,14 @@ def mark_members(dags: Mapping[str, DagFacts], excluded: Mapping[str, HostFacts]
     return marked
 
 
-def last_servers_of_site(out: Server, directory: Mapping[str, DirectoryServer], updated: Iterable[Server]) -> list[str]:
-    """Return those of the ``updated`` hosts without which the site of a Mailbox server that is out has none left."""
+def last_servers_of_site(
+    unavailable: Server, directory: Mapping[str, DirectoryServer], updated: Iterable[Server]
+) -> list[str]:
+    """Return those of the ``updated`` hosts without which the site of an unavailable Mailbox server has none left."""
     site_of_server = {
         name: entry["site"] for name, entry in directory.items() if entry["role"] == "mailbox" and entry["site"]
     }
-    site = site_of_server.pop(out.computer, None)
+    site = site_of_server.pop(unavailable.computer, None)
     others_in_site = [name for name in site_of_server if site_of_server[name] == site]
     if len(others_in_site) != 1:
         return []

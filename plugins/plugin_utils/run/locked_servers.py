@@ -29,7 +29,7 @@ def affected_hosts(plan: Plan) -> list[str]:
     return list(dict.fromkeys(step["host"] for step in plan["steps"])) if plan["changes"] else []
 
 
-def servers_to_lock(working: Iterable[str], estate: Estate, waves: Collection[Iterable[str]] = ()) -> list[str]:
+def servers_to_lock(hosts: Iterable[str], estate: Estate, waves: Collection[Iterable[str]] = ()) -> list[str]:
     """Return these hosts and those that stand in for them, in an order that is the same for every run.
 
     estate: the input of the planner (``hosts``, ``dags``, ``directory``), with ``absent`` and ``absent_sets``: hosts of
@@ -37,7 +37,7 @@ def servers_to_lock(working: Iterable[str], estate: Estate, waves: Collection[It
     """
     computer_of = computer_names(estate)
     places_of = {host: _places_of(host, name, estate) for host, name in computer_of.items()}
-    updated_hosts = {host for host in working if host in computer_of}
+    updated_hosts = {host for host in hosts if host in computer_of}
     affected_places: set[Place] = set()
     for host in updated_hosts:
         affected_places |= places_of[host] | _witnessed_dags(computer_of[host], estate)

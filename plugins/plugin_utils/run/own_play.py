@@ -113,7 +113,8 @@ def delegation_refusal(delegate: str) -> str:
 def own_tasks_refusal(plan: Plan) -> str:
     """Return why a play must have no tasks that can fail beside the role, or an empty text if it may."""
     for host, turn in plan["turns"].items():
-        if turn.get("goes_on"):
+        outage_continues = turn.get("goes_on")
+        if outage_continues:
             return (
                 f"Mail in the cluster {turn['cluster']} stays offline from the update of {host} until that of the next"
                 " node. If one of your tasks failed in between, Ansible would end the playbook, and mail would stay"

@@ -65,12 +65,12 @@ class Place(NamedTuple):
         }[self.kind]
 
     @property
-    def restores(self) -> bool:
+    def is_needed_to_restore(self) -> bool:
         """True if no server gets back into service without it."""
         return self.kind == BALANCER and self.name != "leave"
 
     @property
-    def reads(self) -> bool:
+    def runs_before_plan(self) -> bool:
         """True if it runs while the servers are read, before there is a plan."""
         return (self.kind, self.name) in ((BALANCER, "state"), (UPDATE, "check"), (UPDATE, "client"))
 
@@ -115,7 +115,7 @@ def strategy_of(place: Place, host: str, plan: Plan) -> Strategy | None:
     steps = (step for step in plan["steps"] if step["host"] == host and step["step"] in step_names)
     phases = {step["phase"] for step in steps if place.update in ("", step["object"])}
     if not phases:
-        return Strategy.LINEAR if place.reads else None
+        return Strategy.LINEAR if place.runs_before_plan else None
     return _strategy(free="finish" in phases or (host_runs_free and phases != {"prepare"}))
 
 

@@ -24,7 +24,8 @@ VERIFIED = "exchange_roll_verified"
 """Result of the check of the version after an update."""
 INSTALLED = "exchange_roll_installed"
 ROTATION = "exchange_roll_rotation"
-ASKED = "exchange_roll_mail_asked"
+MAIL_PROBE = "exchange_roll_mail_asked"
+"""Result of the check, before the first update, whether the server accepts mail for the test address."""
 RESUMED = "exchange_roll_resumed"
 """Result of resuming the DAG's automatic failback after a run that is not complete."""
 LOCK = "exchange_roll_lock"
@@ -95,7 +96,7 @@ class Progress(TypedDict):
     """The others still have to wait for it."""
 
 
-class Glance(TypedDict, total=False):
+class UncheckedFacts(TypedDict, total=False):
     """The keys of ``HostFacts`` that one host reads of all others. A host that was not read has none."""
 
     maintenance: object
@@ -107,8 +108,8 @@ class Glance(TypedDict, total=False):
 class Hosts:
     """The hosts of a run, as one of them sees them.
 
-    ``variables``: host -> its variables. ``play``: hosts with which the play began. ``there``: those of them that are
-    still in it.
+    ``variables``: host -> its variables. ``play``: hosts with which the play began. ``name``: the host that sees
+    the others.
     """
 
     def __init__(
@@ -117,18 +118,17 @@ class Hosts:
         name: str,
         variables: Mapping[str, Mapping[str, Any]],
         play: Collection[str],
-        there: Collection[str],
+        still_in_play: Collection[str],
     ) -> None:
         """Save the arguments. In Ansible's own lists, each access to a host would evaluate a template."""
         self.plan = plan or no_plan()
         self.name = name
         self.play = list(play)
-        self.there = frozenset(there)
-        """The hosts that are still in the play."""
+        self.still_in_play = frozenset(still_in_play)
         self._variables = variables
         self._facts: dict[str, Mapping[str, Any]] = {}
         self._states: dict[str, HostState] = {}
-        self.own = self.state(name)
+        self.own_state = self.state(name)
         """The state of the host that sees the others."""
         self.run = RunState.of(self.fact(name, RUN))
         self.planned: list[str] = list(self.plan["predicted"]["hosts"])
@@ -143,7 +143,7 @@ class Hosts:
         """Return the facts of a host. Raises WrongForm."""
         return read_host_facts(self.fact(host, FACTS), FACTS)
 
-    def glances(self) -> dict[str, Glance]:
+    def unchecked_facts(self) -> dict[str, UncheckedFacts]:
         """Return the facts of all hosts of the play without a check, because each task of each host may ask."""
         return {host: self.fact(host, FACTS) for host in self.play}
 
@@ -153,7 +153,7 @@ class Hosts:
             self._states[host] = HostState.of(self.fact(host, STATE))
         return self._states[host]
 
-    def those(self, hosts: Iterable[str], test: Callable[[HostState], object]) -> list[str]:
+    def select_by_state(self, hosts: Iterable[str], test: Callable[[HostState], object]) -> list[str]:
         """Return the hosts whose state passes a test."""
         return [host for host in hosts if test(self.state(host))]
 
@@ -167,7 +167,7 @@ def progress(hosts: Hosts) -> Progress:
     """Return the progress of the run."""
     plan = hosts.plan
     name = hosts.name
-    hosts_where = hosts.those
+    hosts_where = hosts.select_by_state
     turns = plan["turns"]
     waves = plan["waves"]
 
@@ -193,7 +193,7 @@ def progress(hosts: Hosts) -> Progress:
     own_unit = unit_of_host.get(name)
     open_in_own_unit = (host for host in unique(unprepared, unfinished) if unit_of_host.get(host) == own_unit)
     failback_waits_for = unstarted or hosts_where(open_in_own_unit, lambda state: not state.healthy)
-    dropped = [host for host in hosts.play if host not in hosts.there]
+    dropped = [host for host in hosts.play if host not in hosts.still_in_play]
     dag_members = [host for host, dag in plan["members"].items() if dag == own_unit]
     first_of_wave = waves[own_wave][:1] if name in turns else []
     wave_start_decided = hosts_where(
@@ -231,10 +231,10 @@ def progress(hosts: Hosts) -> Progress:
         "set_left": any(host in postponed for host in pool_members),
         "set_under_way": any(is_out_of_pool(hosts.fact(host, ROTATION)) for host in pool_members),
         "set_failing": [host for host in pool_members if host != name and hosts.fact(host, INSTALLED).get("failed")],
-        "mail_closed": unique(*(_servers_refusing_mail(hosts.fact(host, ASKED)) for host in hosts.planned)),
+        "mail_closed": unique(*(_servers_refusing_mail(hosts.fact(host, MAIL_PROBE)) for host in hosts.planned)),
         "wave_first": first_of_wave[0] if first_of_wave else None,
         "wave_begun": bool(hosts_where(first_of_wave, lambda state: state.wave_begun)),
-        "wave_pending": any(host in hosts.there for host in first_of_wave) and not wave_start_decided,
+        "wave_pending": any(host in hosts.still_in_play for host in first_of_wave) and not wave_start_decided,
     }
 
 

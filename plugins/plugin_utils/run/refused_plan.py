@@ -21,19 +21,19 @@ def plan_restoration_only(plan: Plan, hosts: Mapping[str, HostFacts], refusal_te
     ``hosts``: the data of each server.
     """
     progress = {host: saved_progress(facts) for host, facts in hosts.items() if host in plan["final"]["hosts"]}
-    out = [host for host in progress if _is_out_of_service(host, hosts[host])]
-    if all(must_return(host, hosts[host]) for host in out):
+    out_of_service = [host for host in progress if _is_out_of_service(host, hosts[host])]
+    if all(must_return(host, hosts[host]) for host in out_of_service):
         return {}
     # A server that is partly updated cannot be put back, nor can a node whose cluster depends on its update.
-    must_finish = [host for host in out if progress[host].installer_started or plan["clusters"].get(host)]
+    must_finish = [host for host in out_of_service if progress[host].installer_started or plan["clusters"].get(host)]
     held = [host for host in progress if host not in must_finish]
     front_ends = [host for wave in plan["waves"][: plan["front_waves"]] for host in wave]
     return {
         "id": "plan",
         "holds": held,
         "holds_in_pool": [host for host in held if host not in front_ends],
-        "puts_back": [host for host in out if host not in must_finish],
-        "msg": f"{refusal_text} This run only brings {', '.join(out)} back into service, and runs no hooks.",
+        "puts_back": [host for host in out_of_service if host not in must_finish],
+        "msg": f"{refusal_text} This run only brings {', '.join(out_of_service)} back into service, and runs no hooks.",
     }
 
 

@@ -74,7 +74,8 @@ def role_steps(
         last_todo = sections[-1]["of"][turn["host"]]
         first_todo["begins"] = True
         last_todo["ends"] = True
-        if "shells" in turn and turn["set"] and turn["install"] and not _steps_named(turn, "leave_rotation"):
+        is_modern_pool_member = "shells" in turn and turn["set"]
+        if is_modern_pool_member and turn["install"] and not _steps_named(turn, "leave_rotation"):
             first_todo["leave_rotation"] = []
     return [section for section in sections if any(section["of"].values())]
 
@@ -203,7 +204,8 @@ def _add_installation(todos: Mapping[str, Todo], turn: Turn, step: Step, facts: 
         position = installs_and_restarts.index(step)
         if position > 0 and installs_and_restarts[position - 1]["step"] == "install_update":
             installation["shares_restart"] = True
-        if "shells" in turn and not _is_setup_in_progress(update, facts):
+        is_modern = "shells" in turn
+        if is_modern and not _is_setup_in_progress(update, facts):
             installation["needs_maintenance_mode"] = True
         if key == "installations":
             todos[turn["host"]]["installs"] = True

@@ -28,28 +28,28 @@ class Stop(TypedDict):
 def stop_in_wave(hosts: Hosts, batch: Sequence[str], refusal: str = "") -> Stop:
     """Return whether the run stops at a host. ``refusal``: why its play cannot follow the plan."""
     others = [host for host in unique(hosts.play, hosts.planned) if host != hosts.name]
-    cut_short = [host for host in hosts.those(others, lambda state: state.is_cut_short) if host not in batch]
+    cut_short = [host for host in hosts.select_by_state(others, lambda state: state.is_cut_short) if host not in batch]
     if cut_short and _awaits_update(hosts):
         return Stop(stops=True, why="", needs_later_play=True, ends_run=False)
 
-    failed = hosts.those([hosts.name, *others], lambda state: _has_failed(hosts, state))
-    why = _tell_once(hosts, batch, refusal) if refusal else _why_host_fails(hosts, failed)
+    failed = hosts.select_by_state([hosts.name, *others], lambda state: _has_failed(hosts, state))
+    why = _refusal_for_host(hosts, batch, refusal) if refusal else _why_host_fails(hosts, failed)
     stops = bool(why or failed)
     # With strategy free, a server that has failed may still be on its way back.
-    at_work = hosts.those(unique(batch, failed), lambda state: not state.has_left_role)
+    at_work = hosts.select_by_state(unique(batch, failed), lambda state: not state.has_left_role)
     ends_run = stops and hosts.run.started and not (at_work or cut_short)
     return Stop(stops=stops, why=why, needs_later_play=False, ends_run=ends_run)
 
 
-def _tell_once(hosts: Hosts, batch: Sequence[str], refusal: str) -> str:
+def _refusal_for_host(hosts: Hosts, batch: Sequence[str], refusal: str) -> str:
     """Return the refusal for the first host of the batch, and a short reason for the others."""
-    has_told = hosts.those(hosts.play, lambda state: refusal in state.problems)
-    first = [*has_told, *batch, hosts.name][0]
+    reporting_hosts = hosts.select_by_state(hosts.play, lambda state: refusal in state.problems)
+    first = [*reporting_hosts, *batch, hosts.name][0]
     return refusal if first == hosts.name else f"{hosts.name} is skipped for the same reason as {first}."
 
 
 def _awaits_update(hosts: Hosts) -> bool:
-    return hosts.name in hosts.plan["turns"] and not hosts.own.has_turn
+    return hosts.name in hosts.plan["turns"] and not hosts.own_state.has_turn
 
 
 def _has_failed(hosts: Hosts, state: HostState) -> bool:
@@ -59,8 +59,8 @@ def _has_failed(hosts: Hosts, state: HostState) -> bool:
 
 def _why_host_fails(hosts: Hosts, failed: Sequence[str]) -> str:
     """Return why the host's update has failed or cannot begin, or an empty text."""
-    if hosts.name in failed or (_awaits_update(hosts) and hosts.own.has_left_role):
-        return " ".join(hosts.own.problems)
+    if hosts.name in failed or (_awaits_update(hosts) and hosts.own_state.has_left_role):
+        return " ".join(hosts.own_state.problems)
     if not _awaits_update(hosts):
         return ""
     if failed:

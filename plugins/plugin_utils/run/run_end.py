@@ -76,12 +76,15 @@ def due_at_end(
 ) -> End:
     """Return what is due on a host at the end of the run.
 
-    ``alone``: no other host reaches the end. For the other arguments, see ``due_at_start``.
+    ``hooks``: the places that have custom tasks. ``closed``: the maintenance window has ended. ``rehearsal``: the run
+    is in check mode. ``alone``: no other host reaches the end.
     """
     plan = hosts.plan
     name = hosts.name
     run_progress = progress(hosts)
-    not_done = unique(run_progress["unprepared"], run_progress["unfinished"], run_progress["open_finish"])
+    hosts_with_open_failback = run_progress["open_finish"]
+    unfinished_dag = run_progress["held"]
+    not_done = unique(run_progress["unprepared"], run_progress["unfinished"], hosts_with_open_failback)
     is_complete = not not_done and name in hosts.planned
     all_hosts = unique(hosts.play, hosts.planned)
     all_problems = unique(*(_problems(hosts, host, hooks) for host in all_hosts))
@@ -94,17 +97,17 @@ def due_at_end(
     if has_stopped and not all_problems:
         problems_for_hook = ["The run is not complete: see its output and its change record."]
 
-    pending = pending_hooks({host: facts.get("pending_hooks") or () for host, facts in hosts.glances().items()})
+    pending = pending_hooks({host: facts.get("pending_hooks") or () for host, facts in hosts.unchecked_facts().items()})
     due_places = _due_hooks(hosts, run_progress, pending["after_run"], complete=is_complete)
     due_hooks = [place for place in due_places if place in hooks]
     removes_progress = is_complete and not (has_stopped or "always" in due_hooks or rehearsal)
     is_left_incomplete = bool(not_done) and not run_progress["unstarted"]
     return {
-        "failback_waits": _why_no_failback(hosts, run_progress["finish_waits"], closed=closed),
+        "failback_waits": _why_no_failback(hosts, run_progress["finish_waits"], window_has_ended=closed),
         "incomplete": _describe_incomplete_run(not_done, run_progress["updated"]) if is_left_incomplete else "",
-        "failback_paused": _paused_failback(hosts, run_progress["held"]),
+        "failback_paused": _paused_failback(hosts, unfinished_dag),
         # An operator who has been called may start Setup at any moment, as with an installer that is running.
-        "restore": hosts.own.is_cut_short and "hook attention" not in hosts.own.custom,
+        "restore": hosts.own_state.is_cut_short and "hook attention" not in hosts.own_state.custom,
         "returns": not rehearsal and _was_passed_over(hosts),
         "dag_files": _steps_that_remove_dag_file(hosts, run_progress),
         "complete": is_complete,
@@ -121,7 +124,7 @@ def due_at_end(
         "cut_short": " ".join(unique(*(_ended_plays(hosts, host, hooks) for host in all_hosts))),
         "problems": " ".join(filter(None, [*own_problems, refusal])) if own_problems else "",
         "still_open": refusal
-        or _still_open(hosts, run_progress, not_done, closed=closed, explained=bool(all_problems)),
+        or _still_open(hosts, run_progress, not_done, window_has_ended=closed, explained=bool(all_problems)),
     }
 
 
@@ -134,7 +137,7 @@ def _hosts_that_save(place: str, plan: Plan) -> list[str]:
 
 def _locks_to_release(hosts: Hosts, *, alone: bool) -> list[str]:
     """Return the host itself if it is locked. The first host also gets the servers that do not reach the end."""
-    reaching_end = [] if alone else [host for host in hosts.play if host in hosts.there]
+    reaching_end = [] if alone else [host for host in hosts.play if host in hosts.still_in_play]
     is_first = not reaching_end or reaching_end[0] == hosts.name
     return [host for host in hosts.run.locked if host == hosts.name or (is_first and host not in reaching_end)]
 
@@ -142,7 +145,8 @@ def _locks_to_release(hosts: Hosts, *, alone: bool) -> list[str]:
 def _steps_that_remove_dag_file(hosts: Hosts, run_progress: Progress) -> list[Step]:
     """Return the steps that remove the host's state file of its DAG, if another member has finished that DAG."""
     dag = hosts.plan["members"].get(hosts.name)
-    if dag is None or run_progress["held"] or run_progress["unstarted"] or hosts.own.failback == "done":
+    dag_is_unfinished = bool(run_progress["held"])
+    if dag is None or dag_is_unfinished or run_progress["unstarted"] or hosts.own_state.failback == "done":
         return []
     steps = hosts.plan["finish"][dag]["steps"]
     return [step for step in steps if step["step"] == _RESUME_FAILBACK and step["host"] == hosts.name]
@@ -150,7 +154,7 @@ def _steps_that_remove_dag_file(hosts: Hosts, run_progress: Progress) -> list[St
 
 def _was_passed_over(hosts: Hosts) -> bool:
     """Return whether the host has to return to service, and neither its update nor its rescue has tried that."""
-    state = hosts.own
+    state = hosts.own_state
     if hosts.name not in hosts.plan["turns"] or state.status in ("updating", "updated", "failed"):
         return False
     if state.has_turn and state.put_back:
@@ -178,7 +182,7 @@ def _problems(hosts: Hosts, host: str, hooks: Collection[str]) -> list[str]:
 
 def _may_be_out_of_service(hosts: Hosts) -> bool:
     facts = hosts.host_facts(hosts.name)
-    state = hosts.own
+    state = hosts.own_state
     has_failed = state.status in ("updating", "failed") or state.failback == "failed" or bool(state.problems)
     was_out = server_state(hosts.name, facts) not in (ServerState.IN_SERVICE, ServerState.UNREACHABLE)
     return bool(hosts.fact(hosts.name, FACTS)) and (has_failed or was_out)
@@ -188,15 +192,16 @@ def _disabled_problems(hosts: Hosts) -> list[str]:
     """Return a problem if the run has found Exchange disabled on the host, and has left it alone."""
     facts = hosts.host_facts(hosts.name)
     # A run enables the services of a server that has not recovered.
-    text = "" if facts["unwell"] or hosts.own.status == "updated" else describe_disabled(facts)
+    has_not_recovered = bool(facts["unwell"])
+    text = "" if has_not_recovered or hosts.own_state.status == "updated" else describe_disabled(facts)
     return [f"{hosts.name}: {text}"] if text else []
 
 
-def _why_no_failback(hosts: Hosts, not_done: Sequence[str], *, closed: bool) -> str:
+def _why_no_failback(hosts: Hosts, not_done: Sequence[str], *, window_has_ended: bool) -> str:
     """Return why the failback is postponed, or an empty text if it is not."""
     if not_done:
         return f"The failback is postponed. Not done: {', '.join(not_done)}. Fix what failed."
-    if closed:
+    if window_has_ended:
         return f"The failback is postponed: the maintenance window ended at {hosts.run.stop_after}."
     return ""
 
@@ -239,7 +244,7 @@ def _expected_version(hosts: Hosts) -> dict[str, Any]:
     plan = hosts.plan
     name = hosts.name
     # Even without changes, an earlier run may have stopped because of a service that still does not run.
-    if not plan["changes"] and (hosts.own.problems or not stopped_services(hosts.host_facts(name))):
+    if not plan["changes"] and (hosts.own_state.problems or not stopped_services(hosts.host_facts(name))):
         return {}
     expected = dict(plan["predicted"]["hosts"][name])
     for step in _own_steps(hosts):
@@ -250,7 +255,7 @@ def _expected_version(hosts: Hosts) -> dict[str, Any]:
 
 def _due_hooks(hosts: Hosts, run_progress: Progress, pending_on: Collection[str], *, complete: bool) -> list[str]:
     """Return the places that are due. ``pending_on``: the servers on which an earlier run has left ``after_run``."""
-    has_pending_hooks = hosts.planned and any(facts.get("pending_hooks") for facts in hosts.glances().values())
+    has_pending_hooks = hosts.planned and any(facts.get("pending_hooks") for facts in hosts.unchecked_facts().values())
     always_has_begun = any(hosts.state(host).always_begun for host in unique(hosts.play, hosts.planned))
     is_due = {
         "after_wave": hosts.plan["waves"] and not run_progress["unfinished"],
@@ -290,12 +295,16 @@ def _why_only_finishing(plan: Plan, gates: Sequence[CheckResult]) -> str:
     )
 
 
-def _still_open(hosts: Hosts, run_progress: Progress, not_done: Sequence[str], *, closed: bool, explained: bool) -> str:
+def _still_open(
+    hosts: Hosts, run_progress: Progress, not_done: Sequence[str], *, window_has_ended: bool, explained: bool
+) -> str:
     """Return what is open, unless the failure of a host explains it. So exit code 0 means that nothing is."""
-    if run_progress["left"] or (closed and run_progress["open_finish"]):
+    postponed_hosts = run_progress["left"]
+    hosts_with_open_failback = run_progress["open_finish"]
+    if postponed_hosts or (window_has_ended and hosts_with_open_failback):
         return (
             f"The maintenance window ended at {hosts.run.stop_after}, and the update is not complete. Remaining:"
-            f" {', '.join(unique(run_progress['left'], run_progress['open_finish']))}."
+            f" {', '.join(unique(postponed_hosts, hosts_with_open_failback))}."
         )
     if not_done and not explained:
         return f"The run is not complete. Not done: {', '.join(not_done)}."

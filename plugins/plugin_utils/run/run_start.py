@@ -11,7 +11,7 @@ from typing import TypedDict
 from ..formats.host import HostFacts
 from ..rolling.data_format import Plan, Step
 from ..updates.saved_progress import is_in_maintenance
-from .progress import Glance, Hosts, is_out_of_pool, progress
+from .progress import Hosts, UncheckedFacts, is_out_of_pool, progress
 
 _PREPARATIONS = ("prepare_directory", "stage_package", "note_databases")
 _SAVINGS = ("note_owners", "export_schema_maps", "save_tuning")
@@ -65,7 +65,7 @@ def due_at_start(hosts: Hosts, hooks: Collection[str], *, closed: bool, rehearsa
         "locks": [] if rehearsal else _locks(hosts, window_has_ended=closed),
         "leftovers": bool(facts["leftovers"]) and may_delete_leftovers,
         "to_save": [place for place in ("after_run", "always") if place in hooks and saves_hooks],
-        "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.glances().values()),
+        "catch_up": {} if name in plan["turns"] else _hooks_to_catch_up(facts, hosts.unchecked_facts().values()),
         "keeps_plan": name in servers_in_order[:1] + servers_in_order[-1:],
         "steps": _preparations(hosts),
         "savings": [step for step in plan["prepare"].get(name, ()) if step["step"] in _SAVINGS],
@@ -88,14 +88,16 @@ def _is_update_in_progress(hosts: Hosts) -> bool:
     """Return whether an earlier run has begun the update, or a server is out of service."""
     if hosts.plan["begun"]:
         return True
-    return any(is_in_maintenance(facts) or is_out_of_pool(facts.get("rotation")) for facts in hosts.glances().values())
+    return any(
+        is_in_maintenance(facts) or is_out_of_pool(facts.get("rotation")) for facts in hosts.unchecked_facts().values()
+    )
 
 
 def _preparations(hosts: Hosts) -> dict[str, list[Step]]:
     """Return the preparations that the host gets, by the name of their step."""
     steps: dict[str, list[Step]] = {name: [] for name in _PREPARATIONS + _SAVINGS}
     for step in hosts.plan["prepare"].get(hosts.name, ()):
-        if step["step"] in _CHANGING and hosts.own.failed_checks:
+        if step["step"] in _CHANGING and hosts.own_state.failed_checks:
             continue
         steps[step["step"]].append(step)
     return steps
@@ -106,8 +108,8 @@ def saving_host(plan: Plan) -> list[str]:
     return [step["host"] for step in plan["steps"][:1]] if plan["changes"] else []
 
 
-def _hooks_to_catch_up(facts: HostFacts, all_servers: Collection[Glance]) -> dict[str, bool | int]:
-    """Return the hooks that an earlier run has left pending on an updated server. See ``Start.catch_up``."""
+def _hooks_to_catch_up(facts: HostFacts, all_servers: Collection[UncheckedFacts]) -> dict[str, bool | int]:
+    """Return the hooks that an earlier run has left pending on an updated server. Each has true, or its wave."""
     due: dict[str, bool | int] = {}
     for hook in facts["pending_hooks"]:
         place, _space, detail = hook.partition(" ")
@@ -122,5 +124,5 @@ def _hooks_to_catch_up(facts: HostFacts, all_servers: Collection[Glance]) -> dic
 def _start_has_failed(hosts: Hosts) -> bool:
     """Return whether no server can be updated, because the start or the preparations have failed."""
     run_progress = progress(hosts)
-    unprepared = hosts.those(run_progress["broken"], lambda state: state.status == "unprepared")
+    unprepared = hosts.select_by_state(run_progress["broken"], lambda state: state.status == "unprepared")
     return bool(run_progress["unstarted"] or unprepared)

@@ -230,13 +230,16 @@ def _in_wave(
     checks = ", ".join(state.failed_checks)
     is_front_end = turn["wave"] < plan["front_waves"]
     postponed = bool(closed_at) and (not state.in_progress or _begins_new_outage(turn, facts))
-    pool_is_postponed = is_front_end and progress["set_left"]
+    pool_member_is_postponed = progress["set_left"]
+    pool_is_postponed = is_front_end and pool_member_is_postponed
     # Exchange 2013 and later cannot be updated if the window ended before Active Directory was prepared.
-    directory_is_unprepared = "shells" in turn and progress["directory_left"]
+    is_modern = "shells" in turn
+    directory_is_unprepared = is_modern and progress["directory_left"]
     if not (progress["blockers"] or checks or postponed or pool_is_postponed or directory_is_unprepared):
         return replace(state, status="updating")
 
-    blocking = [server for server in progress["blockers"] if server not in progress["left"]]
+    postponed_servers = progress["left"]
+    blocking = [server for server in progress["blockers"] if server not in postponed_servers]
     # An interrupted update cannot be finished if the window has ended for the servers before it.
     interrupted_after_window = bool(closed_at and read_host_facts(facts, "facts").get("under_way"))
     cannot_be_finished = interrupted_after_window and not (is_front_end or checks or blocking)
@@ -256,7 +259,7 @@ def _in_wave(
     postponed_in_maintenance = postponed and saved_progress(read_host_facts(facts, "facts")).in_maintenance
     return replace(
         state,
-        status="postponed" if postponed or progress["set_left"] or cannot_be_finished else "skipped",
+        status="postponed" if postponed or pool_member_is_postponed or cannot_be_finished else "skipped",
         reason=f"{host} is {reason}",
         put_back=state.put_back or cannot_be_finished or postponed_in_maintenance,
     )

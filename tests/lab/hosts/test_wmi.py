@@ -320,7 +320,7 @@ def test_a_share_is_opened_without_a_password_on_a_command_line(tmp_path: Path) 
         with pytest.raises(CommandFailed, match="cannot be opened as"), OpenedShare(session, seen, user, "wrong"):
             pass
         assert len(calls(lab)) == attempts + 1, "another attempt would help to lock the account"
-        session.trying = partial(try_on_one_host_first, tmp_path, enough=1)
+        session.trying = partial(try_on_one_host_first, tmp_path, max_refusing_hosts=1)
         for words in ("", "user .* was not tried here after n1 had refused it"):
             with pytest.raises(CommandFailed, match="cannot be opened as") as refused:
                 open_share(session, share, user, "mistyped")
@@ -382,7 +382,7 @@ def test_a_setup_account_that_one_host_refuses_is_left_out_by_the_next(tmp_path:
     """This matters if the check of the account before the update was switched off."""
     lab = begin(tmp_path, system=TODAY)
     with opened(lab, WindowsSession) as session:
-        session.trying = partial(try_on_one_host_first, tmp_path, enough=1)
+        session.trying = partial(try_on_one_host_first, tmp_path, max_refusing_hosts=1)
         once = SetupJob(session, r"C:\mailops\x", "mailops-x", "the setup")
         for error, words in (
             (AccountRefused, "cannot be created"),

@@ -182,6 +182,6 @@ def test_the_settings_refuse_only_what_runs_without_a_plan(site: Site) -> None:
     ],
 )
 def test_the_reading_has_an_end(site: Site, text: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(task_files, "MOST", 200)
+    monkeypatch.setattr(task_files, "MAX_ENTRIES", 200)
     (finding,) = task_files.read_file(DataLoader(), site.write("endless.yml", text)).findings
     assert finding.kind in (task_files.Kind.UNREAD, task_files.Kind.BROKEN)

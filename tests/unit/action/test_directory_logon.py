@@ -142,7 +142,7 @@ def test_begin_warns_if_the_cmdlets_lack_their_libraries(
     monkeypatch.chdir(tmp_path)
     monkeypatch.setitem(sys.modules, "krb5", None)
     monkeypatch.setattr(first_inventory.display, "warning", said.append)
-    found = first_inventory.Found({"EX1": server("EX1")}, {}, "a@contoso.example", "ldap://192.0.2.1")
+    found = first_inventory.DirectoryData({"EX1": server("EX1")}, {}, "a@contoso.example", "ldap://192.0.2.1")
     monkeypatch.setattr(first_inventory.ActionModule, "_read", lambda *unused: found)
     arguments = {"controller": found.uri, "user": found.user, "password": "any"}
     assert run(first_inventory, arguments, **inventory)["changed"] and len(said) == warned

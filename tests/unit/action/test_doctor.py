@@ -366,7 +366,9 @@ def test_the_directory(lab: Lab, tmp_path: Any, monkeypatch: pytest.MonkeyPatch)
     assert examine(endpoint(lab), {"directory": options})[0]["directory"]["result"] == "ok"
     for old, result in ((True, "ok"), (False, "failed")):
         monkeypatch.setattr(doctor.Directory, "servers", lambda self: {})
-        assert doctor.check_directory(options, old=old).result == result, "Exchange 5.5 has a directory of its own"
+        assert doctor.check_directory(options, is_exchange_55=old).result == result, (
+            "Exchange 5.5 has a directory of its own"
+        )
         monkeypatch.undo()
     for there, words in (
         (True, "an Exchange organization without any server"),

@@ -104,7 +104,7 @@ def test_a_server_that_stays_unreachable_is_waited_for_once() -> None:
 
 def test_restarts_without_an_end_are_not_followed_for_ever() -> None:
     restarts.remember_restart("ex1", FIRST)
-    for hour in range(11, 11 + restarts.MOST):
+    for hour in range(11, 11 + restarts.MAX_RESTARTS):
         assert came_back(Host(f"20261122{hour}0000.000000+000"))
     with pytest.raises(WaitTimeout, match="on its own") as caught:
         came_back(Host("20261122230000.000000+000"))

@@ -143,7 +143,7 @@ def test_no_session_outlasts_an_item_of_a_loop(monkeypatch: pytest.MonkeyPatch) 
     """Ansible closes only its own connection."""
     opened: list[Any] = []
     monkeypatch.setattr(carry_out, "_load_action", lambda module: Where)
-    monkeypatch.setattr(Where, "settle", lambda action, *unused: opened.append(action._connection))
+    monkeypatch.setattr(Where, "resolve_options", lambda action, *unused: opened.append(action._connection))
     run("psrp", ACCOUNT, carry_out.ActionModule, args={"module": "server_check"})
     assert opened[0].beside and not opened[0].connected
 

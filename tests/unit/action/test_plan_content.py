@@ -187,7 +187,7 @@ def test_a_digest_of_version_1_2_0_stays_valid_for_what_it_has_covered(site: Sit
 
 
 def test_a_role_with_too_many_files_is_covered_in_part(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(task_files, "MOST", 30)
+    monkeypatch.setattr(task_files, "MAX_ENTRIES", 30)
     for number in range(30):
         site.write(f"roles/patching/.venv/{number}", "")
     first = site.plan()

@@ -29,7 +29,7 @@ def read(given: str, host: str, address: str, user: str = SHORT, **variables: An
     action._connection = SimpleNamespace(transport="mailops.exchange.winrm", get_option=options.__getitem__)
     action._templar = SimpleNamespace(template=lambda value: value)
     action._host_name, action._secrets, action._progress_lines = host, [], []
-    action._inventory = action._task_variables = variables
+    action._host_variables = action._task_variables = variables
     computer, _, domain = given.partition(".")
     return action.confirm_names({"build": "15.2.1748.10", "computer_name": computer.upper(), "domain": domain or None})
 

@@ -316,7 +316,9 @@ def test_logons_that_exchange_does_not_offer(tmp_path: Path) -> None:
         with shell(site, **secure, cert_validation=False) as opened:
             assert len(opened.ask("Get-ExchangeServer")) == 3
         for name, words in (("ex1", "does not accept user"), ("ex2", "was not tried for cmdlets after ex1 had")):
-            trying = partial(try_on_one_host_first, tmp_path, ADMIN, "wrong", name, enough=1, where="for cmdlets")
+            trying = partial(
+                try_on_one_host_first, tmp_path, ADMIN, "wrong", name, max_refusing_hosts=1, where="for cmdlets"
+            )
             mistyped = shell(site, name, **secure, cert_validation=False, password="wrong", trying=trying)
             with mistyped as opened, pytest.raises(Unreachable, match=words):
                 opened.ask("Get-ExchangeServer")

@@ -195,12 +195,12 @@ def test_a_job_of_awx_leaves_only_what_is_in_a_mounted_folder(
         folder.mkdir()
     monkeypatch.setattr(control_folders, "load_extra_vars", lambda loader: {"awx_job_id": job} if job else {})
     monkeypatch.setattr(control_folders, "_named_record_folder", lambda: str(folder or ""))
-    control_folders.record_stays.cache_clear()
+    control_folders.is_record_kept.cache_clear()
     try:
-        assert control_folders.record_stays() is stays
+        assert control_folders.is_record_kept() is stays
         assert control_folders.outlives_run((folder or tmp_path) / "rehearsal") is stays
     finally:
-        control_folders.record_stays.cache_clear()
+        control_folders.is_record_kept.cache_clear()
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ import yaml
 from ansible_collections.mailops.exchange.lab.estate.loader import complete, load_estate
 from ansible_collections.mailops.exchange.lab.rehearsal.inventory import CATALOGUE, inventory, write_files
 from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
-from ansible_collections.mailops.exchange.plugins.action.directory_info import NAMED, _test_logon
+from ansible_collections.mailops.exchange.plugins.action.directory_info import PRODUCTS_IN_DIRECTORY, _test_logon
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import (
     load,
 )
@@ -119,7 +119,7 @@ def judged(lab: Lab, folder: Path) -> dict[str, Any]:
             read = Directory(**settings)
             servers, databases = read.servers(), read.storage()[0]
             for name, entry in servers.items():
-                if entry["product"] in NAMED:
+                if entry["product"] in PRODUCTS_IN_DIRECTORY:
                     entry["databases"] = databases.get(name, [])
             directory = {"servers": servers}
             if given.get("mailops_exchange_setup_user"):

@@ -29,7 +29,7 @@ class Command:
         vars(self.callback).update(
             get_option={"directory": str(folder)}.get,
             _display=SimpleNamespace(display=self.said.append, warning=pytest.fail),
-            _watch=lambda: None,
+            _install_signal_handlers=lambda: None,
         )
         self.callback.v2_playbook_on_start(None)
 

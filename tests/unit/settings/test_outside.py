@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 from ansible_collections.mailops.exchange.plugins.filter.run import (
+    describe_excluded_hosts,
     of_hosts,
-    outside,
     remote_shell,
     shell_host,
 )
@@ -21,7 +21,7 @@ def test_front_ends_by_the_operator_their_set_or_the_directory() -> None:
         "mbx1": {"mailops_exchange_front_end": ""},
     }
     servers = {"FE3": {"name": "FE3", "front_end": True}, "MBX1": {"name": "MBX1", "front_end": False}}
-    found = outside(variables, variables, servers)
+    found = describe_excluded_hosts(variables, variables, servers)
     assert found["front_ends"] == {"fe1": True, "fe2": None, "fe3.contoso.example": None, "mbx1": None}
     assert {host for host, name in found["sets"].items() if name} == {"fe2"}
     assert found["named"] == ["fe3.contoso.example"]

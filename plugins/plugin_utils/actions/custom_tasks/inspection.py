@@ -30,7 +30,7 @@ from ..own_play.written_plays import plays_around, updates_servers
 from . import task_files
 from .task_files import FAILED, Finding, Kind, Reading
 
-MODULES = "Correct the task, or install the collection that it needs"
+BROKEN_TASK_REMEDY = "Correct the task, or install the collection that it needs"
 _REMEDY_BY_ACTION = {
     "pause": "To wait, use ansible.builtin.wait_for with timeout, and delegate_to: localhost",
     "add_host": "Add the host to the inventory, or use delegate_to with its name",
@@ -71,7 +71,7 @@ class Verdict:
 
 
 def uses_of(host: str, given: Mapping[str, GivenVariable], updates: Iterable[Update]) -> Iterator[Use]:
-    """Yield the task files of a server. ``given``: see ``scopes.by_setting``. ``updates``: entries of its catalogue."""
+    """Yield the task files of a server. ``given``: its variables by setting. ``updates``: entries of its catalogue."""
     files_by_place = [(Place(HOOK, name), files) for name, files in (value_of("hooks", given) or {}).items()]
     files_by_place += [(Place(STEP, name), files) for name, files in (value_of("step_tasks", given) or {}).items()]
     if value_of("rotation", given) == "hook" and "load_balanced" in given:
@@ -86,7 +86,7 @@ def uses_of(host: str, given: Mapping[str, GivenVariable], updates: Iterable[Upd
             # The check of the settings has reported a missing file, unless it is that of a possible prerequisite.
             with suppress(Refused):
                 path = control_file(str(file), str(place))
-                if not task_files.is_own(Path(path)):
+                if not task_files.is_in_collection(Path(path)):
                     yield Use(host, place, path)
 
 
@@ -122,7 +122,7 @@ class CustomTasks:
 
     def has_role(self, name: str, tasks_from: str = "main") -> bool:
         """Return whether the current playbook uses a role of this collection."""
-        return any((name, tasks_from) in play.own_roles for play in self._playbook.plays)
+        return any((name, tasks_from) in play.collection_roles for play in self._playbook.plays)
 
     def evaluate(
         self, uses: Iterable[Use], strategy: Callable[[Use], Strategy | None], *, always: bool = False
@@ -164,7 +164,7 @@ class CustomTasks:
     ) -> tuple[str, str, bool] | None:
         """Return what a task does if Ansible gets to it, what to do instead, and whether the harm is certain."""
         if finding.kind is Kind.BROKEN:
-            return f"a task that Ansible cannot run ends the playbook: {finding.what}", MODULES, True
+            return f"a task that Ansible cannot run ends the playbook: {finding.what}", BROKEN_TASK_REMEDY, True
         if finding.kind is Kind.NO_ROLE:
             # Another playbook has other places for roles.
             remedy = "Add its folder to roles_path in ansible.cfg, or specify its full path"

@@ -25,13 +25,13 @@ from .inspection import CustomTasks, Use
 def changed_tasks(rows: Sequence[ContentRow], place: Place, files: Sequence[str], tasks: CustomTasks) -> list[str]:
     """Return the names of the files and roles of a place that are no longer as planned. ``rows``: those of one server.
 
-    A file that the plan lacks is no change: an earlier task may have written it, and the plan has said so.
+    A file that the plan lacks is no change: an earlier task may have written it, and the plan has a notice about that.
     """
     present = {
         (covered.name, digest)
         for file in files
         for covered in of_task_file(tasks.read(file), place)
-        for digest in (covered.sha256, covered.earlier)
+        for digest in (covered.sha256, covered.sha256_in_v1_2)
     }
     planned_rows = (row for row in rows if row["name"].endswith(f" in {place}") and row["name"] != list_name(place))
     return [row["name"] for row in planned_rows if (row["name"], row["sha256"]) not in present]
@@ -44,7 +44,7 @@ def is_planned(rows: Sequence[ContentRow], place: Place, files: Sequence[str]) -
 
 def keep_copies(uses: Iterable[Use], tasks: CustomTasks) -> None:
     """Copy the task files without which a server cannot return to service. They are compared when they are needed."""
-    for file in {file for use in uses if use.place.restores for file in tasks.read(use.file).files}:
+    for file in {file for use in uses if use.place.is_needed_to_restore for file in tasks.read(use.file).files}:
         with suppress(OSError):
             copy = Path(copy_of(str(file)))
             copy.parent.mkdir(parents=True, exist_ok=True)

@@ -31,7 +31,7 @@ from ..setting_variables import place_of
 
 COLLECTION = "mailops.exchange"
 ROOT = Path(__file__).resolve().parents[4]
-MOST = 10_000
+MAX_ENTRIES = 10_000
 """Most tasks that are read from one file with all that it includes, and most files of a role."""
 FAILED = "ansible_failed_task"
 """The condition of the tasks in ``rescue``."""
@@ -83,7 +83,7 @@ class Reading:
     findings: list[Finding] = field(default_factory=list)
     hashes: list[tuple[str, str]] = field(default_factory=list)
     """Files and roles, each with its hash. Their names do not depend on where they are."""
-    earlier: dict[str, str] = field(default_factory=dict)
+    hashes_in_v1_2: dict[str, str] = field(default_factory=dict)
     """Hash of a role -> the one that version 1.2.0 has made of a part of its files."""
     files: list[Path] = field(default_factory=list)
     """The files that have a hash of their own."""
@@ -91,7 +91,7 @@ class Reading:
     """Names that can be notified."""
     results: set[str] = field(default_factory=set)
     """Variables that its tasks set."""
-    own_roles: set[tuple[str, str]] = field(default_factory=set)
+    collection_roles: set[tuple[str, str]] = field(default_factory=set)
     """Roles of this collection that it uses, each with its task file. They are not read."""
 
     @property
@@ -137,7 +137,7 @@ def is_task_list(content: Any) -> bool:
     return isinstance(content, list) and all(isinstance(task, Mapping) for task in content)
 
 
-def is_own(path: Path) -> bool:
+def is_in_collection(path: Path) -> bool:
     """Return whether a task file or role is part of this collection."""
     return any(path.resolve().is_relative_to(ROOT / folder) for folder in ("roles", "playbooks"))
 
@@ -171,7 +171,7 @@ class _Walk:
     def __init__(self, loader: Any) -> None:
         self.found = Reading()
         self._loader = loader
-        self._tasks_left = MOST
+        self._tasks_left = MAX_ENTRIES
         self._hashed: set[Path] = set()
 
     def file(self, path: Path, scope: _Scope, where: str) -> None:
@@ -198,7 +198,7 @@ class _Walk:
             self._tasks_left -= 1
             where = place_of(written) or str(scope.files[0])
             if self._tasks_left < 0 or scope.depth > limits.DEPTH:
-                limit = f"there are more than {MOST:,} tasks or {limits.DEPTH} levels"
+                limit = f"there are more than {MAX_ENTRIES:,} tasks or {limits.DEPTH} levels"
                 if not any(finding.what == limit for finding in self.found.findings):
                     self._add(Kind.UNREAD, limit, where, _Scope())
                 return
@@ -240,12 +240,12 @@ class _Walk:
             self._add(Kind.ONCE, action, where, scope)
         return None
 
-    def _meta(self, word: str, scope: _Scope, where: str) -> None:
+    def _meta(self, meta_action: str, scope: _Scope, where: str) -> None:
         # Outside of a role of the site, end_role ends the role that updates the server.
-        if word in _ENDING_META_ACTIONS or (word == "end_role" and not scope.role):
-            self._add(Kind.END, f"meta: {word}", where, scope)
-        elif not _is_template(word) and not re.search(rf"\b{re.escape(word)}\b", meta.DOCUMENTATION):
-            self._add(Kind.END, f"meta: {word}, which does not exist,", where, scope)
+        if meta_action in _ENDING_META_ACTIONS or (meta_action == "end_role" and not scope.role):
+            self._add(Kind.END, f"meta: {meta_action}", where, scope)
+        elif not _is_template(meta_action) and not re.search(rf"\b{re.escape(meta_action)}\b", meta.DOCUMENTATION):
+            self._add(Kind.END, f"meta: {meta_action}, which does not exist,", where, scope)
 
     def _include(self, name: str, scope: _Scope, where: str, *, static: bool) -> None:
         if _is_template(name):
@@ -259,7 +259,7 @@ class _Walk:
             for base in ([*including_folders, role] if static else [role, *including_folders])
         )
         existing = [path for path in places if path.is_file()]
-        if custom_file := next((path for path in existing if not is_own(path)), None):
+        if custom_file := next((path for path in existing if not is_in_collection(path)), None):
             self.file(custom_file, scope, where)
         elif not existing:
             self._add(Kind.UNREAD, f"{name} does not exist", where, scope)
@@ -274,7 +274,7 @@ class _Walk:
     def _role(self, name: str, arguments: Mapping[str, Any], scope: _Scope, where: str) -> None:
         entry_files = {part: str(arguments.get(f"{part}_from") or "main") for part in ("tasks", "handlers")}
         if name.startswith(f"{COLLECTION}."):
-            return self.found.own_roles.add((name.rpartition(".")[2], entry_files["tasks"].removesuffix(".yml")))
+            return self.found.collection_roles.add((name.rpartition(".")[2], entry_files["tasks"].removesuffix(".yml")))
         if _is_template(name):
             return self._add(Kind.UNREAD, "a variable names the role", where, scope)
         try:
@@ -286,8 +286,8 @@ class _Walk:
             self._add(Kind.NO_ROLE, name, where, scope)
             return self._add(Kind.UNREAD, f"the role {name} is not found", where, scope)
         path = Path(role.get_role_path())
-        if is_own(path):
-            return self.found.own_roles.add((path.name, entry_files["tasks"].removesuffix(".yml")))
+        if is_in_collection(path):
+            return self.found.collection_roles.add((path.name, entry_files["tasks"].removesuffix(".yml")))
         # <root>/ansible_collections/NAMESPACE/NAME/roles/ROLE
         of_collection = [".".join(path.parts[-4:-2])] if path.parts[-5:-4] == ("ansible_collections",) else []
         if not of_collection:
@@ -328,7 +328,7 @@ class _Walk:
             self._add(Kind.UNREAD, reason, where, scope)
         # It never equals the earlier hash, or a file that is added later would pass as not covered by the approval.
         digest = hashlib.sha256(f"{loaded} {whole}".encode()).hexdigest()
-        self.found.earlier[digest] = loaded
+        self.found.hashes_in_v1_2[digest] = loaded
         self._add_hash(f"role {role.name}", digest)
 
     def _add_hash(self, name: str, digest: str) -> None:
@@ -383,12 +383,12 @@ def _hash_role(role: Path, is_included: Callable[[Path], bool]) -> str:
     ``is_included``: returns whether a file or folder is included.
     """
     lines = []
-    files_left = MOST
+    files_left = MAX_ENTRIES
     for folder, subfolders, files in os.walk(role, followlinks=True):
         subfolders[:] = [name for name in subfolders if is_included(Path(folder, name))]
         files_left -= 1 + len(files)
         if files_left < 0:
-            raise OSError(f"it has more than {MOST:,} files")
+            raise OSError(f"it has more than {MAX_ENTRIES:,} files")
         paths = filter(is_included, (Path(folder, name) for name in files))
         lines += [f"{path.relative_to(role)}\0{_hash_file(path)}\n" for path in paths if path.is_file()]
     return hashlib.sha256(os.fsencode("".join(sorted(lines)))).hexdigest()

@@ -144,16 +144,16 @@ def check_other_run(other: OtherRun | None) -> Finding | None:
     return Finding("other_runs", _TITLES["other_runs"], "warning", other["words"], remedy)
 
 
-def check_disk(drives: Mapping[str, Drive], least: int, *, is_modern: bool = False) -> Finding:
-    """Check that the drives to which an update writes have enough space. ``least``: megabytes."""
+def check_disk(drives: Mapping[str, Drive], needed_megabytes: int, *, is_modern: bool = False) -> Finding:
+    """Check that the drives to which an update writes have enough space."""
     free = {drive: entry["free"] // 2**20 for drive, entry in sorted(drives.items()) if entry["free"] is not None}
     detail = ", ".join(f"{drive} {megabytes} MB free" for drive, megabytes in free.items())
-    if full_drives := [drive for drive, megabytes in free.items() if megabytes < least]:
+    if full_drives := [drive for drive, megabytes in free.items() if megabytes < needed_megabytes]:
         names = ", ".join(full_drives)
         remedy = f"Free up space on {names} (old packages, logs of backed-up transactions, temporary files)."
         if is_modern:
             remedy = f"Free up space on {names}. {USUAL_LOG_FOLDERS}"
-        return Finding("disk", "Disk", "failed", f"{detail}; {least} MB are needed", remedy)
+        return Finding("disk", "Disk", "failed", f"{detail}; {needed_megabytes} MB are needed", remedy)
     return Finding("disk", "Disk", "ok" if free else "warning", detail or "the free space is unknown")
 
 
@@ -306,8 +306,8 @@ def guarded_directory(options: Mapping[str, Any]) -> Directory:
     return reader
 
 
-def check_directory(options: Mapping[str, Any] | None, *, old: bool = False) -> Finding:
-    """Check that the control node can read the directory. ``old``: for Exchange 5.5, which has its own directory."""
+def check_directory(options: Mapping[str, Any] | None, *, is_exchange_55: bool = False) -> Finding:
+    """Check that the control node can read the directory. Exchange 5.5 has its own directory."""
     if not options or not options.get("uri"):
         remedy = "Set mailops_exchange_directory to update clusters or the Active Directory Connector."
         return Finding("directory", "Directory", "skipped", "no domain controller is configured", remedy)
@@ -317,7 +317,7 @@ def check_directory(options: Mapping[str, Any] | None, *, old: bool = False) -> 
         has_organization = bool(servers) or reader.has_organization()
     except HostError as error:
         return of_error("directory", "Directory", error)
-    if not servers and old:
+    if not servers and is_exchange_55:
         detail = f"{options['uri']} responds and lists no Exchange server; Exchange 5.5 has its own directory"
         return Finding("directory", "Directory", "ok", detail)
     if not has_organization:

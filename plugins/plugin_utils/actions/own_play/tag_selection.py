@@ -19,7 +19,7 @@ from ansible.playbook.task_include import TaskInclude
 from ansible.vars.manager import VariableManager
 
 from ...run.own_play import GROUP
-from ..playbook_starts import finishes_run, is_our_play, precedes_own_play
+from ..playbook_starts import finishes_run, is_our_play, precedes_user_play
 
 _START = "start_run"
 _ROLE = "the role"
@@ -74,7 +74,7 @@ def _runs(plays: Sequence[Any], only: list[str], skipped: list[str]) -> list[_Ru
     runs: list[_Run] = []
     part = ""
     for play in plays:
-        if precedes_own_play(play):
+        if precedes_user_play(play):
             runs += [] if part == _START else [_Run()]
             part = _START
         elif finishes_run(play) and part:

@@ -19,7 +19,7 @@ from ansible.utils.helpers import pct_to_int
 from ...rolling.data_format import Plan
 from ...run import own_play
 from ..custom_tasks import task_files
-from ..playbook_starts import APPLY, FINISH, PLAYBOOKS, START, precedes_own_play
+from ..playbook_starts import APPLY, FINISH, PLAYBOOKS, START, precedes_user_play
 
 _IMPORTS = ("import_playbook", "ansible.builtin.import_playbook", "ansible.legacy.import_playbook")
 _SECTIONS = ("pre_tasks", "roles", "tasks", "post_tasks", "handlers")
@@ -59,7 +59,7 @@ def plays_around(loader: Any, play: Any) -> list[WrittenPlay]:
     file = Path(play.get_path().rpartition(":")[0])
     if file.resolve() not in (START, APPLY):
         return [WrittenPlay(file, content) for content in _load_entries(loader, file)]
-    if precedes_own_play(play):
+    if precedes_user_play(play):
         return [*_read_plays(loader, START), *_own_plays(loader), *_read_plays(loader, FINISH)]
     return list(_read_plays(loader, APPLY))
 
@@ -68,7 +68,7 @@ def updates_servers(reading: task_files.Reading) -> bool:
     """Return whether tasks use a role that updates a server: exchange_roll, or that of a topology."""
     return any(
         start == "main" and role.startswith(("exchange", "{{")) and role != "exchange_maintenance"
-        for role, start in reading.own_roles
+        for role, start in reading.collection_roles
     )
 
 
@@ -80,7 +80,7 @@ def has_only_our_parts(loader: Any, playbook: str) -> bool:
 
 def only_run(loader: Any, task: Any) -> WrittenRun | None:
     """Return what follows the start_run of a task. None if there is none, or the text shows several runs."""
-    runs = list(_plays_after_each_start(loader)) if precedes_own_play(task.get_play()) else []
+    runs = list(_plays_after_each_start(loader)) if precedes_user_play(task.get_play()) else []
     if len(runs) != 1:
         return None
     own_plays = takewhile(lambda play: play.file != FINISH, runs[0])
@@ -93,7 +93,7 @@ def own_plays_refusal(loader: Any, task: Any, plan: Plan) -> str:
 
     The role checks its play again, with all variables known. By then the ``pre_tasks`` of the first batch have run.
     """
-    if precedes_own_play(task.get_play()) and any(map(_lacks_finish, _plays_after_each_start(loader))):
+    if precedes_user_play(task.get_play()) and any(map(_lacks_finish, _plays_after_each_start(loader))):
         return own_play.NO_FINISH
     run = only_run(loader, task)
     if run is None or not run.updating:

@@ -18,7 +18,7 @@ from ...settings.first_inventory import CONFIGURATION
 from ...settings.spec import PREFIX
 from ...settings.suggestions import did_you_mean, nearest
 from ...timer.last_resort import is_proxy_with_logon
-from ..folders import RECORD
+from ..folders import RECORD_CALLBACK
 
 _ANSIBLE_ENVIRONMENT = ("ANSIBLE_COLLECTIONS_PATH", "ANSIBLE_HOME", "MAILOPS_EXCHANGE_RECORD_DIR", "KRB5_CONFIG")
 _PROXY_ENVIRONMENT = ("https_proxy", "HTTPS_PROXY", "no_proxy", "NO_PROXY")
@@ -110,11 +110,11 @@ def _configuration_problems(folder: Path) -> Iterator[tuple[str, str]]:
             "Set inventory there, below [defaults], and leave out -i and ANSIBLE_INVENTORY.",
         )
     callbacks, origin = constants.config.get_config_value_and_origin("CALLBACKS_ENABLED")
-    if str(origin).startswith("env") or RECORD not in callbacks:
+    if str(origin).startswith("env") or RECORD_CALLBACK not in callbacks:
         yield (
             f"the timer's runs take their callbacks from {configuration} alone, "
             "and need the change record for their mails",
-            f"Add {RECORD} to callbacks_enabled there, below [defaults], and unset ANSIBLE_CALLBACKS_ENABLED.",
+            f"Add {RECORD_CALLBACK} to callbacks_enabled there, below [defaults], and unset ANSIBLE_CALLBACKS_ENABLED.",
         )
     for setting, key in (("DEFAULT_ASK_PASS", "ask_pass"), ("DEFAULT_ASK_VAULT_PASS", "ask_vault_pass")):
         asks, origin = constants.config.get_config_value_and_origin(setting)

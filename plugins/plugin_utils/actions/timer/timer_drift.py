@@ -23,6 +23,7 @@ def hidden_change_notices(variables: Mapping[str, Any], loader: Any, templar: An
         if not answers or not answers.hidden:
             return []
         sources = VariableSources(variables["hostvars"], loader, templar, group)
+        # ``hidden`` has the user's own value of each setting from when the timer was set up.
         own_variables = {name: sources.read(name) for name in answers.hidden}
     except Refused as error:
         return [f"The timer's settings were not compared with your own: {error.message}."]

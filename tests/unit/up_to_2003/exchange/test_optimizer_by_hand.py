@@ -97,7 +97,7 @@ def test_the_optimizer_is_listed_beside_the_backup(
     known = {SP4: {"title": "Exchange 5.5 Service Pack 4"}}
     for name, value in {
         "_handle_backup": lambda session, options: dict(backup),
-        "reach": lambda session, read, seconds: read(),
+        "read_with_retries": lambda session, read, seconds: read(),
         "known_updates": lambda options, keys: known,
     }.items():
         monkeypatch.setattr(action, name, value)
