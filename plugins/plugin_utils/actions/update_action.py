@@ -144,7 +144,7 @@ class UpdateAction(ControlAction):
             self._defer(error)
             return harmful()
 
-    def patch_level_question(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> Question:
+    def question(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> Question:
         """Return what the servers are compared with.
 
         ``known``: the result of ``known_updates``. ``built_in``: the date of the collection's own catalogue.
