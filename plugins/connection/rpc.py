@@ -239,7 +239,7 @@ class Connection(HostConnection):
             trying=self.trying(user, password),
         )
         if timeout := option("connection_timeout"):
-            return replace(endpoint, connection_timeout=int(timeout), first_timeout=int(timeout))
+            return replace(endpoint, connection_timeout=int(timeout), short_timeout=int(timeout))
         return endpoint
 
     def put_file(self, in_path: str, out_path: str) -> None:

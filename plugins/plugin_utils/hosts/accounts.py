@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-KEEPING = (
+PASSWORD_STORAGE_REMEDY = (
     "during the updates, set the policy Network access: Do not allow storage of passwords and credentials for "
     "network authentication to Disabled for the servers; or have an operator run Setup "
     "(mailops_exchange_setup_method: operator)"
 )
 """Remedy for a host that may not store passwords, so that no job can run there as a domain account."""
-WITH_DOMAIN = "Write it as 'CONTOSO\\exadmin': without the quotes, the backslash is lost"
+MISSING_DOMAIN_REMEDY = "Write it as 'CONTOSO\\exadmin': without the quotes, the backslash is lost"
 """Remedy for a name without its domain: in a shell, and in double quotes, a backslash disappears."""
 
 
-def plain(name: str) -> str:
+def without_domain(name: str) -> str:
     """Return an account's own name, without its domain."""
     return name.rpartition("\\")[2].partition("@")[0].casefold()
 
@@ -38,7 +38,7 @@ def same_account(one: str | None, other: str | None) -> bool:
 
     A domain's short name and its DNS name need not be similar, so only two names of the same kind can be compared.
     """
-    if not one or not other or plain(one) != plain(other):
+    if not one or not other or without_domain(one) != without_domain(other):
         return False
     domain = domain_of(one)
     other_domain = domain_of(other)
@@ -86,7 +86,7 @@ def in_domain(name: str, members: Sequence[str], computer: str) -> str | None:
     """
     if "\\" in name:
         return name if domain_of(name) else None
-    same_name = [member for member in members if plain(member) == plain(name)]
+    same_name = [member for member in members if without_domain(member) == without_domain(name)]
     domain_accounts = [member for member in same_name if domain_of(member) not in ("", computer.casefold())]
     # A name without a domain means the local account, if there is one.
     means_local = "@" not in name and len(domain_accounts) < len(same_name)

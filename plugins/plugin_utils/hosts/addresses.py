@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from urllib.parse import urlsplit
 
 
-def plain(address: str) -> str:
+def without_brackets(address: str) -> str:
     """Return a name or an address for system calls: an IPv6 address without the brackets that it has next to a port."""
     text = address.strip()
     inner = text[1:-1] if text.startswith("[") and text.endswith("]") else text
@@ -34,7 +34,7 @@ def format_address(address: str, port: int | None = None) -> str:
     return text if port is None else f"{text}:{port}"
 
 
-def in_path(address: str) -> str:
+def for_unc_path(address: str) -> str:
     r"""Return an address for a path ``\\server\share``, which must not contain colons."""
     if not is_ipv6(address):
         return address
@@ -62,5 +62,5 @@ def split(uri: str, ports: Mapping[str, int]) -> tuple[str, str, int]:
     parts = urlsplit(f"{scheme}://{rest}")
     if not parts.hostname:
         raise ValueError("it has no host name")
-    host = plain(f"[{parts.hostname}]") if rest.startswith("[") else parts.hostname
+    host = without_brackets(f"[{parts.hostname}]") if rest.startswith("[") else parts.hostname
     return scheme, host, parts.port or ports[scheme]

@@ -33,12 +33,12 @@ class Authority:
     store: str
     """Folder in which Windows has the certificate (certlm.msc)."""
 
-    def is_meant(self, written: str) -> bool:
+    def has_fingerprint(self, written: str) -> bool:
         """Return whether a fingerprint, in any notation, is that of this certificate."""
         return re.sub(r"[\s:-]", "", written).upper() == self.sha256
 
 
-def shown_by(host: str, port: int, timeout: float = 10) -> Authority:
+def read_authority(host: str, port: int, timeout: float = 10) -> Authority:
     """Return the authority that a server names when TLS begins. Nothing else is sent. Raises OSError."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False

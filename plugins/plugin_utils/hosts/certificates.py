@@ -23,7 +23,7 @@ _UNKNOWN_ISSUER = frozenset({2, 7, 18, 19, 20, 21, 27, 30})
 _TOO_WEAK = frozenset({66, 67, 68})
 
 
-def as_ever(context: ssl.SSLContext) -> ssl.SSLContext:
+def relax_strict_checks(context: ssl.SSLContext) -> ssl.SSLContext:
     """Make a context accept on each Python what it accepts up to 3.12, and return it.
 
     Since 3.13 a certificate must have extensions that simple or old authorities leave out. Also, a server's own
@@ -56,7 +56,7 @@ def as_pem(data: bytes) -> bytes | None:
     return None
 
 
-def refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] | None:
+def explain_refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] | None:
     """Return what is wrong with the certificate of ``address`` and what to do, or None if the error has another cause.
 
     ``trust``: name of the setting with the trusted authorities.
@@ -83,7 +83,7 @@ def refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] |
     return None
 
 
-def is_unknown(error: BaseException | None) -> bool:
+def has_unknown_ca(error: BaseException | None) -> bool:
     """Return whether a certificate was refused because its authority is unknown."""
     return isinstance(error, ssl.SSLCertVerificationError) and error.verify_code in _UNKNOWN_ISSUER
 

@@ -12,13 +12,13 @@ from collections.abc import Callable
 class Clock:
     """Real time in epoch seconds. It does not jump when the clock of the control node is set."""
 
-    floor = 0.0
+    min_real_seconds = 0.0
     """Real seconds that every wait may take, even if its timeout is shorter."""
 
-    silent = False
+    waits_take_no_time = False
     """True if waiting takes no real time, so that no progress needs to be reported."""
 
-    until = 0.0
+    wait_deadline = 0.0
     """Time until which a wait will continue with similar pauses, or 0 for a single pause."""
 
     def __init__(self) -> None:
@@ -55,9 +55,9 @@ class RehearsalClock(Clock):
     """
 
     # If a simulated second takes a thousandth of a real one, the control node's own work would exceed any timeout.
-    floor = 10.0
+    min_real_seconds = 10.0
 
-    ask: Callable[[], float | None] | None = None
+    read_estate_time: Callable[[], float | None] | None = None
     """Returns the estate's time, or None if it does not respond. For a channel whose responses do not show the time."""
 
     def __init__(self, scale: float) -> None:
@@ -79,7 +79,7 @@ class RehearsalClock(Clock):
 
     def now(self) -> float:
         """Return the estate's last known time plus later pauses. After the first response it never decreases."""
-        estate_time = self.ask() if self.ask is not None else None
+        estate_time = self.read_estate_time() if self.read_estate_time is not None else None
         if estate_time is not None:
             self.set_time(estate_time)
         estimate = self._last_estate_time + self._waited
@@ -108,8 +108,8 @@ class RehearsalClock(Clock):
 class SteppedClock(RehearsalClock):
     """Time of a simulated estate in which waiting takes no time: the estate jumps to the end of each pause."""
 
-    floor = 0.0
-    silent = True
+    min_real_seconds = 0.0
+    waits_take_no_time = True
     _PACE = 1000.0
     """Simulated seconds of waiting per real one. Without any real pause, a waiting thread would keep others from
     working."""
@@ -123,7 +123,7 @@ class SteppedClock(RehearsalClock):
         """Wait for this number of seconds. The next request tells the estate about it."""
         super().sleep(seconds)
         self._pause = seconds
-        self._wait_deadline = self.until
+        self._wait_deadline = self.wait_deadline
 
     def headers(self) -> dict[str, str]:
         """Return the header by which a simulated estate lets the time pass that this clock has waited.

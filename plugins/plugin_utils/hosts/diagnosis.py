@@ -54,7 +54,7 @@ class Finding:
         return {name: value for name, value in vars(self).items() if name != "error"}
 
 
-def of_error(check_id: str, title: str, error: HostError) -> Finding:
+def error_finding(check_id: str, title: str, error: HostError) -> Finding:
     """Return the finding for a step that failed with a known error."""
     return Finding(check_id, title, "failed", error.message, error.remedy, error)
 
@@ -76,10 +76,10 @@ def resolve(address: str) -> tuple[Finding, list[str]]:
     return Finding("name", title, "ok", observation), addresses
 
 
-def knock(address: str, port: int, what: str, timeout: float = _TIMEOUT) -> Finding:
+def check_port(address: str, port: int, what: str, timeout: float = _TIMEOUT) -> Finding:
     """Return whether a TCP port responds. ``what``: its program, for the remedy; ``timeout``: seconds."""
     title = "Port"
-    problems = dict(sockets.knock(address, port, timeout))
+    problems = dict(sockets.try_all_addresses(address, port, timeout))
     if not all(problems.values()):
         # Many control nodes have no route to IPv6 addresses, which costs no time.
         dead_addresses = ", ".join(
@@ -110,7 +110,7 @@ def logon(session: Session) -> Finding:
     try:
         output = session.run("ver", changes=False, timeout=60)
     except HostError as error:
-        return of_error("logon", "Logon", error)
+        return error_finding("logon", "Logon", error)
     version = " ".join(output.stdout.split())
     return Finding("logon", "Logon", "ok", f"the host accepts the logon and runs commands: {version[:100]}")
 

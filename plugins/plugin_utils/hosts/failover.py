@@ -297,7 +297,7 @@ class FailoverCluster:
                 what=what,
                 timeout=self._timeout,
                 tolerate=(Unreadable, Unreachable),
-                soon=True,
+                expect_soon=True,
             )
         except WaitTimeout:
             raise CommandFailed(

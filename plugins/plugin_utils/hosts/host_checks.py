@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from functools import partial
 
-from .diagnosis import Finding, of_error
+from .diagnosis import Finding, error_finding
 from .errors import HostError, Unreadable
 from .session import Session
 
@@ -57,13 +57,13 @@ def examine(session: Session) -> Iterator[Finding]:
         try:
             yield step()
         except HostError as error:
-            yield of_error(check_id, title, error)
+            yield error_finding(check_id, title, error)
 
 
 def rights(session: Session) -> Finding:
     """Return whether the connection's account is an administrator of the host, judged by its access, not by names."""
     privileged, windows = session.registry_keys([_PRIVILEGED_KEY, _WINDOWS_KEY])
-    is_administrator = True if privileged.there else session.is_administrator()
+    is_administrator = True if privileged.exists else session.is_administrator()
     if is_administrator:
         observation = "the account is an administrator of the host"
         try:
@@ -107,7 +107,7 @@ def clock(session: Session) -> Finding:
 def code_page(session: Session) -> Finding:
     """Return the OEM code page, which console programs use for their output."""
     number = session.registry_key(_CODE_PAGE_KEY).value("OEMCP")
-    session.learn_page()
+    session.read_code_page()
     encoding = session.encoding
     if number and encoding in (f"cp{number}", "utf-8"):
         return Finding("code_page", "Code page", "ok", f"OEM code page {number}, read as {encoding}")
@@ -131,7 +131,7 @@ def tools(session: Session) -> Finding:
         if name not in present and (version < _SHIPPED_SINCE.get(name, "") or version >= _SHIPPED_UNTIL.get(name, "9"))
     ]
     absent = [name for name in TOOLS if name not in (*present, *not_shipped)]
-    needed = [name for name in _REQUIRED_TOOLS if name in absent] if session.by_programs else []
+    needed = [name for name in _REQUIRED_TOOLS if name in absent] if session.uses_console_programs else []
     service = session.services([_CLUSTER_SERVICE]).get(_CLUSTER_SERVICE)
     # Availability groups of Exchange 2013 and later are read by WMI.
     is_clustered = service is not None and service.start_type != "disabled" and version < "6"
@@ -140,7 +140,7 @@ def tools(session: Session) -> Finding:
     observation = f"found: {', '.join(present) or 'none'}; missing: {', '.join(absent) or 'none'}"
     if not_shipped:
         observation += f"; not part of this Windows: {', '.join(not_shipped)}"
-    if not session.by_programs:
+    if not session.uses_console_programs:
         observation += "; this channel asks Windows itself, and only needs them for a cluster and load balancing"
     if needed:
         uses = "; ".join(f"{name}: {TOOLS[name][1]}" for name in needed)

@@ -32,7 +32,7 @@ def missing_library() -> str:
     return ""
 
 
-def installing_kerberos() -> str:
+def kerberos_install_remedy() -> str:
     """Return a sentence with the commands to run, for the Python that runs Ansible."""
     install_command = prerequisites_command()
     if install_command is None:

@@ -75,7 +75,7 @@ class LegacyFolder:
         if not self.has(f"{name}\\{_STARTED_FILE}"):
             return False
         try:
-            if self.believes(path):
+            if self.trusts(path):
                 return True
         except Unreadable:
             return not is_gone()
@@ -107,20 +107,20 @@ class LegacyFolder:
 
     def _state_file_counts(self, path: str) -> bool:
         """Return whether an existing state file counts."""
-        return self.believes(path) or (_file_name(path) == _BACKUP_DUE_FILE and bool(self._changeable_paths(path)))
+        return self.trusts(path) or (_file_name(path) == _BACKUP_DUE_FILE and bool(self._changeable_paths(path)))
 
-    def believes_job(self, path: str) -> bool:
-        """Return ``believes`` for a file of a job, or True while WMI is stopped, as by Exchange's setup.
+    def trusts_job_file(self, path: str) -> bool:
+        """Return ``trusts`` for a file of a job, or True while WMI is stopped, as by Exchange's setup.
 
         Then nobody can say who wrote the file. Starting a setup while another one runs would be worse than waiting in
         vain, and the server's version also shows how a setup has ended.
         """
         try:
-            return self.believes(path)
+            return self.trusts(path)
         except Unreadable:
             return True
 
-    def believes(self, path: str) -> bool:
+    def trusts(self, path: str) -> bool:
         """Return whether only administrators can have written an existing file. If others can, this is reported.
 
         Raises Unreadable while WMI is stopped.
@@ -153,7 +153,7 @@ class LegacyFolder:
             return f"Windows does not report its owner ({error.message})"
         if rights.owner.sid in rights.trusted:
             self._owned_by_administrators.add(path)
-        return rights.doubt(folder=folder)
+        return rights.why_untrusted(folder=folder)
 
     def has(self, name: str) -> bool:
         """Return whether a file exists, whoever wrote it.
@@ -181,11 +181,11 @@ class LegacyFolder:
         """Forget the files of a job, which has been cleared."""
         self._exists = {file: exists for file, exists in self._exists.items() if not file.startswith(f"{name}\\")}
 
-    def put_away(self, *, judged: bool) -> bool:
+    def move_away(self, *, results_evaluated: bool) -> bool:
         """Move the folder to that of the runs, unless it has a job that must be finished. Return whether it was moved.
 
-        ``judged``: True if the result of ended jobs is no longer needed. If the folder cannot be moved because a file
-        in it is open, a later run will try again.
+        ``results_evaluated``: True if the result of ended jobs is no longer needed. If the folder cannot be moved
+        because a file in it is open, a later run will try again.
         """
         session = self._session
         # A folder of an administrator is moved even if others can write to it, which is the default on Windows 2000 and
@@ -193,7 +193,7 @@ class LegacyFolder:
         if self._moved or (self._doubt(ROOT, folder=True) and ROOT not in self._owned_by_administrators):
             return False
         jobs = [path[len(ROOT) + 1 :].rpartition("\\")[0] for path in session.find_files(ROOT, _STARTED_FILE)]
-        end_markers = {_REPORTED_FILE, _EXIT_FILE} if judged else {_REPORTED_FILE}
+        end_markers = {_REPORTED_FILE, _EXIT_FILE} if results_evaluated else {_REPORTED_FILE}
         try:
             if len(jobs) > _MAX_JOBS or any(self.has_job(job) and not self._has_any(job, end_markers) for job in jobs):
                 return False

@@ -18,24 +18,24 @@ class Library:
     name: str
     module: str
     """Name to import."""
-    least: str
+    min_version: str
     """First release that works."""
     use: str
     """What needs the library."""
-    below: str = ""
+    too_new_version: str = ""
     """First release that no longer works, or empty if none is known."""
 
     @property
     def requirement(self) -> str:
         """Requirement in the syntax of pip."""
-        return f"{self.name}>={self.least}{f',<{self.below}' if self.below else ''}"
+        return f"{self.name}>={self.min_version}{f',<{self.too_new_version}' if self.too_new_version else ''}"
 
-    def misfit(self, version: str) -> str:
+    def version_problem(self, version: str) -> str:
         """Return why a release does not work, or empty if it does."""
-        if _version_numbers(version) < _version_numbers(self.least):
-            return f"{version} is too old: {self.use} needs {self.least} or newer"
-        if self.below and _version_numbers(version) >= _version_numbers(self.below):
-            return f"{version} is too new: {self.use} needs one before {self.below}"
+        if _version_numbers(version) < _version_numbers(self.min_version):
+            return f"{version} is too old: {self.use} needs {self.min_version} or newer"
+        if self.too_new_version and _version_numbers(version) >= _version_numbers(self.too_new_version):
+            return f"{version} is too new: {self.use} needs one before {self.too_new_version}"
         return ""
 
 
@@ -45,7 +45,7 @@ LIBRARIES = {
         # 2.18.0 evaluates a server's text as a template once it has passed through hostvars (CVE-2024-11079).
         Library("ansible-core", "ansible", "2.18.1", "this collection"),
         Library("pypsrp", "pypsrp", "0.9.1", "the connection mailops.exchange.winrm"),
-        Library("psrpcore", "psrpcore", "0.3.1", "the cmdlets of Exchange 2013 and later", below="0.4"),
+        Library("psrpcore", "psrpcore", "0.3.1", "the cmdlets of Exchange 2013 and later", too_new_version="0.4"),
         Library("pyspnego", "spnego", "0.11.0", "every logon"),
         Library("requests", "requests", "2.31.0", "the connection mailops.exchange.winrm"),
         Library("urllib3", "urllib3", "1.26.14", "the connection mailops.exchange.winrm"),
@@ -72,13 +72,13 @@ def version_of(name: str) -> str | None:
 def problem(name: str, error: ImportError | None = None) -> str:
     """Return why a library cannot be used, after an attempt to import it, or empty if it can."""
     version = version_of(name)
-    misfit = LIBRARIES[name].misfit(version) if version else ""
+    misfit = LIBRARIES[name].version_problem(version) if version else ""
     if misfit:
         return f"the Python library {name} {misfit}"
     return f"the Python library {name} is needed on the control node and cannot be imported: {error}" if error else ""
 
 
-def installing(*names: str) -> str:
+def install_remedy(*names: str) -> str:
     """Return a sentence that says how to install libraries for the Python that runs Ansible."""
     requirements = " ".join(f"'{LIBRARIES[name].requirement}'" for name in names)
     return f"Run `{sys.executable} -m pip install {requirements}`, which installs it for the Python that runs Ansible"

@@ -9,12 +9,12 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from ..formats import run_clock
-from .errors import NOT_LET_IN, ConnectionLost, NotTried, Unreachable
+from .errors import LOGON_REFUSED, ConnectionLost, NotTried, Unreachable
 
 if TYPE_CHECKING:
     from .session import Session
 
-GONE = (Unreachable, ConnectionLost)
+CONNECTION_ERRORS = (Unreachable, ConnectionLost)
 FIRST_REPORT_SECONDS = 300.0
 """Seconds without a response after which this is reported."""
 REPORT_INTERVAL_SECONDS = 900.0
@@ -46,7 +46,7 @@ class LostContact:
 
         Raises the error if no further logon is useful.
         """
-        if not isinstance(error, GONE):
+        if not isinstance(error, CONNECTION_ERRORS):
             return
         session = self._session
         session.reconnect()
@@ -61,7 +61,7 @@ class LostContact:
             session.progress(message)
             if self._notify is not None:
                 self._notify(message)
-        if isinstance(error, Unreachable) and error.why == NOT_LET_IN:
+        if isinstance(error, Unreachable) and error.why == LOGON_REFUSED:
             self._refused_logons.append(error)
             if len(self._refused_logons) == REFUSED_LOGONS:
                 raise error

@@ -23,7 +23,7 @@ class Recorder(Protocol):
         ``channel``: program, calls, registry, wmi, cmdlet or directory; ``where``: the server or the session.
         """
 
-    def keep_out(self, secrets: Sequence[str]) -> None:
+    def exclude_secrets(self, secrets: Sequence[str]) -> None:
         """Exclude texts that must never be written to a file."""
 
 
@@ -37,7 +37,7 @@ def record_answer(channel: str, where: Any, question: Any, answer: T) -> T:
     return answer
 
 
-def keep_out(secrets: Sequence[str]) -> None:
+def exclude_secrets(secrets: Sequence[str]) -> None:
     """Tell the recorder which texts must never be written to a file."""
     if recorder is not None:
-        recorder.keep_out(secrets)
+        recorder.exclude_secrets(secrets)

@@ -4,7 +4,7 @@
 """Values of the registry, checked for their expected kind. All values are read here.
 
     windows = session.registry_key(WINDOWS_KEY)
-    windows.there                       # whether the key exists
+    windows.exists                      # whether the key exists
     windows["CurrentVersion"]           # a non-empty text. Raises NotKnown, which says what could not be read and where
     windows.value("CSDVersion", "")     # for values that may be missing, and on which nothing depends
 
@@ -53,11 +53,11 @@ def fields_of(key: str) -> Fields:
 
 
 class Key(Answer):
-    """A registry key. ``there``: whether it exists. The names of values are not case-sensitive."""
+    """A registry key. ``exists``: whether it exists. The names of values are not case-sensitive."""
 
     def __init__(self, key: str, host: str, values: RegistryValues | None) -> None:
         """Create the key without checking its values. ``values``: None if the key does not exist."""
-        self.there = values is not None
+        self.exists = values is not None
         data = {name.casefold(): data for name, (unused, data) in (values or {}).items()}
         fields = fields_of(key)
         if _ANY in fields:
@@ -67,7 +67,7 @@ class Key(Answer):
     @property
     def about(self) -> str:
         """The key, for an error message."""
-        return self._source if self.there else f"{self._source}, which does not exist,"
+        return self._source if self.exists else f"{self._source}, which does not exist,"
 
     def _raw_value(self, name: str) -> Any:
         return self._found.get(name.casefold(), MISSING)

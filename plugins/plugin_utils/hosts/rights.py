@@ -14,7 +14,7 @@ _TRUSTED_INSTALLER = "S-1-5-80-956008885-3418522649-1831038044-1853292631-227147
 """TrustedInstaller, the owner of Windows' own files [V, Microsoft's list of well-known identifiers]."""
 TRUSTED = frozenset({SYSTEM, ADMINISTRATORS, _TRUSTED_INSTALLER})
 """Accounts that have full control of the host anyway."""
-ONCE_TRUSTED = TRUSTED | {"S-1-5-32-547", "S-1-5-32-549"}
+TRUSTED_UP_TO_2003 = TRUSTED | {"S-1-5-32-547", "S-1-5-32-549"}
 """The same up to Server 2003, where also Power Users and Server Operators can replace programs of Windows, and so
 become administrators [V, KB 825069; the rights in its folder: KB Q148437]."""
 _CREATOR_OWNER = "S-1-3-0"
@@ -62,13 +62,13 @@ class Entry:
     flags: int = 0
     kind: int = _ALLOWS
 
-    def lets(self, rights: int, *, below: bool = False) -> bool:
+    def grants(self, rights: int, *, below: bool = False) -> bool:
         """Return whether the entry grants one of these rights (``below``: also to what is created in the object)."""
         applies = not self.flags & _INHERIT_ONLY or (below and self.account.sid != _CREATOR_OWNER)
         return self.kind == _ALLOWS and bool(self.mask & rights) and applies
 
 
-CLOSED = tuple(Entry(Account(sid), _FULL_CONTROL, _TO_ALL_BELOW) for sid in (SYSTEM, ADMINISTRATORS))
+ADMINISTRATORS_ONLY = tuple(Entry(Account(sid), _FULL_CONTROL, _TO_ALL_BELOW) for sid in (SYSTEM, ADMINISTRATORS))
 """Access list of a folder that is closed to all others, with everything that is created in it."""
 
 
@@ -83,15 +83,15 @@ class Rights:
     """Accounts that have full control of the host anyway."""
 
     @property
-    def is_closed(self) -> bool:
+    def is_administrators_only(self) -> bool:
         """True if only administrators and the system can read the folder and what is created in it.
 
         False if its owner is an account, which could open it even after it is no longer an administrator.
         """
         entries = None if self.entries is None else {_comparable(entry) for entry in self.entries}
-        return self.owner.sid in TRUSTED and entries == {_comparable(entry) for entry in CLOSED}
+        return self.owner.sid in TRUSTED and entries == {_comparable(entry) for entry in ADMINISTRATORS_ONLY}
 
-    def doubt(self, *, folder: bool = False, adding: bool = False) -> str:
+    def why_untrusted(self, *, folder: bool = False, adding: bool = False) -> str:
         """Return why this may be the work of a user without administrator rights, or empty if it cannot.
 
         The reason is the end of a sentence. ``folder``: ignore that others can add files to a folder, because this does
@@ -106,7 +106,7 @@ class Rights:
         others = dict.fromkeys(
             str(entry.account)
             for entry in self.entries
-            if entry.lets(dangerous_rights, below=adding) and entry.account.sid not in self.trusted
+            if entry.grants(dangerous_rights, below=adding) and entry.account.sid not in self.trusted
         )
         return f"{' and '.join(others)} can change it" if others else ""
 

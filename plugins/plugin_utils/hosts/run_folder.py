@@ -70,7 +70,7 @@ class RunFacts:
             self._path(self._memory, fact).unlink(missing_ok=True)
 
     @contextmanager
-    def alone(self, fact: str) -> Iterator[None]:
+    def exclusively(self, fact: str) -> Iterator[None]:
         """Let one task of the run at a time verify a fact within the block. Without a folder, nobody waits."""
         with ExitStack() as stack:
             if self._memory is not None:
@@ -118,7 +118,7 @@ def _explain_refusal(path: str, rights: Rights) -> str:
     If only the owner is in doubt, it may be an administrator: by a policy, new files can belong to the account instead
     of the group of administrators.
     """
-    if replace(rights, owner=Account(ADMINISTRATORS)).doubt(folder=True, adding=True):
+    if replace(rights, owner=Account(ADMINISTRATORS)).why_untrusted(folder=True, adding=True):
         return secure_folder_advice(path)
     return (
         f"If {rights.owner} is an administrator, make Administrators the folder's owner at a command prompt on the "
@@ -156,13 +156,13 @@ def prove(session: Session, path: str) -> None:
         )
     if folder.rights is None:
         warn_no_file_rights(session, path)
-    elif doubt := folder.rights.doubt(folder=True, adding=True):
+    elif doubt := folder.rights.why_untrusted(folder=True, adding=True):
         raise Refused(
             f"{path} on {session.host} is not restricted to administrators: {doubt}. Nothing there is read or run",
             remedy=_explain_refusal(path, folder.rights),
         )
     session.run_facts.remember(fact)
-    if folder.rights is not None and folder.rights.is_closed:
+    if folder.rights is not None and folder.rights.is_administrators_only:
         session.run_facts.remember(closed_folder_key(session, path))
 
 

@@ -50,23 +50,23 @@ class _LimitedResponses(socket.socket if TYPE_CHECKING else object):  # type: ig
         return count
 
 
-class EndingSocket(_LimitedResponses, socket.socket):
+class LimitedSocket(_LimitedResponses, socket.socket):
     """TCP connection on which each response ends."""
 
 
-class EndingTlsSocket(_LimitedResponses, ssl.SSLSocket):
+class LimitedTlsSocket(_LimitedResponses, ssl.SSLSocket):
     """The same over TLS, for ``SSLContext.sslsocket_class``."""
 
 
-def connect(name: str, port: int, timeout: float) -> EndingSocket:
+def connect(name: str, port: int, timeout: float) -> LimitedSocket:
     """Connect to the address of a name that responds first. ``timeout``: also for each piece of a response."""
-    return with_end(socket.create_connection((reachable_address(name, port, timeout), port), timeout))
+    return limit_responses(socket.create_connection((reachable_address(name, port, timeout), port), timeout))
 
 
-def with_end(connection: socket.socket) -> EndingSocket:
+def limit_responses(connection: socket.socket) -> LimitedSocket:
     """Return a connection as one on which each response ends. The given object can no longer be used."""
     timeout = connection.gettimeout()
-    limited = EndingSocket(fileno=connection.detach())
+    limited = LimitedSocket(fileno=connection.detach())
     limited.settimeout(timeout)
     limited.expect_response()
     return limited
@@ -80,10 +80,10 @@ def reachable_address(name: str, port: int, timeout: float) -> str:
         return name
     if len(addresses) < 2:
         return name
-    return next((address for address, problem in knock(name, port, timeout) if not problem), name)
+    return next((address for address, problem in try_all_addresses(name, port, timeout) if not problem), name)
 
 
-def knock(name: str, port: int, timeout: float) -> Iterator[tuple[str, int]]:
+def try_all_addresses(name: str, port: int, timeout: float) -> Iterator[tuple[str, int]]:
     """Connect to all addresses of a name at the same time. Yield each as soon as it responds, with its error number.
 
     The number is 0 if the address accepts the connection. Addresses that do not respond come last, with ETIMEDOUT.

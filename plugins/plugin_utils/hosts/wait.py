@@ -42,12 +42,12 @@ class ProgressReporter:
         self._what = what
         self._timeout = timeout
         self._clock = clock
-        self._progress = None if clock.silent else progress
+        self._progress = None if clock.waits_take_no_time else progress
         self.start = clock.now()
         self._next = _next_report_time(0.0)
 
-    def tell(self, *, seen: bool = True) -> None:
-        """Report the wait if a report is due. ``seen``: whether the host has responded to the last check."""
+    def report_if_due(self, *, has_responded: bool = True) -> None:
+        """Report the wait if a report is due. ``has_responded``: whether the host has responded to the last check."""
         elapsed = self._clock.now() - self.start
         if self._progress is not None and elapsed >= self._next:
             self._progress(f"waiting for {self._what}: {format_wait(elapsed)} of at most {format_wait(self._timeout)}")
@@ -63,8 +63,8 @@ def wait_for(
     interval: float,
     progress: Progress | None = None,
     tolerate: tuple[type[Exception], ...] = (),
-    word: ProgressReporter | None = None,
-    soon: bool = False,
+    reporter: ProgressReporter | None = None,
+    expect_soon: bool = False,
     failed: Callable[[Exception], None] = lambda error: None,
     pace: Callable[[], float | None] = lambda: None,
 ) -> T:
@@ -73,19 +73,20 @@ def wait_for(
     It is called every ``interval`` seconds. A wait that has lasted long is checked less often: its end is noticed up to
     a twentieth of its duration later, but at most half a minute.
 
-    ``soon``: the state may be reached in a few seconds, and users wait for it. So it is checked after a second, then
-    less and less often, up to every ``interval`` seconds. Its end is noticed at most a quarter of the duration later.
+    ``expect_soon``: the state may be reached in a few seconds, and users wait for it. So it is checked after a second,
+    then less and less often, up to every ``interval`` seconds. Its end is noticed at most a quarter of the duration
+    later.
 
     ``pace``: returns the next pause if the last check has shown how near the end is, or None for the usual one.
 
     ``timeout`` and ``interval`` are seconds of ``clock``. Exceptions in ``tolerate`` count as "not yet". The probe is
     called once more after the timeout, and at least twice, so that a slow response cannot turn success into failure.
-    ``word``: reporter of a wait that began earlier, whose time counts as well. ``failed``: receives each tolerated
+    ``reporter``: reporter of a wait that began earlier, whose time counts as well. ``failed``: receives each tolerated
     exception, and may raise one to end the wait. Raises WaitTimeout.
     """
     real_start = time.monotonic()
-    word = word or ProgressReporter(what, timeout, clock, progress)
-    start = word.start
+    reporter = reporter or ProgressReporter(what, timeout, clock, progress)
+    start = reporter.start
     deadline = start + timeout
     checks = 0
     last_error: Exception | None = None
@@ -101,13 +102,13 @@ def wait_for(
         if answer is not None:
             return answer
         now = clock.now()
-        if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.floor:
+        if now >= deadline and checks > 1 and time.monotonic() - real_start >= clock.min_real_seconds:
             detail = f" (last response: {last_error})" if last_error is not None else ""
             raise WaitTimeout(
                 f"timed out after {format_wait(timeout)} waiting for {what}{detail}", waited=round(now - start)
             )
-        word.tell(seen=last_error is None)
-        early_pause = max(_FIRST_PAUSE_SECONDS, (now - start) * _EARLY_PAUSE_FRACTION) if soon else interval
+        reporter.report_if_due(has_responded=last_error is None)
+        early_pause = max(_FIRST_PAUSE_SECONDS, (now - start) * _EARLY_PAUSE_FRACTION) if expect_soon else interval
         pause = (
             early_pause
             if early_pause < interval
@@ -115,6 +116,6 @@ def wait_for(
         )
         pause = pace() or pause
         # Pauses that grow are not similar to this one.
-        clock.until = 0.0 if early_pause < interval else deadline
+        clock.wait_deadline = 0.0 if early_pause < interval else deadline
         clock.sleep(min(pause, deadline - now) if now < deadline else interval)
-        clock.until = 0.0
+        clock.wait_deadline = 0.0

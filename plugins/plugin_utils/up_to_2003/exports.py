@@ -27,16 +27,16 @@ class LegacyCode:
 
     # Facts of a legacy server
     read_cluster = staticmethod(state_reader.read_cluster)
-    read_cluster_at_rest = staticmethod(databases.read_cluster_at_rest)
+    read_settled_cluster = staticmethod(databases.read_settled_cluster)
     read_owners = staticmethod(owners.read_state_file)
-    observe55 = staticmethod(exchange55_server.observe55)
-    saved_services = exchange55_server.SERVICES_FILE
+    read_exchange55 = staticmethod(exchange55_server.read_exchange55)
+    saved_services_file = exchange55_server.SERVICES_FILE
     read_saved_services = staticmethod(exchange55_server.read_saved_services)
-    state_of = staticmethod(offline_resources.state_of)
-    virtual_servers = staticmethod(mail_flow.virtual_servers)
+    effective_group_state = staticmethod(offline_resources.effective_group_state)
+    virtual_servers_on_node = staticmethod(mail_flow.virtual_servers_on_node)
 
     # Active Directory Connector
-    connector_questions = staticmethod(connector.questions)
+    connector_queries = staticmethod(connector.connector_queries)
     read_connector = staticmethod(connector.read_connector)
 
     # Performance Optimizer. On a cluster a person has to run it.
@@ -50,10 +50,10 @@ class LegacyCode:
 
     # The plan
     planners = PLANNERS
-    units = staticmethod(unit.units)
+    cluster_units = staticmethod(unit.cluster_units)
     home_of = staticmethod(moves.home_of)
-    cluster_seen = staticmethod(reading.read_cluster)
-    optimizer_on_node = staticmethod(exchange55_plan.optimizer_on_node)
+    cluster_from_facts = staticmethod(reading.cluster_from_facts)
+    manual_optimizer_task = staticmethod(exchange55_plan.manual_optimizer_task)
 
     # Installers
     check_may_install = staticmethod(cluster55.check_may_install)
@@ -61,7 +61,7 @@ class LegacyCode:
     read_node = staticmethod(cluster55.read_node)
 
     # Settings
-    optimizer_answers = staticmethod(optimizer.answer_file_lines)
+    optimizer_answer_lines = staticmethod(optimizer.answer_file_lines)
     check_hashes = staticmethod(connector.check_hashes)
 
     @staticmethod

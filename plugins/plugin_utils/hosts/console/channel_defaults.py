@@ -74,7 +74,7 @@ class ChannelDefaults:
     _folders: Folders | None = None
     _legacy_folder: LegacyFolder | None = None
 
-    by_programs = True
+    uses_console_programs = True
     """True if registry, services and jobs are reached by programs of the host, such as reg.exe and sc.exe."""
 
     def _session(self) -> Session:
@@ -158,7 +158,7 @@ class ChannelDefaults:
         """Return whether a folder is a link to another one."""
         return self._by_smb(lambda files: files.is_link(path))
 
-    def closed_first(self) -> str:
+    def restrict_folder_prefix(self) -> str:
         """Return the beginning of a command line that closes the folder of the runs before something is created in it.
 
         Empty if the folder is already closed. Server 2003 has no program that stops a folder from inheriting rights.
@@ -184,7 +184,7 @@ class ChannelDefaults:
             raise Unreadable(f"{self._session().host} does not report who owns a file")
         try:
             files = self.open_smb_session()
-            files.hurry()
+            files.use_short_timeout()
             files.run_facts = self.run_facts
             files.known_root = self.system_root
             files.try_copying()
@@ -194,7 +194,7 @@ class ChannelDefaults:
         with files:
             return action(files)
 
-    def learn_page(self) -> None:
+    def read_code_page(self) -> None:
         """Read the console's code page now, for a channel that otherwise only does so when it matters."""
 
     def sent_length(self, line: str) -> int:
@@ -301,7 +301,7 @@ class ChannelDefaults:
     def _search_whole(self, path: str, phrases: Sequence[str], line_count: int) -> list[tuple[int, str]]:
         """Search a file in UTF-16 without a byte-order mark. ``line_count``: number of the last line."""
         output = self._session().run(f"type {quote(path)}", changes=False)
-        rows = console.lines_end(output.stdout.replace("\0", "")).rstrip("\n").split("\n")
+        rows = console.normalise_newlines(output.stdout.replace("\0", "")).rstrip("\n").split("\n")
         first = line_count - len(rows) + 1
         wanted = [phrase.casefold() for phrase in phrases]
         return [

@@ -95,7 +95,7 @@ def _parse_properties(text: str) -> list[dict[str, Any]]:
     """Return the properties of each event. A null is printed as nothing. A message may have several lines."""
     records: list[dict[str, Any]] = [{}]
     last_field = ""
-    for line in console.lines_end(text.replace("\0", "")).split("\n"):
+    for line in console.normalise_newlines(text.replace("\0", "")).split("\n"):
         field = _FIELD.match(line)
         if field is None:
             if last_field:

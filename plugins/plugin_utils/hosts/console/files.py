@@ -118,7 +118,7 @@ def make_dir(session: Session, path: str) -> None:
     """Create a folder and those above it. The folder of the runs is closed to others first."""
     folder = check_name(path, "folder").rstrip("\\")
     is_own = session.is_own(folder)
-    close_command = session.closed_first() if is_own else ""
+    close_command = session.restrict_folder_prefix() if is_own else ""
     line = f'{close_command}(if not exist "{folder}\\" md "{folder}") & (if exist "{folder}\\" (exit 0) else (exit 1))'
     session.retry_if_lost(lambda: session.change(line, f"creating the folder {folder} on {session.host}"))
     if close_command:

@@ -9,10 +9,10 @@ parenthesis would end a block of cmd.exe [V, icacls' own help and Microsoft's re
 
 from __future__ import annotations
 
-from ..rights import ADMINISTRATORS, CLOSED
+from ..rights import ADMINISTRATORS, ADMINISTRATORS_ONLY
 from .commands import quote
 
-_GRANTS = " ".join(f'/grant:r "*{entry.account.sid}:(OI)(CI)F"' for entry in CLOSED)
+_GRANTS = " ".join(f'/grant:r "*{entry.account.sid}:(OI)(CI)F"' for entry in ADMINISTRATORS_ONLY)
 
 
 def closing(folder: str) -> str:

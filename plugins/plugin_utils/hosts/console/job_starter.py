@@ -78,7 +78,7 @@ class Trial:
 
     administrator: bool | None = None
     """True if the account has the rights of an administrator."""
-    sees: bool | None = None
+    can_read_file: bool | None = None
     """True if the account can read the file."""
 
 
@@ -90,7 +90,7 @@ class Starter(ABC):
         self.session = session
         self.folder = folder
         self.name = name
-        self.believes: Callable[[str], bool] = lambda path: True
+        self.trusts: Callable[[str], bool] = lambda path: True
         """Returns whether an existing file was written for the job, by its path."""
 
     def path(self, name: str) -> str:
@@ -326,7 +326,7 @@ class ScheduledTask(Starter):
             self.remove()
         if result == _NO_RIGHTS:
             return Trial(administrator=False)
-        return Trial(administrator=True, sees=result == _PASSED if file else None)
+        return Trial(administrator=True, can_read_file=result == _PASSED if file else None)
 
     def _no_result(self, account: str) -> HostError:
         """Return the error for a trial that has shown no final result."""

@@ -39,7 +39,7 @@ def instances(text: str) -> list[dict[str, str]]:
     the next instance. Empty lines and carriage returns have no meaning.
     """
     rows: list[dict[str, str]] = []
-    for line in console.lines_end(text.replace("\0", "")).split("\n"):
+    for line in console.normalise_newlines(text.replace("\0", "")).split("\n"):
         row = re.match(r"([A-Za-z]\w*)=(.*)\Z", line.strip("\r\ufeff"), re.ASCII)
         if row is None:
             continue
@@ -102,7 +102,7 @@ def members_of(session: Session, group: str | None) -> list[str] | None:
     return members(session.run(command("net", "localgroup", quote(group)), changes=False)) if group else None
 
 
-def questions() -> list[str]:
+def prefetch_lines() -> list[str]:
     """Return the lines that read processes and drives, drives as often as they are checked; for ``ask_ahead``.
 
     Queries whose results may contain non-ASCII characters are left out: wmic may write UTF-16 into a pipe, which is
@@ -117,7 +117,7 @@ def members(output: Output) -> list[str] | None:
     They are between the dashed line and the last line, which says in the host's language that the command succeeded [V,
     structure].
     """
-    lines = [line.strip() for line in console.lines_end(output.stdout).split("\n")]
+    lines = [line.strip() for line in console.normalise_newlines(output.stdout).split("\n")]
     lines = [line for line in lines if line]
     dashes = [index for index, line in enumerate(lines) if re.fullmatch(r"-{10,}", line)]
     if output.exit_code != 0 or len(dashes) != 1 or dashes[0] >= len(lines) - 1:

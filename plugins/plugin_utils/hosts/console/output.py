@@ -42,7 +42,7 @@ _HIVES = {
 }
 
 
-def lines_end(text: str) -> str:
+def normalise_newlines(text: str) -> str:
     r"""Return the text with ``\n`` as its only line end; wmic writes ``\r\r\n``."""
     return re.sub(r"\r+\n", "\n", text)
 
@@ -77,7 +77,7 @@ def registry_sections(text: str) -> dict[str, RegistryValues]:
     """
     sections: dict[str, RegistryValues] = {}
     current: RegistryValues | None = None
-    for line in lines_end(text).split("\n"):
+    for line in normalise_newlines(text).split("\n"):
         if line.startswith("HKEY_"):
             current = sections.setdefault(line.rstrip().rstrip("\\"), {})
             continue
@@ -132,7 +132,7 @@ def service_start_type(text: str) -> str:
 def services_pending(text: str) -> list[str]:
     """Return the names of the services that are starting or stopping, from ``sc query`` without a name."""
     pending: list[str] = []
-    for block in re.split(r"\n\s*\n", lines_end(text).strip("\n")):
+    for block in re.split(r"\n\s*\n", normalise_newlines(text).strip("\n")):
         if sum(1 for line in block.split("\n") if SERVICE_ROW.match(line)) < 2:
             continue
         name = re.search(r"^\S[^:\n]*:\s*(\S.*)", block, re.MULTILINE)
@@ -142,7 +142,7 @@ def services_pending(text: str) -> list[str]:
 
 
 def _service_number(text: str, row: int) -> int:
-    numbers = [match["number"] for match in map(SERVICE_ROW.match, lines_end(text).split("\n")) if match]
+    numbers = [match["number"] for match in map(SERVICE_ROW.match, normalise_newlines(text).split("\n")) if match]
     if len(numbers) <= row:
         raise Unreadable(
             f"sc.exe printed no state of a service, but {first_line(text) or 'nothing'!r}",
@@ -175,23 +175,23 @@ def _parse_csv_row(line: str) -> list[str] | None:
 def tasklist(text: str) -> list[tuple[str, int]]:
     """Return image name and process id of each row of ``tasklist /fo csv /nh``. "No tasks" is a sentence, not a row."""
     processes: list[tuple[str, int]] = []
-    for line in lines_end(text).split("\n"):
+    for line in normalise_newlines(text).split("\n"):
         row = _parse_csv_row(line)
         if row and len(row) >= 5 and row[1].strip().isdigit():
             processes.append((row[0], int(row[1])))
     return processes
 
 
-def desktops(text: str) -> list[tuple[str, int]]:
+def process_sessions(text: str) -> list[tuple[str, int]]:
     """Return image name and session number of each row of ``tasklist /fo csv /nh``."""
-    rows = [_parse_csv_row(line) for line in lines_end(text).split("\n")]
+    rows = [_parse_csv_row(line) for line in normalise_newlines(text).split("\n")]
     return [(row[0], int(row[3])) for row in rows if row and len(row) >= 5 and row[3].strip().isdigit()]
 
 
 def tasks(text: str) -> list[Task]:
     """Return the rows of ``schtasks /query /v /fo csv /nh``: 28 columns on Server 2003, 27 on XP (no "Logon Mode")."""
     parsed: list[Task] = []
-    for line in lines_end(text).split("\n"):
+    for line in normalise_newlines(text).split("\n"):
         row = _parse_csv_row(line)
         if not row or len(row) < 4:
             continue
@@ -208,7 +208,9 @@ def tasks(text: str) -> list[Task]:
 
 def task_names(text: str) -> set[str]:
     """Return the tasks in ``schtasks /query /fo csv /nh``, in lower case. Since Vista they include their folder."""
-    return {row[0].lstrip("\\").lower() for line in lines_end(text).split("\n") if (row := _parse_csv_row(line))}
+    return {
+        row[0].lstrip("\\").lower() for line in normalise_newlines(text).split("\n") if (row := _parse_csv_row(line))
+    }
 
 
 # ---- others -------------------------------------------------------------------------------------------------
@@ -232,7 +234,7 @@ def file_hash(text: str, algorithm: str) -> str | None:
     comments with ``//``, and then ``hash path``. A hash of another length belongs to another algorithm.
     """
     digits = _HASH_LENGTHS[algorithm]
-    for line in lines_end(text).split("\n"):
+    for line in normalise_newlines(text).split("\n"):
         stripped = line.strip()
         if stripped.startswith("//"):
             continue

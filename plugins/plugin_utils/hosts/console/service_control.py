@@ -55,7 +55,7 @@ def parse_dependents(text: str) -> list[str]:
     another number of services.
     """
     names = []
-    for block in re.split(r"\n[ \t]*\n", console.lines_end(text)):
+    for block in re.split(r"\n[ \t]*\n", console.normalise_newlines(text)):
         lines = block.strip("\n").split("\n")
         rows = [line for line in lines if console.SERVICE_ROW.match(line)]
         title = next((match for match in map(_TITLE_ROW.match, lines) if match), None)

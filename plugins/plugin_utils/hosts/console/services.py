@@ -79,7 +79,7 @@ def _start(session: Session, name: str, timeout: float) -> bool:
                 lambda: _read_if_in_state(session, name, "stopped"),
                 what=f"service {name} to stop",
                 timeout=timeout,
-                soon=True,
+                expect_soon=True,
             )
         output = session.control_service(name, "start")
         if output.exit_code not in (0, ALREADY_RUNNING):
@@ -98,7 +98,7 @@ def _start(session: Session, name: str, timeout: float) -> bool:
             )
         return service if service.state == "running" else None
 
-    session.wait(read_if_running, what=f"service {name} to start", timeout=timeout, soon=True)
+    session.wait(read_if_running, what=f"service {name} to start", timeout=timeout, expect_soon=True)
     return True
 
 
@@ -116,7 +116,7 @@ def stop(session: Session, name: str, timeout: float) -> bool:
             lambda: _read_if_in_state(session, name, "running", "stopped"),
             what=f"service {name} to start",
             timeout=timeout,
-            soon=True,
+            expect_soon=True,
         )
     if before.state != "stop_pending":
         output = session.control_service(name, "stop")
@@ -127,7 +127,7 @@ def stop(session: Session, name: str, timeout: float) -> bool:
         lambda: True if read_status().state == "stopped" else None,
         what=f"service {name} to stop",
         timeout=timeout,
-        soon=True,
+        expect_soon=True,
     )
     return True
 
@@ -154,7 +154,7 @@ def _control_and_wait(session: Session, name: str, verb: str, target_state: str,
         lambda: _read_if_in_state(session, name, target_state),
         what=f"service {name} to {verb}",
         timeout=timeout,
-        soon=True,
+        expect_soon=True,
     )
     return True
 

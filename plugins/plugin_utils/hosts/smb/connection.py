@@ -55,7 +55,7 @@ _IS_FILE = 0x40
 def require() -> None:
     """Raise Refused if smbprotocol is missing, or in a release that does not work."""
     if PROBLEM:
-        raise Refused(PROBLEM, remedy=libraries.installing("smbprotocol"))
+        raise Refused(PROBLEM, remedy=libraries.install_remedy("smbprotocol"))
 
 
 class SmbConnection:

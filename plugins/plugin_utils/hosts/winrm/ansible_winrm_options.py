@@ -33,7 +33,7 @@ NO_PROXY = "the control node has to reach the server without a proxy: use one th
 Reader = Callable[[Any, Mapping[str, Any]], Any]
 
 
-class Beside(NamedTuple):
+class AnsibleConnection(NamedTuple):
     """Ansible's own connection of a host, and what it uses whether a variable says so or not."""
 
     name: str

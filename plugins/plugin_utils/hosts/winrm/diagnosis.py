@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from .. import diagnosis
 from ..diagnosis import Finding
 from ..errors import HostError
-from ..kerberos_packages import installing_kerberos, missing_library
+from ..kerberos_packages import kerberos_install_remedy, missing_library
 from .transport import IDENTIFY, Endpoint, prepare, require
 from .winrm_errors import Redirected, translate
 
@@ -36,7 +36,7 @@ def of_session(session: WinrmSession) -> Iterator[Finding]:
     try:
         require()
     except HostError as error:
-        yield diagnosis.of_error("channel", "Channel", error)
+        yield diagnosis.error_finding("channel", "Channel", error)
         return
     yield Finding(
         "channel", "Channel", "ok", f"winrm: {endpoint.url}, logon by {endpoint.auth} as {endpoint.user or '-'}"
@@ -48,7 +48,7 @@ def of_session(session: WinrmSession) -> Iterator[Finding]:
     if not addresses:
         yield from _skip_steps("port", "dialect", "logon")
         return
-    port = diagnosis.knock(endpoint.address, endpoint.port, "WinRM")
+    port = diagnosis.check_port(endpoint.address, endpoint.port, "WinRM")
     yield port
     if port.result == "failed":
         yield from _skip_steps("dialect", "logon")
@@ -62,7 +62,7 @@ def kerberos() -> Finding:
     """Return whether the libraries exist that only a logon by Kerberos needs."""
     title = "Library kerberos"
     if problem := missing_library():
-        return Finding("library_kerberos", title, "failed", problem, installing_kerberos())
+        return Finding("library_kerberos", title, "failed", problem, kerberos_install_remedy())
     return Finding("library_kerberos", title, "ok", "krb5 and gssapi are installed")
 
 
@@ -91,12 +91,12 @@ def identify(endpoint: Endpoint, host: str) -> Finding:
     except requests.exceptions.ConnectionError as error:
         if endpoint.scheme == "http" and "BadStatusLine" in str(error):
             return Finding("dialect", title, "failed", "the service on this port does not speak HTTP", _CHECK_LISTENER)
-        return diagnosis.of_error("dialect", title, translate(error, endpoint, host, may_have_run=False))
+        return diagnosis.error_finding("dialect", title, translate(error, endpoint, host, may_have_run=False))
     except Exception as error:
-        return diagnosis.of_error("dialect", title, translate(error, endpoint, host, may_have_run=False))
+        return diagnosis.error_finding("dialect", title, translate(error, endpoint, host, may_have_run=False))
     if answer.is_redirect:
         redirect_error = translate(Redirected(answer), endpoint, host, may_have_run=False)
-        return diagnosis.of_error("dialect", title, redirect_error)
+        return diagnosis.error_finding("dialect", title, redirect_error)
     offered = ", ".join(
         part.split()[0] for part in answer.headers.get("WWW-Authenticate", "").split(",") if part.strip()
     )

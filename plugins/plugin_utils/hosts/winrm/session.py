@@ -112,7 +112,7 @@ class WinrmSession(Session):
     def _decode(self, data: bytes) -> str:
         # wmic writes UTF-16 if its output is redirected.
         text = data.decode("utf-16", "replace") if data[:2] == b"\xff\xfe" else data.decode(self.encoding, "replace")
-        return console.lines_end(text)
+        return console.normalise_newlines(text)
 
     def _learn_page(self, answer: bytes) -> bool:
         """Store the code page from the output of _ASK_PAGE. Return True if the open shell already has it.
@@ -267,10 +267,10 @@ class WinrmSession(Session):
         has_reached_host = connection.sent and bool(connection.server)
         return has_reached_host and not error.why and elapsed < self.endpoint.read_timeout
 
-    def hurry(self) -> None:
+    def use_short_timeout(self) -> None:
         """Give up earlier from now on if the host does not respond."""
         if self._connection is None:
-            self.endpoint = replace(self.endpoint, connection_timeout=self.endpoint.first_timeout)
+            self.endpoint = replace(self.endpoint, connection_timeout=self.endpoint.short_timeout)
 
     def next_task(self, progress: Progress | None) -> None:
         """Begin another task. It may follow a restart of the host, so it has the full timeouts again."""
@@ -280,7 +280,7 @@ class WinrmSession(Session):
         if self._connection is not None:
             self._connection.wait_for(self.endpoint.connection_timeout)
 
-    def hello(self) -> None:
+    def sync_rehearsal_clock(self) -> None:
         """Let a rehearsal's clock see the estate's time before the first query, without a logon.
 
         If the host does not respond, the first command will report it.

@@ -14,16 +14,16 @@ from .. import certificates, tls_probe
 from ..accounts import is_local
 from ..addresses import format_address
 from ..errors import (
+    LOGON_REFUSED,
     NO_SUCH_NAME,
-    NOT_LET_IN,
-    OTHER_SETTINGS,
+    WRONG_SETTINGS,
     ConnectionLost,
     HostError,
     NoCredential,
     Refused,
     Unreachable,
 )
-from ..kerberos_packages import installing_kerberos, missing_library
+from ..kerberos_packages import kerberos_install_remedy, missing_library
 from . import kerberos_errors, wsman_faults
 
 with contextlib.suppress(ImportError):  # require() reports it, when a session is opened
@@ -129,14 +129,14 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
         return Unreachable(
             f"{where} responds like a website and does not ask for a logon: WinRM is not listening there",
             remedy=f"check what is listening there, or {PORTS}",
-            why=OTHER_SETTINGS,
+            why=WRONG_SETTINGS,
         )
     if isinstance(error, LogonForgotten):
         return Unreachable(
             f"{where} accepts user {endpoint.user}, but asks for the logon again with the next message",
             remedy="connect to the host directly: a load balancer or proxy that shares connections among its clients "
             "loses their logon",
-            why=OTHER_SETTINGS,
+            why=WRONG_SETTINGS,
         )
     if isinstance(error, WSManFaultError):
         return _fault_error(error, where, endpoint, host, may_have_run)
@@ -173,7 +173,7 @@ def translate(error: Exception, endpoint: Endpoint, host: str, *, may_have_run: 
     raise error
 
 
-def of_wmi(error: Exception) -> tuple[int | None, str] | None:
+def parse_wmi_error(error: Exception) -> tuple[int | None, str] | None:
     """Return code and sentence of an error of WMI itself, or None if the error occurred before WMI was reached."""
     error = wsman_faults.expand_fault(error)
     if not isinstance(error, WSManFaultError):
@@ -211,7 +211,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
             f"a policy disables WinRM remote shells on {where}",
             remedy="enable the policy Allow Remote Shell Access for the host (Computer Configuration, Administrative"
             " Templates, Windows Components, Windows Remote Shell)",
-            why=OTHER_SETTINGS,
+            why=WRONG_SETTINGS,
             fault=code,
         )
     if code in _ACCESS_DENIED:
@@ -222,7 +222,7 @@ def _fault_error(error: Any, where: str, endpoint: Endpoint, host: str, may_have
                 "; if it is one, log on as the built-in Administrator, or set LocalAccountTokenFilterPolicy to 1 "
                 "there: Windows removes administrator rights from other local accounts that log on remotely"
             )
-        return Unreachable(text, remedy=remedy, why=NOT_LET_IN, fault=code)
+        return Unreachable(text, remedy=remedy, why=LOGON_REFUSED, fault=code)
     remedy = ""
     if code == SHELL_GONE:
         remedy = (
@@ -241,7 +241,7 @@ def _logon_error(error: Exception, endpoint: Endpoint, where: str) -> HostError:
         return Unreachable(
             f"{where} does not accept the client certificate",
             remedy="map the certificate to an account on the host (winrm/config/service/certmapping)",
-            why=NOT_LET_IN,
+            why=LOGON_REFUSED,
         )
     remedy = (
         "check ansible_user (DOMAIN\\name or name@domain) and ansible_password, and that the account is not locked out"
@@ -249,7 +249,9 @@ def _logon_error(error: Exception, endpoint: Endpoint, where: str) -> HostError:
     if endpoint.auth in ("ntlm", "negotiate"):
         # The response is the same for every reason.
         remedy += f"; an Edge Transport server needs a local account; if all of that is correct, {WITHOUT_NTLM}"
-    return Unreachable(f"{where} does not accept user {endpoint.user} ({endpoint.auth})", remedy=remedy, why=NOT_LET_IN)
+    return Unreachable(
+        f"{where} does not accept user {endpoint.user} ({endpoint.auth})", remedy=remedy, why=LOGON_REFUSED
+    )
 
 
 def _logon_not_offered_error(endpoint: Endpoint, where: str) -> HostError:
@@ -257,7 +259,7 @@ def _logon_not_offered_error(endpoint: Endpoint, where: str) -> HostError:
         f"{where} does not offer the {endpoint.auth} logon",
         remedy=f"allow {'Negotiate' if endpoint.auth != 'certificate' else 'Certificate'} in the host's "
         "WinRM service (winrm get winrm/config/service/auth), or set mailops_exchange_transport to another logon",
-        why=NOT_LET_IN,
+        why=LOGON_REFUSED,
     )
 
 
@@ -266,31 +268,31 @@ def _logon_impossible_error(error: Exception, endpoint: Endpoint, where: str) ->
     if known_cause:
         what, remedy = known_cause
         error_class = NoCredential if kerberos_errors.is_about_the_account(error) else Unreachable
-        return error_class(f"no Kerberos ticket for {where}: {what}", remedy=remedy, why=NOT_LET_IN)
+        return error_class(f"no Kerberos ticket for {where}: {what}", remedy=remedy, why=LOGON_REFUSED)
     text = f"the {endpoint.auth} logon to {where} is not possible: {_short_text(error)}"
     if endpoint.auth == "kerberos" and missing_library():
-        return NoCredential(text, remedy=installing_kerberos(), why=NOT_LET_IN)
+        return NoCredential(text, remedy=kerberos_install_remedy(), why=LOGON_REFUSED)
     remedy = "check ansible_user and ansible_password"
     if endpoint.auth == "kerberos":
         remedy = (
             "check that krb5.conf knows the realm, and that ansible_host is the host's FQDN; without "
             "ansible_password get a ticket with kinit"
         )
-    return Unreachable(text, remedy=remedy, why=NOT_LET_IN)
+    return Unreachable(text, remedy=remedy, why=LOGON_REFUSED)
 
 
 def _tls_error(error: Exception, endpoint: Endpoint, where: str) -> HostError:
-    certificate_problem = certificates.refusal(error, endpoint.address, "mailops_exchange_ca_trust_path")
+    certificate_problem = certificates.explain_refusal(error, endpoint.address, "mailops_exchange_ca_trust_path")
     if certificate_problem:
         what, remedy = certificate_problem
-        return Unreachable(f"the certificate of {where} {what}", remedy=remedy, why=OTHER_SETTINGS)
+        return Unreachable(f"the certificate of {where} {what}", remedy=remedy, why=WRONG_SETTINGS)
     if tls_probe.speaks_http(endpoint.address, endpoint.port):
         return _plain_http_error(where)
     return Unreachable(
         f"no TLS connection to {where}: {_short_text(error)}",
         remedy="Windows Server 2003 supports only TLS 1.0, which this machine may refuse: use http with message "
         "encryption instead (mailops_exchange_scheme: http)",
-        why=OTHER_SETTINGS,
+        why=WRONG_SETTINGS,
     )
 
 
@@ -319,7 +321,7 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
         return ConnectionLost(f"{where} {what}", remedy=_MAY_BE_DONE)
     if endpoint.scheme == "http" and tls_probe.speaks_tls(endpoint.address, endpoint.port):
         message = f"{where} uses TLS on this port, but plain http was sent"
-        return Unreachable(message, remedy=f"set mailops_exchange_scheme: https, or {PORTS}", why=OTHER_SETTINGS)
+        return Unreachable(message, remedy=f"set mailops_exchange_scheme: https, or {PORTS}", why=WRONG_SETTINGS)
     if endpoint.scheme == "https" and tls_probe.speaks_http(endpoint.address, endpoint.port):
         return _plain_http_error(where)
     return Unreachable(f"{where} {what}", remedy="check whether the host is up")
@@ -327,7 +329,7 @@ def _network_error(error: Exception, endpoint: Endpoint, host: str, may_have_run
 
 def _plain_http_error(where: str) -> Unreachable:
     remedy = f"set mailops_exchange_scheme: http, whose messages are encrypted by the logon's keys, or {PORTS}"
-    return Unreachable(f"{where} uses http without TLS on this port", remedy=remedy, why=OTHER_SETTINGS)
+    return Unreachable(f"{where} uses http without TLS on this port", remedy=remedy, why=WRONG_SETTINGS)
 
 
 def _short_text(error: Exception) -> str:

@@ -14,7 +14,7 @@ from ..cluster.state_reader import read_cluster
 _IP_ADDRESS = "IP Address"
 
 
-def virtual_servers(session: Session, service: str) -> list[tuple[str, str, str]]:
+def virtual_servers_on_node(session: Session, service: str) -> list[tuple[str, str, str]]:
     """Return name, address and network name of those online on this node. ``service``: state of the Cluster service."""
     state = read_cluster(session) if service == "running" else ClusterState(service=service)
     this_node = computer_name(session)

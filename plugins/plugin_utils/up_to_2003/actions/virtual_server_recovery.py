@@ -20,7 +20,7 @@ from ..cluster import operations
 from ..cluster.model import Group
 from ..cluster.state_reader import read_cluster, require_group
 from ..exchange.installer.virtual_server import ServerDirectory
-from ..exchange.maintenance.offline_resources import left_offline, state_of
+from ..exchange.maintenance.offline_resources import effective_group_state, left_offline
 
 
 def restore_virtual_server(
@@ -45,7 +45,7 @@ def restore_virtual_server(
             state = read_cluster(session, settle=_seconds_left(session, started, timeout), restoring=True)
             name = require_group(session, state, group)
             current = state.groups[name]
-            after: ObjectState = {"owner": current.owner, "state": state_of(session, state, name)}
+            after: ObjectState = {"owner": current.owner, "state": effective_group_state(session, state, name)}
             before = before or after
             if after["state"] == "online":
                 return {**_online_result(name, before, after, events), "changed": bool(tried_nodes)}
@@ -90,7 +90,7 @@ def _choose_node(
 ) -> str:
     """Return the node that supports the virtual server, from the current data of host and directory. Raises Refused."""
     entry = _directory_entry(directory, group.network_name) if update["upgrades_virtual_server"] else None
-    target = find_carrying_node(
+    target = find_suitable_node(
         owner=group.owner,
         here=computer_name(session),
         fallback=fallback_node,
@@ -108,7 +108,7 @@ def _choose_node(
     return target
 
 
-def find_carrying_node(
+def find_suitable_node(
     *, owner: str, here: str, fallback: str | None, node_updated: bool, server_upgraded: bool | None
 ) -> str | None:
     """Return the node on which an offline virtual server can come online, or None if none is known.

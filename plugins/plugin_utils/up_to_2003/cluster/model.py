@@ -12,7 +12,7 @@ from typing import NotRequired, TypedDict
 from ...formats.cluster import ClusterFacts, GroupFacts, Hold, NodeFacts, ResourceFacts, ServerEvent
 from ...formats.incoming import read_as
 from .configuration import INFORMATION_STORE, Configuration
-from .state_words import Words
+from .state_words import StateWords
 
 PENDING_RESOURCE_STATES = frozenset({"online_pending", "offline_pending", "pending", "initializing"})
 """Transient states of a resource: it is about to change to another one."""
@@ -89,7 +89,7 @@ class ClusterState:
     nodes: dict[str, Node] = field(default_factory=dict)
     groups: dict[str, Group] = field(default_factory=dict)
     resources: dict[str, Resource] = field(default_factory=dict)
-    words: Words = field(default_factory=Words, compare=False, repr=False)
+    words: StateWords = field(default_factory=StateWords, compare=False, repr=False)
     configuration: Configuration | None = field(default=None, compare=False, repr=False)
 
     def to_dict(self) -> ClusterFacts:

@@ -24,7 +24,7 @@ from .run_and_wait import LONG_WAIT_SECONDS, STABLE_READINGS, TRANSIENT_ERRORS, 
 from .service import expect_node_up, start_cluster_service, stop_cluster_service
 from .state_reader import UNKNOWN_WORD_SECONDS, read_group_status, read_running_cluster, refresh_states
 
-KEPT_TYPES = ("IP Address", "Network Name", "Physical Disk")
+STAY_ONLINE_TYPES = ("IP Address", "Network Name", "Physical Disk")
 """Resources of a virtual server that stay online during its upgrade, as the article prescribes."""
 UNDECIDED_STATES = PENDING_RESOURCE_STATES | {"unknown"}
 """States from which nothing is concluded. An unknown word may stand for a transient state."""
@@ -34,7 +34,7 @@ _ADD_LANGUAGE = "Add the language to data/words.yml: a resource that is offline 
 _CHECK_EVENT_LOGS = "Check the Application and System logs of the node (sources MSExchangeCluster, ClusSvc)."
 
 __all__ = [
-    "KEPT_TYPES",
+    "STAY_ONLINE_TYPES",
     "bring_online",
     "move_group",
     "start_cluster_service",
@@ -121,7 +121,9 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
     }
 
 
-def take_offline(session: Session, group: str, keep_types: Sequence[str] = KEPT_TYPES, timeout: float = 600) -> Change:
+def take_offline(
+    session: Session, group: str, keep_types: Sequence[str] = STAY_ONLINE_TYPES, timeout: float = 600
+) -> Change:
     """Take the resources of a group offline, dependent ones first. Resources of the types ``keep_types`` stay online.
 
     Raises Refused for the group of the quorum resource. Raises it also if the word for "offline" is unknown, because
@@ -312,7 +314,7 @@ class _PendingReporter:
 
     def report_if_due(self, state: ClusterState | None = None) -> None:
         """Report them if it is time to. ``state``: the state of the cluster if it was just read."""
-        if self._session.clock.silent or self._session.clock.now() < self._next_report:
+        if self._session.clock.waits_take_no_time or self._session.clock.now() < self._next_report:
             return
         self._next_report = self._session.clock.now() + _REPORT_INTERVAL_SECONDS
         try:

@@ -76,10 +76,10 @@ def run_and_wait(
     failed_output: Output | None = None
     reporter = ProgressReporter(what, timeout, session.clock, session.progress)
     # A simulated wait takes no time, and needs no explanation.
-    pending_hints = [hint] if hint and not session.clock.silent else []
+    pending_hints = [hint] if hint and not session.clock.waits_take_no_time else []
 
     def report_progress() -> None:
-        reporter.tell()
+        reporter.report_if_due()
         if pending_hints and session.clock.now() - reporter.start > LONG_WAIT_SECONDS:
             session.progress(pending_hints.pop())
 
@@ -143,4 +143,4 @@ def run_and_wait(
             session.clock.sleep(max(SLOW_POLL_SECONDS - session.poll_interval, 0.0))
         return None
 
-    return session.wait(poll, what=what, timeout=timeout, tolerate=TRANSIENT_ERRORS, word=reporter)
+    return session.wait(poll, what=what, timeout=timeout, tolerate=TRANSIENT_ERRORS, reporter=reporter)

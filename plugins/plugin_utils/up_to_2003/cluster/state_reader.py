@@ -27,7 +27,7 @@ from .configuration import (
 from .exit_codes import command_error, explain_code
 from .model import ClusterState, Group, Node, Resource
 from .output_tables import Ambiguous, GroupRow, NodeRow, ResourceRow, parse_groups, parse_nodes, parse_resources
-from .state_words import Words, learn_words
+from .state_words import StateWords, learn_words
 
 SERVICE = CLUSTER_SERVICE
 _TABLE_COMMANDS = ("cluster node", "cluster group", "cluster res")
@@ -112,7 +112,7 @@ def refresh_states(session: Session, state: ClusterState) -> ClusterState:
     )
 
 
-def read_group_status(session: Session, name: str, words: Words | None = None) -> tuple[str, str]:
+def read_group_status(session: Session, name: str, words: StateWords | None = None) -> tuple[str, str]:
     """Return owner and state of one group. The state is ``unknown`` if its word is.
 
     ``words``: the state words learnt by an earlier ``read_cluster`` (``ClusterState.words``).
@@ -121,7 +121,7 @@ def read_group_status(session: Session, name: str, words: Words | None = None) -
     if output.exit_code != 0:
         raise command_error(f"cluster group {name}", output)
     row = _parse_single_group(output.stdout, name)
-    return row.owner, (words or Words()).group(row.word)
+    return row.owner, (words or StateWords()).group(row.word)
 
 
 def _parse_single_group(text: str, name: str) -> GroupRow:

@@ -41,7 +41,7 @@ def states_by_word(kind: str) -> Mapping[str, str]:
 
 
 @dataclass(frozen=True)
-class Words:
+class StateWords:
     """The dictionary, and the words that were learnt from this cluster (kind -> word -> state)."""
 
     learnt: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
@@ -72,7 +72,7 @@ class Words:
         return self.meaning("resource", word)
 
 
-def learn_words(quorum_word: str, owner_word: str, group_words: set[str]) -> Words:
+def learn_words(quorum_word: str, owner_word: str, group_words: set[str]) -> StateWords:
     """Learn the words for "online" and "up" from the quorum resource and the node that owns it.
 
     The quorum resource of a cluster that responds is online. Therefore an unknown word for its state means "online" (no
@@ -89,4 +89,4 @@ def learn_words(quorum_word: str, owner_word: str, group_words: set[str]) -> Wor
                 learnt.setdefault(kind, {})[online_word] = "online"
     if up_word and up_word not in states_by_word("node"):
         learnt["node"] = {up_word: "up"}
-    return Words(learnt)
+    return StateWords(learnt)

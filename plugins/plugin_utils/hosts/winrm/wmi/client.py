@@ -24,10 +24,10 @@ class Wmi:
     ask: Ask
     host: str
 
-    def read(self, wql: str, *, namespace: str = COMMON, slow: bool = False, otherwise: bool = False) -> list[Row]:
+    def read(self, wql: str, *, namespace: str = COMMON, slow: bool = False, has_fallback: bool = False) -> list[Row]:
         """Return the instances that a SELECT finds; see ``query`` and ``rows``."""
         class_ = _CLASS.match(wql)[1]  # type: ignore[index]
-        return rows(class_, self.host, query(self.ask, wql, namespace=namespace, slow=slow, otherwise=otherwise))
+        return rows(class_, self.host, query(self.ask, wql, namespace=namespace, slow=slow, has_fallback=has_fallback))
 
     def call(self, class_: str, method: str, arguments: Mapping[str, str | bool], **options: Any) -> Row:
         """Return the result of a method that changes nothing. ``options``: see ``requests.call``."""

@@ -41,7 +41,7 @@ def services(wmi: Wmi, condition: str = "") -> tuple[dict[str, Service], list[st
     With a condition there is no wait for slow responses, because the caller can use sc.exe instead.
     """
     wql = f"{_SERVICE} WHERE {condition}" if condition else _SERVICE
-    return services_of(wmi.read(wql, otherwise=bool(condition)))
+    return services_of(wmi.read(wql, has_fallback=bool(condition)))
 
 
 def processes(wmi: Wmi) -> list[tuple[str, int]]:

@@ -61,31 +61,31 @@ def literal(value: str) -> str:
 
 
 def query(
-    ask: Ask, wql: str, *, namespace: str = COMMON, slow: bool = False, otherwise: bool = False
+    ask: Ask, wql: str, *, namespace: str = COMMON, slow: bool = False, has_fallback: bool = False
 ) -> list[Instance]:
     """Return the instances that a SELECT finds. ``slow``: this may take minutes, as in a large event log.
 
     Any user can fill an event log, whose newest entries come first [R], so the first ``_MAX_OBJECTS`` of them are
     enough.
 
-    Any other query that proves slow is repeated as a slow one, unless the caller can get the result ``otherwise``.
+    Any other query that proves slow is repeated as a slow one, unless the caller can get the result ``has_fallback``.
     """
     resource = f"{_WMI}{namespace}/*"
     if slow:
         tries = _SLOW_QUERY_TRIES
-    elif otherwise:
+    elif has_fallback:
         tries = 1
     else:
         tries = _QUERY_TRIES
     try:
-        return _read(ask, resource, wql, slow=slow, otherwise=otherwise, tries=tries)
+        return _read(ask, resource, wql, slow=slow, has_fallback=has_fallback, tries=tries)
     except _QueryEnded:
         # So one Pull gets the whole time. MaxTimeoutms does not limit it [V, Microsoft's page on WinRM's settings].
-        return _read(ask, resource, wql, slow=slow, otherwise=False, tries=1, seconds=tries * _LONG_TIMEOUT_SECONDS)
+        return _read(ask, resource, wql, slow=slow, has_fallback=False, tries=1, seconds=tries * _LONG_TIMEOUT_SECONDS)
 
 
 def _read(
-    ask: Ask, resource: str, wql: str, *, slow: bool, otherwise: bool, tries: int, seconds: int | None = None
+    ask: Ask, resource: str, wql: str, *, slow: bool, has_fallback: bool, tries: int, seconds: int | None = None
 ) -> list[Instance]:
     """Return the instances of one query. ``seconds``: for each Pull, instead of the usual time. Raises _Ended."""
     answer = None
@@ -94,7 +94,7 @@ def _read(
         try:
             answer = _enumerate(ask, resource, wql, at_once=True)
         except HostError as error:
-            if otherwise or fault_code(error) != OPERATION_TIMEOUT:
+            if has_fallback or fault_code(error) != OPERATION_TIMEOUT:
                 raise
             slow = True
     if answer is None:

@@ -13,7 +13,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, SubElement, tostring
 
-from ...accounts import KEEPING
+from ...accounts import PASSWORD_STORAGE_REMEDY
 from ...console import files
 from ...console import output as console
 from ...console.job_starter import NO_FINAL_RESULT, SYSTEM, JobReading, ScheduledTask
@@ -76,7 +76,7 @@ def description(command: str, account: str, arguments: str = "") -> str:
 
 def check_task_lists(session: WindowsSession) -> None:
     """Raise Unreadable unless both WMI and schtasks.exe report the tasks in a form that shows whether a job runs."""
-    rows = session.wmi.read("SELECT State FROM MSFT_ScheduledTask", namespace=NAMESPACE, otherwise=True)
+    rows = session.wmi.read("SELECT State FROM MSFT_ScheduledTask", namespace=NAMESPACE, has_fallback=True)
     states = {row["State"] for row in rows}
     if states and states.isdisjoint({*_IDLE_STATES, _RUNNING, _QUEUED}):
         raise Unreadable(f"WMI on {session.host} reports no known state of a task")
@@ -128,14 +128,14 @@ class WindowsTask(ScheduledTask):
 
     def _trusted_exit_text(self, exit_text: str | None) -> str | None:
         """Return the exit code, unless somebody else may have written it."""
-        return None if exit_text is not None and not self.believes(self.path("exit.txt")) else exit_text
+        return None if exit_text is not None and not self.trusts(self.path("exit.txt")) else exit_text
 
     def _may_be_running(self, *, if_missing: bool = True) -> bool:
         """Return whether the program of the task may be running. ``if_missing``: the result without a task."""
         condition = f"TaskName={literal(self.name)} AND TaskPath={literal(_TASK_FOLDER)}"
         try:
             rows = self.session.wmi.read(
-                f"SELECT State FROM MSFT_ScheduledTask WHERE {condition}", namespace=NAMESPACE, otherwise=True
+                f"SELECT State FROM MSFT_ScheduledTask WHERE {condition}", namespace=NAMESPACE, has_fallback=True
             )
         except NotKnown as error:
             # An unknown state does not mean that an installer has ended.
@@ -192,7 +192,7 @@ class WindowsTask(ScheduledTask):
                     f"{host} is not allowed to store passwords, but a job that runs as {account} needs one: "
                     f"{error.message}",
                     exit_code=error.exit_code,
-                    remedy=KEEPING,
+                    remedy=PASSWORD_STORAGE_REMEDY,
                 ) from None
             raise CommandFailed(
                 f"the scheduled task {self.name} cannot be created on {self.session.host} for {account}: "

@@ -50,7 +50,7 @@ class Difference(TypedDict):
 
 
 @cache
-def policy_facts() -> _Policy:
+def policy_data() -> _Policy:
     """Return the facts about the maps (data/connector_maps.yml)."""
     table: _Policy = load_data("connector_maps.yml")
     return table
@@ -58,10 +58,10 @@ def policy_facts() -> _Policy:
 
 def read_maps(directory: Directory) -> tuple[str, Maps]:
     """Return the policy's name in the directory, and both maps. Raises DirectoryError, also if there is no policy."""
-    policy = directory.configuration_entry(policy_facts()["policy"], policy_facts()["attributes"])
+    policy = directory.configuration_entry(policy_data()["policy"], policy_data()["attributes"])
     if policy is None:
         raise DirectoryError(
-            f"the directory at {directory.uri} has no {policy_facts()['policy'].split(',')[0]}",
+            f"the directory at {directory.uri} has no {policy_data()['policy'].split(',')[0]}",
             remedy="Check whether the directory belongs to the connector's forest, and whether the account can"
             " read it; set mailops_exchange_connector to leave if you do not want to upgrade the connector.",
         )

@@ -32,7 +32,7 @@ from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ....updates.procedures import procedure_for
 from . import services as services55
-from .server import Addon, addon_programs, exchange55_facts, is_due, read_addons
+from .server import Addon, addon_programs, exchange55_data, is_due, read_addons
 
 _REQUIRED_RIGHTS = "a local administrator"
 
@@ -67,19 +67,20 @@ def upgrade(
     package: str | Callable[[], str | None] | None = None,
     account: str | None = None,
     password: str | None = None,
-    hand: OperatorOptions | None = None,
+    operator_options: OperatorOptions | None = None,
     timeout: float = 3600,
     service_timeout: float = 600,
 ) -> AddonOutcome:
     """Upgrade one add-on to the level of the service pack in ``updates``. It does nothing if none is installed or due.
 
     ``method`` (Mailbox Manager): with ``command`` a job runs ``line`` as ``account`` ({folder} is the setup's folder);
-    with ``operator`` a person is called, as ``hand`` describes. ``source``: root of the unpacked service pack on the
-    host, if it is not in the update's own folder. ``package``: the file to unpack, or a function that returns it. The
-    function is called only if something has to be unpacked, because verifying the package takes minutes.
+    with ``operator`` the run asks an operator to do it (``operator_options``), and waits. ``source``: root of the
+    unpacked service pack on the host, if it is not in the update's own folder. ``package``: the file to unpack, or a
+    function that returns it. The function is called only if something has to be unpacked, because verifying the package
+    takes minutes.
     """
-    if name not in exchange55_facts()["addons"]:
-        raise Refused(f"{name} is not a known add-on", remedy=f"Use one of {', '.join(exchange55_facts()['addons'])}.")
+    if name not in exchange55_data()["addons"]:
+        raise Refused(f"{name} is not a known add-on", remedy=f"Use one of {', '.join(exchange55_data()['addons'])}.")
     update = newest_service_pack(updates)
     if update is None:
         raise Refused(
@@ -93,18 +94,18 @@ def upgrade(
     addon_upgrade = _AddonUpgrade(
         session, name, update, source, package, account, password, service_timeout, Limit(session, timeout)
     )
-    title = exchange55_facts()["addons"][name]["title"]
+    title = exchange55_data()["addons"][name]["title"]
     if not session.read_only:
         session.progress(f"upgrading {title} ({before['version'] or 'version not known'}) to {update['title']}")
     problems: list[dict[str, str]] = []
-    service = exchange55_facts()["addons"][name]["service"]
+    service = exchange55_data()["addons"][name]["service"]
     # A refusal has to come before the state file, because restoring its services waits for every running installer.
-    job_state = addon_upgrade.resume_or_refuse() if exchange55_facts()["addons"][name].get("setup") else None
+    job_state = addon_upgrade.resume_or_refuse() if exchange55_data()["addons"][name].get("setup") else None
     services55.save(session, services55.entries_to_save(session.services([service])))
     exit_code: int | None = None
     try:
         if job_state is not None:
-            exit_code, problems = addon_upgrade.run_setup(job_state, method, line, hand)
+            exit_code, problems = addon_upgrade.run_setup(job_state, method, line, operator_options)
         else:
             addon_upgrade.replace_files(service)
     finally:
@@ -130,7 +131,7 @@ def clear(session: Session, name: str) -> bool:
 
 
 def _setup_job(session: Session, name: str) -> SetupJob:
-    title = exchange55_facts()["addons"][name]["title"]
+    title = exchange55_data()["addons"][name]["title"]
     return SetupJob(session, job_folder(session, name), f"mailops-addon-{name}", f"the setup of {title}")
 
 
@@ -157,7 +158,7 @@ class _AddonUpgrade:
         self.password = password
         self.service_timeout = service_timeout
         self.limit = limit
-        self.addon_facts: dict[str, Any] = exchange55_facts()["addons"][name]
+        self.addon_facts: dict[str, Any] = exchange55_data()["addons"][name]
         root = (source or rf"{session.run_path(update['id'])}\files").rstrip("\\")
         self.folder = rf"{root}\{self.addon_facts['folder']}"
         self.source_given = source is not None

@@ -28,12 +28,12 @@ from ....hosts import logs
 from ....hosts.console.commands import command, quote
 from ....hosts.errors import HostError, Refused, WaitTimeout
 from ....hosts.jobs import JobState
-from ....hosts.lost_contact import GONE
+from ....hosts.lost_contact import CONNECTION_ERRORS
 from ....hosts.session import Session
 from . import services as services55
 from . import tuning
 from .optimizer_log import Log, read_log
-from .server import OPTIMIZER_FILE, exchange55_facts, read_optimizer_state
+from .server import OPTIMIZER_FILE, exchange55_data, read_optimizer_state
 
 FOLDER = "optimizer"
 TASK = "mailops-optimizer"
@@ -197,7 +197,7 @@ def _start_job(
             f"the Performance Optimizer was not started: it is already running on {session.host}",
             remedy="Wait for it to finish.",
         )
-    exchange_facts = exchange55_facts()
+    exchange_facts = exchange55_data()
     running = services55.services_to_stop(session)
     # The services of an earlier attempt count as well, because it may have left some of them stopped.
     to_restart = {**running, **state_file["stopped"]}
@@ -242,7 +242,7 @@ def _evaluate_job(setup_job: SetupJob, state: JobState, service_timeout: float) 
     """Evaluate an ended run, and start the services that ran before."""
     session = setup_job.session
     state_file = read_optimizer_state(session) or _EMPTY_STATE
-    failure_phrases = exchange55_facts()["optimizer"]["failure"]
+    failure_phrases = exchange55_data()["optimizer"]["failure"]
     log = read_log(setup_job.job.log_lines(["Set ", *failure_phrases]), failure_phrases)
     remedy = "Check the host and its Perfopt.log, and fix the cause."
     # Its exit codes are not documented. That only 0 means success is [U].
@@ -271,7 +271,7 @@ def _program_and_log_paths(session: Session) -> tuple[str, str | None]:
             f"the Exchange installation folder on {session.host} cannot be read from {SETUP_KEY}",
             remedy="Run the Performance Optimizer manually.",
         )
-    optimizer_facts = exchange55_facts()["optimizer"]
+    optimizer_facts = exchange55_data()["optimizer"]
     return (
         f"{install_root}\\{optimizer_facts['program']}",
         f"{system_root}\\{optimizer_facts['log']}" if system_root else None,
@@ -279,12 +279,12 @@ def _program_and_log_paths(session: Session) -> tuple[str, str | None]:
 
 
 def _core_services_run(session: Session) -> bool:
-    states = services55.current_states(session, exchange55_facts()["services"]["core"])
+    states = services55.current_states(session, exchange55_data()["services"]["core"])
     return all(state == "running" for state in states.values())
 
 
 def _is_running(session: Session) -> bool:
-    image = exchange55_facts()["optimizer"]["image"].casefold()
+    image = exchange55_data()["optimizer"]["image"].casefold()
     return any(name.casefold() == image for name, unused in session.processes())
 
 
@@ -292,7 +292,7 @@ def _wait_for_program(session: Session, timeout: float) -> None:
     def has_ended() -> bool | None:
         return None if _is_running(session) else True
 
-    session.wait(has_ended, what="the Performance Optimizer to finish", timeout=timeout, tolerate=GONE)
+    session.wait(has_ended, what="the Performance Optimizer to finish", timeout=timeout, tolerate=CONNECTION_ERRORS)
 
 
 def _hang_remedy(session: Session) -> str:
@@ -300,12 +300,12 @@ def _hang_remedy(session: Session) -> str:
     log_quote = ""
     try:
         log = _program_and_log_paths(session)[1]
-        failure_phrases = exchange55_facts()["optimizer"]["failure"]
+        failure_phrases = exchange55_data()["optimizer"]["failure"]
         lines = logs.new_lines(session, log, 0, failure_phrases) if log else []
         log_quote = f" Its log says: {lines[-1].strip()}." if lines else ""
     except HostError as error:
         session.progress(f"its log cannot be read: {error.message}")
-    image = exchange55_facts()["optimizer"]["image"]
+    image = exchange55_data()["optimizer"]["image"]
     return (
         f"It was left running: {image} may be waiting for input in a hidden window (with Key Management Server it"
         f" hangs, Q263718).{log_quote} Check that all Exchange services are running, end {image} on the host "

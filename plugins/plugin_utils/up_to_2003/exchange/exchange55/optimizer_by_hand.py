@@ -16,7 +16,7 @@ from ....exchange.state_files.json_files import path_of, read_json, remove_json,
 from ....formats.state_files import SavedOptimizerLog
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
-from .server import exchange55_facts
+from .server import exchange55_data
 
 STATE_FILE = "optimizer-by-hand.json"
 
@@ -62,4 +62,4 @@ def _read_state_file(session: Session) -> SavedOptimizerLog | None:
 def _log_size(session: Session) -> int:
     """Return the size of the optimizer's log, or 0 if there is none."""
     root = session.registry_key(WINDOWS_KEY).value("SystemRoot", "").rstrip("\\")
-    return (session.file_size(f"{root}\\{exchange55_facts()['optimizer']['log']}") if root else None) or 0
+    return (session.file_size(f"{root}\\{exchange55_data()['optimizer']['log']}") if root else None) or 0

@@ -45,13 +45,13 @@ class Addon(TypedDict):
 
 
 @cache
-def exchange55_facts() -> dict[str, Any]:
+def exchange55_data() -> dict[str, Any]:
     """Return the facts about Exchange 5.5 (data/exchange55.yml)."""
     table: dict[str, Any] = load_data("exchange55.yml")
     return table
 
 
-def observe55(
+def read_exchange55(
     session: Session,
     exchange: Exchange,
     updates: Sequence[Update],
@@ -99,20 +99,19 @@ def observe55(
         "optimizer": optimizer_due(state_file, exchange),
         "tuning_saved": bool(state_file and state_file["tuning_saved"]),
         "addons": read_addons(session, newest_build(exchange, updates), all_services),
-        "monitors": sorted({image.lower() for image, unused in images} & set(exchange55_facts()["monitors"])),
+        "monitors": sorted({image.lower() for image, unused in images} & set(exchange55_data()["monitors"])),
     }
 
 
 def is_exchange_service(name: str) -> bool:
     """Return whether a service belongs to Exchange 5.5."""
-    return name.casefold().startswith(exchange55_facts()["services"]["prefix"].casefold())
+    return name.casefold().startswith(exchange55_data()["services"]["prefix"].casefold())
 
 
 def in_start_order(names: Any) -> list[str]:
     """Return services of Exchange in the order in which they start. Unknown services come last."""
     known = [
-        name.casefold()
-        for name in (*exchange55_facts()["services"]["core"], *exchange55_facts()["services"]["optional"])
+        name.casefold() for name in (*exchange55_data()["services"]["core"], *exchange55_data()["services"]["optional"])
     ]
     position = {name: index for index, name in enumerate(known)}
     return sorted(names, key=lambda name: (position.get(name.casefold(), len(known)), name.casefold()))
@@ -132,7 +131,7 @@ def newest_build(exchange: Exchange, updates: Sequence[Update]) -> int:
 
 def read_addons(session: Session, build: int, services: Mapping[str, Service] | None = None) -> dict[str, Addon]:
     """Return the installed add-ons by name. ``build``: that of the service pack; see data/exchange55.yml."""
-    addon_facts = exchange55_facts()["addons"]
+    addon_facts = exchange55_data()["addons"]
     service_by_addon = {name: entry["service"] for name, entry in addon_facts.items()}
     if services is None:
         services = session.services(list(service_by_addon.values()))
@@ -147,7 +146,7 @@ def read_addons(session: Session, build: int, services: Mapping[str, Service] | 
 
 def addon_programs(session: Session, names: Sequence[str]) -> dict[str, str | None]:
     """Return the program of each add-on's service, or None if the registry has no path."""
-    keys = {name: rf"{_SERVICES_KEY}\{exchange55_facts()['addons'][name]['service']}" for name in names}
+    keys = {name: rf"{_SERVICES_KEY}\{exchange55_data()['addons'][name]['service']}" for name in names}
     service_keys = session.registry_keys(list(keys.values())) if keys else []
     return {name: program_of(key) for name, key in zip(keys, service_keys, strict=True)}
 

@@ -25,7 +25,7 @@ from ....hosts.console.commands import Raw, command
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.models import Output, Service
 from ....hosts.session import Session
-from .server import SERVICES_FILE, exchange55_facts, in_start_order, is_exchange_service, read_saved_services
+from .server import SERVICES_FILE, exchange55_data, in_start_order, is_exchange_service, read_saved_services
 
 _NET_STOP_ATTEMPTS = 3
 """Maximum number of times for the command. The third one is for a directory that was still stopping."""
@@ -194,7 +194,7 @@ def check_not_clustered(session: Session) -> None:
 
 def _stop_core(session: Session) -> None:
     """Repeat `net stop MSExchangeSA /yes` until the services are stopped, and wait for the directory in between."""
-    service_facts = exchange55_facts()["services"]
+    service_facts = exchange55_data()["services"]
     core = service_facts["core"]
     last_output: Output | None = None
     for attempt in range(_NET_STOP_ATTEMPTS):
@@ -226,12 +226,12 @@ def _wait_until_settled(session: Session, timeout: float) -> None:
         pending = [name for name in session.pending_services() if is_exchange_service(name)]
         return None if pending else True
 
-    limit = max(timeout, float(exchange55_facts()["services"]["directory_seconds"]))
+    limit = max(timeout, float(exchange55_data()["services"]["directory_seconds"]))
     session.wait(is_settled, what="the Exchange services to stop or start", timeout=limit)
 
 
 def _wait_for_installers(session: Session, timeout: float) -> None:
-    patterns = exchange55_facts()["services"]["installers"]
+    patterns = exchange55_data()["services"]["installers"]
 
     def have_ended() -> bool | None:
         images = (image.casefold() for image, unused in session.processes())
@@ -252,7 +252,7 @@ def _running_services(session: Session, names: Iterable[str]) -> list[str]:
 
 
 def _is_core(name: str) -> bool:
-    return name.casefold() in {core.casefold() for core in exchange55_facts()["services"]["core"]}
+    return name.casefold() in {core.casefold() for core in exchange55_data()["services"]["core"]}
 
 
 def _running_or_stopped(service: Service) -> str:

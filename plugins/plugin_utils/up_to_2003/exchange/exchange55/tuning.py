@@ -16,7 +16,7 @@ from typing import Any, TypedDict, TypeGuard
 from ....files.limits import parse_json
 from ....hosts.errors import Unreadable
 from ....hosts.session import Session
-from .server import exchange55_facts
+from .server import exchange55_data
 
 Values = dict[str, dict[str, list[Any]]]
 """Key below ``HKLM`` -> name of a value -> type and data."""
@@ -37,7 +37,7 @@ class ValueChange(TypedDict):
 
 def read_values(session: Session) -> Values:
     """Return the current values. Keys that do not exist are left out."""
-    keys = [rf"{_SERVICES_KEY}\{key}" for key in exchange55_facts()["optimizer"]["keys"]]
+    keys = [rf"{_SERVICES_KEY}\{key}" for key in exchange55_data()["optimizer"]["keys"]]
     contents = session.registry_many([_HKLM + key for key in keys])
     return {
         key: {name: [kind, data] for name, (kind, data) in sorted(values.items())}

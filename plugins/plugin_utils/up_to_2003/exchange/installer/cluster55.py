@@ -42,7 +42,7 @@ INSTALLERS = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that must not run while a service pack is installed [V, KB 328839]."""
 _SERVICE_START_SECONDS = 300.0
 _SERVICE_RUNS = Expected("the Cluster service runs", "cluster_service")
-_KEPT_TYPES = frozenset(kind.lower() for kind in operations.KEPT_TYPES)
+_KEPT_TYPES = frozenset(kind.lower() for kind in operations.STAY_ONLINE_TYPES)
 
 
 def find_exchange_group(cluster: ClusterFacts) -> str | None:

@@ -26,12 +26,12 @@ from ....formats.update import Update
 from ....hosts.console.commands import Raw, check_name, command, quote
 from ....hosts.errors import CommandFailed, Refused, WaitTimeout
 from ....hosts.jobs import JobState
-from ....hosts.lost_contact import GONE
+from ....hosts.lost_contact import CONNECTION_ERRORS
 from ....hosts.process_names import running_on
 from ....hosts.session import Session
 from ..servers.connector import (
     STATE_FILE,
-    connector_facts,
+    connector_data,
     has_version,
     matching_service_pack,
     program_of,
@@ -73,19 +73,22 @@ def upgrade(
     share_password: str | None = None,
     account: str | None = None,
     password: str | None = None,
-    stated: bool = False,
-    hand: OperatorOptions | None = None,
+    maps_confirmed: bool = False,
+    operator_options: OperatorOptions | None = None,
     files: Session | None = None,
     timeout: float = 3600,
 ) -> ConnectorOutcome:
     r"""Upgrade the connector, or resume an interrupted upgrade.
 
-    ``method``: with ``command`` a job runs ``line`` (with {folder} for the setup's folder) as ``account``, and unpacks
-    the package first if necessary; with ``operator`` a person is called, as ``hand`` describes. ``maps``, ``files``:
-    new customised files for ``local`` and ``remote``, which are copied to the setup's folder first (see
-    ``stage_maps``). ``source``: that folder on the host, by default ``ADC\I386`` below the unpacked service pack.
-    ``package``: the service pack's file on the host. ``stated``: a signed statement allows the use of the setup's own
-    maps. ``timeout``: seconds until WaitTimeout; the setup continues then.
+    * ``method``: with ``command`` a job runs ``line`` (with {folder} for the setup's folder) as ``account``, and
+      unpacks the package first if necessary. With ``operator`` the run asks an operator (``operator_options``).
+    * ``maps``: new customised files for ``local`` and ``remote``, which are copied to the setup's folder first.
+      ``files``: a session to the same host that can copy them from the control node.
+    * ``shipped``: hashes of Microsoft's original map files, in addition to the known ones.
+    * ``source``: the setup's folder on the host, by default ``ADC\I386`` below the unpacked service pack.
+    * ``package``: the service pack's file on the host.
+    * ``maps_confirmed``: an operator has confirmed that the setup's own maps may be used.
+    * ``timeout``: seconds until WaitTimeout; the setup continues then.
 
     Raises Refused if customised maps would be lost.
     """
@@ -102,8 +105,8 @@ def upgrade(
     setup_job = _setup_job(session)
     state = setup_job.resume()
     if state.phase in IDLE and not has_version(before["version"], update):
-        folder = source or rf"{session.run_path(update['id'])}\files\{connector_facts()['package_folder']}"
-        _check_may_start(session, update, before, stated=stated)
+        folder = source or rf"{session.run_path(update['id'])}\files\{connector_data()['package_folder']}"
+        _check_may_start(session, update, before, maps_confirmed=maps_confirmed)
         if read_json(session, STATE_FILE) is None:
             service_was_running = before["state"] not in ("stopped", "stop_pending")
             write_json(
@@ -113,13 +116,13 @@ def upgrade(
             )
         staged = stage_maps(session, maps or {}, share_user, share_password, files)
         if method == "operator":
-            _run_by_operator(session, update, before, folder, staged, limit, hand)
+            _run_by_operator(session, update, before, folder, staged, limit, operator_options)
         else:
             check_account(account, password, f"to run {_SETUP_NAME}", _REQUIRED_RIGHTS)
             lines = _command_lines(session, update, folder, staged, line, package)
             session.progress(f"starting {_SETUP_NAME} from {update['title']} as {account}")
             state = setup_job.start(lines, account, password, rights=_REQUIRED_RIGHTS)
-    stop_if_call_only(hand)
+    stop_if_call_only(operator_options)
     if state.phase not in IDLE:
         state = setup_job.wait(state, limit)
     # After an interrupted run the upgrade may already be finished.
@@ -132,7 +135,7 @@ def clear(session: Session) -> bool:
     has_job = setup_job.job.observe().phase != "none"
     if has_job:
         setup_job.forget()
-    for name in connector_facts()["files"].values():
+    for name in connector_data()["files"].values():
         session.delete(_job_file(session, name))
     if read_json(session, STATE_FILE) is None:
         return has_job
@@ -141,10 +144,10 @@ def clear(session: Session) -> bool:
     return True
 
 
-def _check_may_start(session: Session, update: Update, connector: Connector, *, stated: bool) -> None:
+def _check_may_start(session: Session, update: Update, connector: Connector, *, maps_confirmed: bool) -> None:
     """Raise Refused if the setup must not start now."""
-    if connector["custom_maps"] is not False and not connector["maps_given"] and not stated:
-        files = connector_facts()["files"]
+    if connector["custom_maps"] is not False and not connector["maps_given"] and not maps_confirmed:
+        files = connector_data()["files"]
         customised_files = [
             f"{files[kind]} ({origin})" for kind, origin in connector["maps"].items() if origin != "shipped"
         ]
@@ -176,7 +179,7 @@ def stage_maps(
     Refused if a file does not exist.
     """
     staged: dict[str, str] = {}
-    for kind, name in connector_facts()["files"].items():
+    for kind, name in connector_data()["files"].items():
         origin = maps.get(kind)
         if not origin:
             continue
@@ -233,7 +236,7 @@ def _command_lines(
     package: str | None,
 ) -> list[str]:
     """Return the lines of the job's command file: unpack if necessary, copy the customised maps, run the setup."""
-    setup = f"{folder}\\{connector_facts()['setup']}"
+    setup = f"{folder}\\{connector_data()['setup']}"
     lines = []
     if session.file_size(setup) is None:
         if not update["extract"] or package is None:
@@ -261,14 +264,14 @@ def _run_by_operator(
     operator_options: OperatorOptions | None,
 ) -> None:
     """Call an operator to run the setup, and wait for the result."""
-    unpacked = session.file_size(f"{folder}\\{connector_facts()['setup']}") is not None
+    unpacked = session.file_size(f"{folder}\\{connector_data()['setup']}") is not None
     if unpacked:
         for name, path in staged.items():
             _copy_on_host(session, path, f"{folder}\\{name}")
     setup_location = (
-        f"{folder}\\{connector_facts()['setup']}"
+        f"{folder}\\{connector_data()['setup']}"
         if unpacked
-        else f"ADC\\I386\\{connector_facts()['setup']} of {update['title']}"
+        else f"ADC\\I386\\{connector_data()['setup']} of {update['title']}"
     )
     steps = [f"Log on to {session.host} as an Exchange Full Administrator."]
     if staged and not unpacked:
@@ -296,7 +299,7 @@ def _run_by_operator(
         is_upgraded,
         limit,
         operator_options,
-        programs=[connector_facts()["setup"]],
+        programs=[connector_data()["setup"]],
     )
 
 
@@ -332,14 +335,14 @@ def _evaluate_setup(
 
 def _wait_for_service(session: Session, timeout: float) -> list[dict[str, str]]:
     """Return a problem if the connector's service, which ran before, does not run again in time."""
-    name = connector_facts()["service"]
+    name = connector_data()["service"]
 
     def is_running() -> bool | None:
         service = session.services([name]).get(name)
         return True if service is not None and service.state == "running" else None
 
     try:
-        session.wait(is_running, what=f"the service {name} to run", timeout=timeout, tolerate=GONE)
+        session.wait(is_running, what=f"the service {name} to run", timeout=timeout, tolerate=CONNECTION_ERRORS)
     except WaitTimeout:
         what = f"the service {name} was running before the connector's Setup, but is not running now"
         return [{"what": what, "remedy": "Check the host's event logs, and start the service."}]
@@ -347,7 +350,7 @@ def _wait_for_service(session: Session, timeout: float) -> list[dict[str, str]]:
 
 
 def _read_program_path(session: Session) -> str | None:
-    key = rf"HKLM\SYSTEM\CurrentControlSet\Services\{connector_facts()['service']}"
+    key = rf"HKLM\SYSTEM\CurrentControlSet\Services\{connector_data()['service']}"
     return program_of(session.registry_key(key))
 
 

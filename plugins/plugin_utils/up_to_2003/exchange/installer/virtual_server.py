@@ -36,9 +36,9 @@ from ....hosts.session import Session
 from ....updates.procedures import procedure_for
 from ...cluster.configuration import SYSTEM_ATTENDANT
 from ...cluster.model import ClusterState
-from ...cluster.operations import KEPT_TYPES
+from ...cluster.operations import STAY_ONLINE_TYPES
 from ...cluster.state_reader import expect_service_running, read_cluster, require_group
-from ..maintenance.offline_resources import state_of
+from ..maintenance.offline_resources import effective_group_state
 
 PLACEHOLDERS = frozenset({"group", "network_name", "node"})
 SETUP_LOG = r"C:\Exchange Server Setup Progress.log"
@@ -92,14 +92,14 @@ def upgrade(
     command: str | None = None,
     account: str | None = None,
     password: str | None = None,
-    hand: OperatorOptions | None = None,
+    operator_options: OperatorOptions | None = None,
     timeout: float = 3600,
 ) -> UpgradeOutcome:
     """Upgrade the virtual server of a group on the node that owns it, and wait until the directory shows the new level.
 
-    ``method``: with ``operator`` a person is called, as ``hand`` describes; with ``command`` that custom command line
-    runs once as ``account``, with the placeholders {group}, {network_name} and {node}. ``timeout``: seconds. Raises
-    Refused if a precondition is not met (see ``unmet_preconditions``).
+    ``method``: with ``operator`` the run asks an operator to do it (``operator_options``); with ``command`` that custom
+    command line runs once as ``account``, with the placeholders {group}, {network_name} and {node}. ``timeout``:
+    seconds. Raises Refused if a precondition is not met (see ``unmet_preconditions``).
     """
     if method not in ("command", "operator"):
         raise Refused(f"{method} is not a valid upgrade method", remedy="Use command or operator.")
@@ -174,7 +174,7 @@ def upgrade(
                 folder,
                 read_if_upgraded,
                 limit,
-                hand,
+                operator_options,
                 tolerate=(DirectoryError,),
                 absence=_NODE_LOST_SECONDS,
             )
@@ -209,7 +209,7 @@ def verify(
     state = read_cluster(session, settle=timeout)
     name = require_group(session, state, group)
     current = state.groups[name]
-    observed: ObjectState = {"owner": current.owner, "state": state_of(session, state, name)}
+    observed: ObjectState = {"owner": current.owner, "state": effective_group_state(session, state, name)}
     if observed["state"] != "online" or (owner is not None and current.owner.casefold() != owner.casefold()):
         wanted = f"online on {owner or 'one of its nodes'}"
         misplaced_error = CommandFailed(
@@ -263,7 +263,7 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
         updated = Expected(f"{node} has the update", "update_install")
         missing.append(Unmet(f"{node} is not updated", f"Install the update on {node} first.", updated))
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
-    kept_types = {kind.lower() for kind in KEPT_TYPES}
+    kept_types = {kind.lower() for kind in STAY_ONLINE_TYPES}
     members = state.resources_of(group)
     for name, resource in members.items():
         wanted = "online" if resource.type.lower() in kept_types else "offline"

@@ -22,7 +22,7 @@ def left_offline(session: Session, group: str) -> list[str]:
     return list(state_file.get("offline", {}).get(group, [])) if state_file else []
 
 
-def state_of(session: Session, state: ClusterState, group: str) -> str:
+def effective_group_state(session: Session, state: ClusterState, group: str) -> str:
     """Return the state of a group. It is ``online`` even if resources that were offline before the run still are."""
     group_state = state.groups[group].state
     if group_state != "partially_online":

@@ -42,7 +42,7 @@ class ConnectorData(TypedDict):
 
 
 @cache
-def connector_facts() -> ConnectorData:
+def connector_data() -> ConnectorData:
     """Return the facts about the connector (data/connector.yml)."""
     table: ConnectorData = load_data("connector.yml")
     return table
@@ -67,7 +67,7 @@ def read_connector(
     map files (``local``, ``remote``).
     """
     known_hashes = [*shipped_hashes(), *check_hashes(shipped)]
-    queries = questions()
+    queries = connector_queries()
     name = queries["services"][0]
     key = queries["values"][0]
     answers = session.ask(**queries)
@@ -78,7 +78,7 @@ def read_connector(
     version = session.file_version(program) if program else None
     folder = program.rpartition("\\")[0] if program else None
     maps = {
-        kind: _origin_of_map(session, folder, file, known_hashes) for kind, file in connector_facts()["files"].items()
+        kind: _origin_of_map(session, folder, file, known_hashes) for kind, file in connector_data()["files"].items()
     }
     maybe_custom = [kind for kind, origin in maps.items() if origin != "shipped"]
     update = matching_service_pack(updates, version)
@@ -98,9 +98,9 @@ def read_connector(
     }
 
 
-def questions() -> dict[str, list[str]]:
+def connector_queries() -> dict[str, list[str]]:
     """Return the first queries of ``read_connector`` for ``Session.ask``: the connector's service and registry key."""
-    name = connector_facts()["service"]
+    name = connector_data()["service"]
     return {"values": [rf"HKLM\SYSTEM\CurrentControlSet\Services\{name}"], "services": [name]}
 
 
@@ -114,8 +114,8 @@ def program_of(service: Key) -> str | None:
 def matching_service_pack(updates: Sequence[Update], version: str | None) -> Update | None:
     """Return the last service pack with a connector for the product of this version, or for any if it is unknown."""
     major_and_minor = ".".join((version or "").split(".")[:2])
-    product = connector_facts()["products"].get(major_and_minor)
-    products = [product] if product else list(connector_facts()["versions"])
+    product = connector_data()["products"].get(major_and_minor)
+    products = [product] if product else list(connector_data()["versions"])
     fitting = [update for update in updates if update["product"] in products and minimum_version(update) is not None]
     return fitting[-1] if fitting else None
 
@@ -123,7 +123,7 @@ def matching_service_pack(updates: Sequence[Update], version: str | None) -> Upd
 def minimum_version(update: Update) -> str | None:
     """Return the lowest version of adc.exe that belongs to a service pack, or None if it has no connector."""
     version = (
-        connector_facts()["versions"].get(str(update["product"]), {}).get(update["result"].get("service_pack") or 0)
+        connector_data()["versions"].get(str(update["product"]), {}).get(update["result"].get("service_pack") or 0)
     )
     return str(version) if version else None
 

@@ -64,7 +64,7 @@ class Connected(Session):
         self._link: Link | None = None
         self._code_page_is_known = False
         if isinstance(self.clock, RehearsalClock):
-            self.clock.ask = self._estate_time
+            self.clock.read_estate_time = self._estate_time
         if endpoint.codepage:
             self._use_code_page(endpoint.codepage)
 
@@ -99,11 +99,11 @@ class Connected(Session):
         probe.hang_up()
         return probe.server_time
 
-    def hurry(self) -> None:
+    def use_short_timeout(self) -> None:
         """Use a shorter timeout for new connections from now on."""
-        self.endpoint = replace(self.endpoint, connection_timeout=self.endpoint.first_timeout)
+        self.endpoint = replace(self.endpoint, connection_timeout=self.endpoint.short_timeout)
 
-    def hello(self) -> None:
+    def sync_rehearsal_clock(self) -> None:
         """Connect now, so that a rehearsal's clock knows the estate's time before its first use."""
         with suppress(HostError):
             self.link()
@@ -199,7 +199,7 @@ class Connected(Session):
             ) from None
         self._code_page_is_known = True
 
-    def learn_page(self) -> None:
+    def read_code_page(self) -> None:
         """Read the host's OEM code page from its registry, unless it is known."""
         if self._code_page_is_known:
             return
@@ -216,19 +216,19 @@ class Connected(Session):
     def check_text(self, text: str) -> None:
         """Raise Refused if the text has characters that the host's console cannot write."""
         if not text.isascii():
-            self.learn_page()
+            self.read_code_page()
         super().check_text(text)
 
     def decode(self, data: bytes) -> str:
         """Return the text in the output of a program or in a file of the host."""
         if data[:2] == b"\xff\xfe":
-            return console.lines_end(data.decode("utf-16", "replace"))
+            return console.normalise_newlines(data.decode("utf-16", "replace"))
         if data[1:2] == data[3:4] == b"\0":
             # UTF-16 without a byte order mark.
-            return console.lines_end(data.decode("utf-16-le", "replace"))
+            return console.normalise_newlines(data.decode("utf-16-le", "replace"))
         if not data.isascii():
-            self.learn_page()
-        return console.lines_end(data.decode(self.encoding, "replace"))
+            self.read_code_page()
+        return console.normalise_newlines(data.decode(self.encoding, "replace"))
 
 
 def _connection_lost(host: str, what: str, cause: str) -> ConnectionLost:

@@ -9,7 +9,7 @@ import struct
 from collections.abc import Sequence
 
 from ....hosts.errors import Unreadable
-from ....hosts.rights import ADMINISTRATORS, CLOSED, Account, Entry, Rights
+from ....hosts.rights import ADMINISTRATORS, ADMINISTRATORS_ONLY, Account, Entry, Rights
 
 _DESCRIPTOR_HEADER = struct.Struct("<BBHIIII")
 _ACL_HEADER = struct.Struct("<BBHHH")
@@ -22,7 +22,7 @@ _ALLOW_OR_DENY = (0, 1)
 """Types of entries that allow or deny. Other types, as on objects of Active Directory, do not occur on files."""
 
 
-def descriptor(access_list: Sequence[Entry] = CLOSED) -> bytes:
+def descriptor(access_list: Sequence[Entry] = ADMINISTRATORS_ONLY) -> bytes:
     """Return the descriptor of a file or folder that belongs to the administrators, by default only for them.
 
     New files in the folder inherit the entries. The folder itself inherits none from its parent.

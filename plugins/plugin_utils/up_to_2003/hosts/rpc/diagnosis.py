@@ -33,7 +33,7 @@ def of_session(session: RpcSession) -> Iterator[Finding]:
     try:
         require()
     except HostError as error:
-        yield diagnosis.of_error("channel", "Channel", error)
+        yield diagnosis.error_finding("channel", "Channel", error)
         return
     target = f"{format_address(endpoint.address)}, port {endpoint.port or '445 or 139'}"
     yield Finding(
@@ -44,9 +44,9 @@ def of_session(session: RpcSession) -> Iterator[Finding]:
     if not addresses:
         yield from _skipped_checks("port", "logon", "dialect", "interfaces", "administrative_share")
         return
-    port = diagnosis.knock(endpoint.address, endpoint.port or 445, "the Server service")
+    port = diagnosis.check_port(endpoint.address, endpoint.port or 445, "the Server service")
     if port.result == "failed" and endpoint.port is None:
-        port = diagnosis.knock(endpoint.address, 139, "the Server service")
+        port = diagnosis.check_port(endpoint.address, 139, "the Server service")
     yield port
     if port.result == "failed":
         yield from _skipped_checks("logon", "dialect", "interfaces", "administrative_share")
@@ -54,7 +54,7 @@ def of_session(session: RpcSession) -> Iterator[Finding]:
     try:
         link = session.link()
     except HostError as error:
-        yield diagnosis.of_error("logon", "Logon", error)
+        yield diagnosis.error_finding("logon", "Logon", error)
         yield from _skipped_checks("dialect", "interfaces", "administrative_share")
         return
     yield Finding("logon", "Logon", "ok", f"the host accepts the logon of {endpoint.user}")
@@ -70,7 +70,7 @@ def _run_check(session: RpcSession, check_id: str, title: str, check: Callable[[
     try:
         return session.attempt(check)
     except HostError as error:
-        return diagnosis.of_error(check_id, title, error)
+        return diagnosis.error_finding(check_id, title, error)
 
 
 def _check_dialect(link: Link) -> Finding:

@@ -475,7 +475,7 @@ class Files:
         parameters = struct.pack("<HHI", handle.number, 0, _OWNER_AND_DACL)
         return self._nt_transact(_QUERY_SECURITY, parameters, b"", handle.tree, f"querying the owner of {path}")[1]
 
-    def has_lists(self, path: str) -> bool:
+    def has_access_lists(self, path: str) -> bool:
         """Return whether the drive supports owners and access lists."""
         tree = self.wire.tree(split_share_path(path)[0])
         data = self._trans2(_QUERY_FS, struct.pack("<H", 0x105), tree, f"querying the file system of {path[:2]}")[1]

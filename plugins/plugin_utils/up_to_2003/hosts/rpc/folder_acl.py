@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 
 from ....hosts.errors import Refused
 from ....hosts.legacy_folder import AWAY, closed_away
-from ....hosts.rights import CLOSED, ONCE_TRUSTED, Rights
+from ....hosts.rights import ADMINISTRATORS_ONLY, TRUSTED_UP_TO_2003, Rights
 from ....hosts.run_folder import Folder, closed_folder_key, secure_folder_advice, warn_no_file_rights
 from .descriptors import descriptor, rights_of
 from .smb_errors import NOT_SUPPORTED, SmbFailed
@@ -24,8 +24,8 @@ if TYPE_CHECKING:
     from .connection import Connected
     from .link import Link
 
-_FILE_ACL = tuple(replace(entry, flags=0) for entry in CLOSED)
-_INTERIM_ACL = CLOSED[1:]
+_FILE_ACL = tuple(replace(entry, flags=0) for entry in ADMINISTRATORS_ONLY)
+_INTERIM_ACL = ADMINISTRATORS_ONLY[1:]
 """Access list of a folder whose content is still being restricted: administrators only, without SYSTEM."""
 _MAX_FILES = 10_000
 """No run leaves more files than this. The others are somebody else's, and restricting each would take long."""
@@ -36,7 +36,7 @@ def read_status(link: Link, path: str) -> Folder | None:
     try:
         descriptor = link.files.descriptor(path)
     except SmbFailed as error:
-        if error.status not in NOT_SUPPORTED or link.files.has_lists(path):
+        if error.status not in NOT_SUPPORTED or link.files.has_access_lists(path):
             raise
         return Folder(None)
     if descriptor is None:
@@ -44,7 +44,7 @@ def read_status(link: Link, path: str) -> Folder | None:
     data, is_link = descriptor
     rights = _parse_rights(link, data)
     # A drive without access lists reports for each file that everyone has access.
-    return Folder(None if rights.doubt() and not link.files.has_lists(path) else rights, is_link)
+    return Folder(None if rights.why_untrusted() and not link.files.has_access_lists(path) else rights, is_link)
 
 
 def read_run_folder(link: Link, place: str) -> Folder | None:
@@ -56,7 +56,11 @@ def read_run_folder(link: Link, place: str) -> Folder | None:
 def _is_unfinished(link: Link, place: str, status: Folder) -> bool:
     rights = status.rights
     has_trusted_owner = not status.is_link and rights is not None and rights.owner.sid in rights.trusted
-    return has_trusted_owner and bool(rights and rights.doubt(folder=True, adding=True)) and not link.files.list(place)
+    return (
+        has_trusted_owner
+        and bool(rights and rights.why_untrusted(folder=True, adding=True))
+        and not link.files.list(place)
+    )
 
 
 def make(session: Connected, link: Link, place: str) -> None:
@@ -78,7 +82,7 @@ def restrict_put_away(session: Connected, link: Link, folder: str) -> None:
     """Restrict a folder that was put away, with all of its content. Report what users can still read."""
     try:
         status = read_status(link, folder)
-        if status is None or status.is_link or status.rights is None or status.rights.is_closed:
+        if status is None or status.is_link or status.rights is None or status.rights.is_administrators_only:
             return
         link.files.protect(folder, descriptor(_INTERIM_ACL))
         still_readable = _restrict_content(link, folder)
@@ -110,7 +114,9 @@ def _restrict_content(link: Link, folder: str) -> list[str]:
             if visited > _MAX_FILES:
                 return [*failed_paths, path]
             try:
-                link.files.protect(path, descriptor(CLOSED if entry.is_dir else _FILE_ACL), folder=entry.is_dir)
+                link.files.protect(
+                    path, descriptor(ADMINISTRATORS_ONLY if entry.is_dir else _FILE_ACL), folder=entry.is_dir
+                )
             except (SmbFailed, Refused):
                 # Somebody may have locked out the administrators, for example. Then it is no file of a run.
                 failed_paths.append(path)
@@ -125,21 +131,23 @@ def _make_or_restrict(session: Connected, link: Link, place: str) -> bool:
     data = link.files.make_with(place, descriptor())
     fact_key = closed_folder_key(session, place)
     is_new = data is not None
-    is_restricted = session.run_facts.knows(fact_key) if data is None else _parse_rights(link, data).is_closed
+    is_restricted = (
+        session.run_facts.knows(fact_key) if data is None else _parse_rights(link, data).is_administrators_only
+    )
     if is_restricted:
         session.run_facts.remember(fact_key)
         return is_new
     status = read_status(link, place)
     if status is not None and status.rights is None and is_new:
         warn_no_file_rights(session, place)
-    if status is not None and status.rights is not None and not status.rights.is_closed:
-        was_open = is_new or bool(status.rights.doubt(folder=True, adding=True))
+    if status is not None and status.rights is not None and not status.rights.is_administrators_only:
+        was_open = is_new or bool(status.rights.why_untrusted(folder=True, adding=True))
         if was_open and not is_new and not _is_unfinished(link, place, status):
             raise Refused(
                 f"{place} on {session.host} is not restricted to administrators", remedy=secure_folder_advice(place)
             )
         before = link.files.descriptor(place)
-        if not _parse_rights(link, link.files.protect(place, descriptor())).is_closed:
+        if not _parse_rights(link, link.files.protect(place, descriptor())).is_administrators_only:
             raise Refused(
                 f"{place} on {session.host} cannot be restricted to administrators, so nothing is written there",
                 remedy="Check the properties of the server's Windows folder for what sets its permissions",
@@ -159,4 +167,4 @@ def _make_or_restrict(session: Connected, link: Link, place: str) -> bool:
 
 def _parse_rights(link: Link, data: bytes) -> Rights:
     rights = rights_of(link.wire.host, data)
-    return Rights(rights.owner, rights.entries, ONCE_TRUSTED)
+    return Rights(rights.owner, rights.entries, TRUSTED_UP_TO_2003)

@@ -24,7 +24,7 @@ from ....hosts.console.system_root import DEFAULT_ROOT
 from ....hosts.errors import CommandFailed, Refused, Unreachable, Unreadable
 from ....hosts.legacy_folder import ROOT, LegacyFolder
 from ....hosts.models import Answers, Event, Output, RegistryReading, RegistryValues, Service
-from ....hosts.rights import ADMINISTRATORS, CLOSED, Account, Rights
+from ....hosts.rights import ADMINISTRATORS, ADMINISTRATORS_ONLY, Account, Rights
 from ....hosts.run_folder import Folder
 from ....hosts.session import _Call
 from ....hosts.wait import Progress
@@ -59,7 +59,7 @@ class RpcSession(Connected):
     """A session by SMB 1 and MS-RPC. Its base class ``Connected`` manages the connection."""
 
     copies_files = True
-    by_programs = False
+    uses_console_programs = False
     _has_legacy_folder: bool | None = None
 
     # ---- command lines ---------------------------------------------------------------------------------
@@ -213,7 +213,7 @@ class RpcSession(Connected):
         """Return image name and process ID of all processes, from the performance data."""
         return self.attempt_and_record("processes", None, lambda link: rpc_host.processes(link.registry, self.host))
 
-    def desktops(self) -> None:
+    def process_sessions(self) -> None:
         """Return None, because performance data has no sessions."""
         return
 
@@ -269,7 +269,7 @@ class RpcSession(Connected):
         status = self.attempt(lambda link: folder_acl.read_status(link, path))
         if status is None:
             raise Unreadable(f"there is no {path} on {self.host}")
-        return status.rights or Rights(Account(ADMINISTRATORS), CLOSED)
+        return status.rights or Rights(Account(ADMINISTRATORS), ADMINISTRATORS_ONLY)
 
     def folder(self, path: str) -> Folder | None:
         """Use SMB."""
@@ -280,7 +280,7 @@ class RpcSession(Connected):
         status = self.attempt(lambda link: folder_acl.read_status(link, path))
         return status is not None and status.is_link
 
-    def closed_first(self) -> str:
+    def restrict_folder_prefix(self) -> str:
         """Return nothing, because no command line makes a folder over this channel."""
         return ""
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ....hosts.errors import NOT_LET_IN, CommandFailed, HostError, Unreachable
+from ....hosts.errors import LOGON_REFUSED, CommandFailed, HostError, Unreachable
 from ....hosts.smb.errors import SmbLogonRefused
 
 NOT_FOUND = frozenset({0xC0000034, 0xC000003A, 0xC000000F, 0xC0000039, 0xC0000033})
@@ -140,7 +140,7 @@ def logon_refused(host: str, user: str, status: int) -> Unreachable:
     """Return the exception for a refused logon."""
     text, remedy = _LOGON_TEXTS.get(status, ("the logon was refused", "check ansible_user and ansible_password"))
     error_class = SmbLogonRefused if status in _WRONG_PASSWORD else Unreachable
-    return error_class(f"{host}, {user}: {text} (status 0x{status:08x})", remedy=remedy, why=NOT_LET_IN)
+    return error_class(f"{host}, {user}: {text} (status 0x{status:08x})", remedy=remedy, why=LOGON_REFUSED)
 
 
 def pipe_missing(host: str, pipe: str, service: str) -> Unreachable:

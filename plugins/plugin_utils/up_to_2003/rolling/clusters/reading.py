@@ -32,7 +32,7 @@ GROUP_STATES = frozenset({"online", "offline", "failed", "partially_online", "pe
 PENDING_STATES = frozenset({"online_pending", "offline_pending", "pending", "initializing"})
 
 
-def read_cluster(
+def cluster_from_facts(
     name: str,
     views: Mapping[str, ClusterFacts],
     computers: Mapping[str, str],

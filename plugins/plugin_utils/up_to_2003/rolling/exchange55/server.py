@@ -120,7 +120,7 @@ def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[st
     title = str(pack["title"] or pack["id"])
     installs_pack = pack["id"] in host.missing_updates or host.installation_phases.get(str(pack["id"])) == "finished"
     if host.cluster and host.cluster in working and installs_pack:
-        tasks.append(optimizer_on_node(host.name, title))
+        tasks.append(manual_optimizer_task(host.name, title))
     for addon in state.addons:
         version = (state.versions or {}).get(addon)
         task = f"{host.name}: the upgrade of {ADDONS.get(addon, addon)}{f' ({version})' if version else ''} to {title}"
@@ -134,7 +134,7 @@ def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[st
     return tasks
 
 
-def optimizer_on_node(host: str, title: str) -> str:
+def manual_optimizer_task(host: str, title: str) -> str:
     """Return the operator's task on a cluster node after a service pack."""
     return (
         f"{host}: the Performance Optimizer after {title}. It is not run on a cluster node: the cluster's registry "
