@@ -92,8 +92,8 @@ class ActionModule(UpdateAction, OperatorAction):
             share_password=share.password,
             account=options["account"],
             password=options["password"],
-            hand=self.operator_options(options),
-            stated=options["maps_stated"],
+            operator_options=self.operator_options(options),
+            maps_confirmed=options["maps_stated"],
             files=files,
             timeout=options["timeout"],
         )

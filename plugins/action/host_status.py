@@ -17,7 +17,7 @@ from ..plugin_utils.exchange.servers.health_pages import PAGES
 from ..plugin_utils.exchange.state_files import lock_file
 from ..plugin_utils.facts.host_status import HostStatus, read_host_status
 from ..plugin_utils.formats.action_results import HostStatusResult
-from ..plugin_utils.hosts.addresses import plain
+from ..plugin_utils.hosts.addresses import without_brackets
 from ..plugin_utils.hosts.errors import HostError
 
 
@@ -40,7 +40,7 @@ class ActionModule(HostAction):
         # This part is only there for Exchange 2013 and later.
         modern = status["today"]
         if options["web_port"] and modern and modern["service"] != "out":
-            modern["unreached"] = _unreachable_pages(plain(self._address), options["web_port"])
+            modern["unreached"] = _unreachable_pages(without_brackets(self._address), options["web_port"])
         # Nobody should return a server to service on which another run may be installing an update.
         # ``by_hand`` has the commands for that.
         if modern and modern["by_hand"] and other_run(lock_file.read(session), self.own_run(session)):

@@ -16,7 +16,7 @@ from ..plugin_utils.exchange.maintenance.maintenance_base import identify_server
 from ..plugin_utils.exchange.servers.health_pages import check_pages
 from ..plugin_utils.exchange.servers.server_health import WEB, Aspect
 from ..plugin_utils.formats.action_results import PoolResult
-from ..plugin_utils.hosts.addresses import plain
+from ..plugin_utils.hosts.addresses import without_brackets
 from ..plugin_utils.hosts.errors import WaitTimeout
 from ..plugin_utils.run.progress import STATE
 from ..plugin_utils.run.run_state import HostState
@@ -69,7 +69,7 @@ class ActionModule(HostAction):
         pages: Aspect = {}
 
         def are_healthy() -> bool | None:
-            pages.update(check_pages(plain(self._address), port))
+            pages.update(check_pages(without_brackets(self._address), port))
             return None if any(pages[page] for page in wanted) else True
 
         with suppress(WaitTimeout):

@@ -16,7 +16,7 @@ from ..plugin_utils.exchange.installer.update_progress import save_answer, wait_
 from ..plugin_utils.exchange.state_files import restart_marks
 from ..plugin_utils.facts.facts import read_restart_reasons
 from ..plugin_utils.hosts.errors import HostError
-from ..plugin_utils.hosts.restart import SETTLE, settle
+from ..plugin_utils.hosts.restart import SETTLE_SECONDS, settle
 from ..plugin_utils.updates import windows_notices
 from ..plugin_utils.updates.task_updates import read_articles
 from ..plugin_utils.updates.windows_calls import (
@@ -67,7 +67,7 @@ class ActionModule(HostAction):
             )
             if is_installing:
                 with suppress(HostError):
-                    wait_for_windows(session, SETTLE)
+                    wait_for_windows(session, SETTLE_SECONDS)
             return END
         answered = not calls.has_failed(result)
         if not answered:
@@ -102,11 +102,13 @@ class ActionModule(HostAction):
         while True:
             try:
                 if restarted and session.pending_services():
-                    settle(session, SETTLE)
+                    settle(session, SETTLE_SECONDS)
                 return read_restart_reasons(session)
             except HostError:
                 if not wait_after_restart(session, self._address):
-                    return self.read_with_retries(session, lambda: read_restart_reasons(session), SETTLE, starting=True)
+                    return self.read_with_retries(
+                        session, lambda: read_restart_reasons(session), SETTLE_SECONDS, starting=True
+                    )
 
 
 def _begin(session: Session, calls: Calls, selection: Selection, articles: Any) -> str:

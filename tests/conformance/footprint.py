@@ -50,7 +50,7 @@ def refuse_unfit(session: Session) -> str:
     remedy = "use a Windows Server 2016 or later that has no Exchange and is no domain controller"
     if kind == "LanmanNT":
         raise Refused(f"{session.host} is a domain controller", remedy=remedy)
-    if found.key(modern_exchange.SETUP_KEY).there or any(
+    if found.key(modern_exchange.SETUP_KEY).exists or any(
         each.lower().startswith("msexchange") for each in services or ()
     ):
         raise Refused(f"{session.host} has Exchange", remedy=remedy)
@@ -58,7 +58,7 @@ def refuse_unfit(session: Session) -> str:
         raise Refused(
             f"{session.host} has the product type {kind} and build {windows['CurrentBuildNumber']}", remedy=remedy
         )
-    if not found.key(r"HKU\S-1-5-19").there:
+    if not found.key(r"HKU\S-1-5-19").exists:
         raise Refused(f"the account is no administrator of {session.host}")
     return f"{windows.value('ProductName', 'Windows')}, build {windows['CurrentBuildNumber']}.{windows.value('UBR', 0)}"
 

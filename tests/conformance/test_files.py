@@ -51,7 +51,7 @@ def test_files(session: Session, folder: str) -> None:
 @relied_on_by(WinrmSession._learn_page)
 def test_a_text_in_the_code_page(session: Session, folder: str) -> None:
     """A shell that is opened with the machine's OEM code page writes and reads letters beyond ASCII in it."""
-    session.learn_page()
+    session.read_code_page()
     text = "äßЖαąğאก東".encode(session.encoding, "ignore").decode(session.encoding)
     path = rf"{folder}\{text}.txt"
     session.write_text(path, [text])
@@ -109,7 +109,7 @@ def test_the_state_folder_is_closed(session: Session) -> None:
     place, file = session.rights(session.run_folder), session.rights(session.run_path(r"roll\x.txt"))
     owner, entries = place.owner.sid, [(each.account.sid, each.mask, each.flags) for each in place.entries]
     assert owner == ADMINISTRATORS
-    assert place.is_closed, entries
+    assert place.is_administrators_only, entries
     assert {each.account.sid for each in file.entries} == {SYSTEM, ADMINISTRATORS}
 
 

@@ -133,7 +133,7 @@ def test_an_account_logs_on_as_for_a_job(session: Session, folder: str, account:
         starter.log_on(account.user, "Wrong-one-1")
     assert refused.value.details["exit_code"] & 0xFFFF == 1326
     assert starter.log_on(*account) == Trial(administrator=True)
-    assert starter.log_on(*account, rf"{folder}\no.exe") == Trial(administrator=True, sees=False)
+    assert starter.log_on(*account, rf"{folder}\no.exe") == Trial(administrator=True, can_read_file=False)
     assert starter.is_gone()
 
 

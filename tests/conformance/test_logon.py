@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.own_connection import open_beside
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.combined_lines import split_answers
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import NOT_LET_IN, Unreachable
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import LOGON_REFUSED, Unreachable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.session import Session
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.winrm_errors import translate
@@ -48,7 +48,7 @@ def test_a_wrong_password(connect: Callable[..., WinrmSession]) -> None:
         pytest.skip("the connection logs on without a password")
     with pytest.raises(Unreachable) as caught:
         wrong.run("ver", changes=False)
-    assert caught.value.why == NOT_LET_IN, caught.value.message
+    assert caught.value.why == LOGON_REFUSED, caught.value.message
     assert "Wrong-one-1" not in caught.value.message + caught.value.remedy
     assert connect().run("ver", changes=False).exit_code == 0
 

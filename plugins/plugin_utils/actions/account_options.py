@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from ..hosts.accounts import WITH_DOMAIN, domain_of, same_account
+from ..hosts.accounts import MISSING_DOMAIN_REMEDY, domain_of, same_account
 from ..hosts.errors import Refused
 from ..hosts.redaction import HIDDEN
 from ..hosts.winrm.ansible_winrm_options import value_for
@@ -76,8 +76,8 @@ def add_directory_reader(options: Mapping[str, Any], own: Account) -> dict[str, 
     if not completed.get("user") and own.user and not domain_of(own.user):
         raise Refused(
             f"the connection's account, {own.user}, has no domain, which the directory needs",
-            remedy=f"{WITH_DOMAIN}, or specify another account for the directory (mailops_exchange_directory: user, "
-            "password)",
+            remedy=f"{MISSING_DOMAIN_REMEDY}, or specify another account for the directory "
+            "(mailops_exchange_directory: user, password)",
         )
     complete_account_options(completed, READER, own)
     return completed

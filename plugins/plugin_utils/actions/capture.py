@@ -51,7 +51,7 @@ class CaptureBuffer:
         for entry in entries:
             self._append(entry)
 
-    def keep_out(self, secrets: Sequence[str]) -> None:
+    def exclude_secrets(self, secrets: Sequence[str]) -> None:
         """Save texts that must not be in the capture."""
         self._append({"secrets": list(secrets)})
 

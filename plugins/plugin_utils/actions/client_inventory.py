@@ -11,7 +11,7 @@ from ..dag import client_cover
 from ..formats.clients import InventoryHost
 from ..formats.host import HostFacts
 from ..gates.signed_statements import Override
-from ..hosts.addresses import plain
+from ..hosts.addresses import without_brackets
 from ..settings.scopes import by_setting, value_of
 from ..settings.server_names import computer_of
 from .action import ControlAction
@@ -41,7 +41,7 @@ class ClientInventoryAction(ControlAction):
                 {
                     "host": host,
                     "pool": value_of("load_balanced", settings) or None,
-                    "address": plain(address),
+                    "address": without_brackets(address),
                     "port": value_of("web_port", settings),
                     "optional": _optional_services(facts[host]) if exchange else None,
                     "accepts": accepts,

@@ -22,7 +22,7 @@ from ..hosts.clock import Clock
 from ..hosts.errors import HostError, Refused
 from ..hosts.realms import is_realm
 from ..hosts.session import Session
-from ..hosts.winrm.transport import silence
+from ..hosts.winrm.transport import redirect_library_logs
 from . import lockout_guard
 from .credential_hints import CONNECTION_PREFIX
 
@@ -129,7 +129,7 @@ def _remote_shell(options: Mapping[str, Any], trace: Callable[[str], None], cloc
     user = options["user"]
     if logon == "kerberos" and user:
         user = principal(user, options["servers"], is_realm)
-    silence(trace)
+    redirect_library_logs(trace)
     # All servers of an organisation refuse the same password.
     trying = partial(
         lockout_guard.trying,

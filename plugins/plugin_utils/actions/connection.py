@@ -19,7 +19,7 @@ from ansible.plugins.connection import ConnectionBase
 from ansible.utils.display import Display
 
 from ..files import printable
-from ..hosts.addresses import plain
+from ..hosts.addresses import without_brackets
 from ..hosts.clock import Clock, RehearsalClock, SteppedClock
 from ..hosts.errors import HostError, Refused, Unreachable
 from ..hosts.run_folder import RunFacts
@@ -109,7 +109,7 @@ class HostConnection(ConnectionBase):
             display.vvv(printable.lines(text), host=name)
 
         session = self.make_session(
-            plain(str(self.get_option("remote_addr"))),
+            without_brackets(str(self.get_option("remote_addr"))),
             trace,
             host=name,
             read_only=read_only,
@@ -126,7 +126,7 @@ class HostConnection(ConnectionBase):
             session.lasting = True
             self._connected = True
         if isinstance(session.clock, RehearsalClock):
-            session.hello()
+            session.sync_rehearsal_clock()
         return session
 
     def trying(self, user: str | None, password: str | None) -> Callable[[], AbstractContextManager[None]]:

@@ -13,7 +13,7 @@ from ..exchange.catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX
 from ..exchange.maintenance.maintenance_base import identify_server
 from ..exchange.servers.server_health import HealthCheck
 from ..facts.host_status import has_modern_exchange
-from ..hosts.addresses import plain
+from ..hosts.addresses import without_brackets
 from . import account_options
 from .action import HostAction, Session, display
 from .cmdlets import order_shell_servers, shell_for
@@ -33,4 +33,4 @@ class HealthAction(HostAction):
             return
         shell_options = {**options, "servers": order_shell_servers(options["servers"], name, self._address)}
         with shell_for(session, shell_options, display.vvv) as shell:
-            yield HealthCheck(session, shell, name, plain(self._address), options["web_port"])
+            yield HealthCheck(session, shell, name, without_brackets(self._address), options["web_port"])

@@ -26,7 +26,7 @@ from typing import Any
 from ansible import constants
 
 from ..formats.host import AccountTrial
-from ..hosts.accounts import domain_of, is_local, plain
+from ..hosts.accounts import domain_of, is_local, without_domain
 from ..hosts.errors import NotTried, PasswordRefused, refuses_password
 from ..hosts.lost_contact import REFUSED_LOGONS
 from ..hosts.winrm.kerberos_errors import is_wrong_password
@@ -99,7 +99,7 @@ class _Attempts:
     def __init__(self, run: Path, user: str, password: str, host: str) -> None:
         """``host``: the one that tries the account. One account can be written in several ways."""
         domain = host if user.startswith(".\\") else domain_of(user)
-        account = f"{plain(user)}\0{domain.partition('.')[0].casefold()}\0{password}"
+        account = f"{without_domain(user)}\0{domain.partition('.')[0].casefold()}\0{password}"
         name = hmac.new(_KEY, account.encode(errors="surrogatepass"), "sha256").hexdigest()
         self._path = run / f"mailops-logon-{name}"
         self._host = " ".join(host.split())

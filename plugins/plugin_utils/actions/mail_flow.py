@@ -97,7 +97,7 @@ def servers(session: Session, host: str, address: str, queues: Mapping[str, Sequ
     if legacy and cluster is not None and cluster.start_type != "disabled":
         return [
             Server(name, virtual_address, incoming or queues.get(network_name.upper(), []), untestable_reason)
-            for name, virtual_address, network_name in legacy.virtual_servers(session, cluster.state)
+            for name, virtual_address, network_name in legacy.virtual_servers_on_node(session, cluster.state)
         ]
     programs = registry.key(SETUP_KEY).value("Services")
     default_queue = [rf"{programs}\{_QUEUE}"] if programs and not is_exchange_55 else []

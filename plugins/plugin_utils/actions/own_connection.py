@@ -14,7 +14,7 @@ from ansible import errors
 from ansible.plugins.loader import connection_loader
 
 from ..hosts.accounts import domain_of
-from ..hosts.winrm.ansible_winrm_options import PREFIX, PSRP, Beside, short_name
+from ..hosts.winrm.ansible_winrm_options import PREFIX, PSRP, AnsibleConnection, short_name
 
 WINRM = "mailops.exchange.winrm"
 # Ansible's connection -> its options for address, user and password, and the variables that it does not read.
@@ -73,8 +73,8 @@ def open_beside(ansible_connection: Any, play_context: Any, variables: Mapping[s
             (argument for argument in _SSH_ARGUMENTS if _JUMP.search(ansible_connection.get_option(argument) or "")),
             None,
         )
-        connection.beside = Beside(name, proxy=jump and f"ansible_{jump}")
+        connection.beside = AnsibleConnection(name, proxy=jump and f"ansible_{jump}")
     else:
         service = ansible_connection.get_option("negotiate_service") if name == "psrp" else None
-        connection.beside = Beside(name, port=ansible_connection.get_option("port"), service=service)
+        connection.beside = AnsibleConnection(name, port=ansible_connection.get_option("port"), service=service)
     return connection

@@ -22,7 +22,15 @@ from typing import TypeVar, cast
 
 from ansible import constants
 
-from ..hosts.errors import NOT_LET_IN, OTHER_SETTINGS, HostError, NoCredential, NotAnswering, Unreachable, WaitTimeout
+from ..hosts.errors import (
+    LOGON_REFUSED,
+    WRONG_SETTINGS,
+    HostError,
+    NoCredential,
+    NotAnswering,
+    Unreachable,
+    WaitTimeout,
+)
 from ..hosts.session import Session
 from .folders import record_folder
 
@@ -60,9 +68,9 @@ def read_when_reachable(
             last_error[:] = [error]
             raise
         except Unreachable as error:
-            if not starting or error.why == OTHER_SETTINGS or isinstance(error, NoCredential):
+            if not starting or error.why == WRONG_SETTINGS or isinstance(error, NoCredential):
                 return None, error
-            if error.why == NOT_LET_IN and not last_error and not _is_accepted_soon(session, accepted):
+            if error.why == LOGON_REFUSED and not last_error and not _is_accepted_soon(session, accepted):
                 error.remedy += f"{'; ' if error.remedy else ''}{_STARTING_HINT}"
                 return None, error
             last_error[:] = [error]
@@ -91,7 +99,7 @@ def _is_accepted_soon(session: Session, accepted: Callable[[], bool]) -> bool:
 
 def _read_with_one_retry(session: Session, read: Callable[[], T]) -> T:
     """Read from a host that nobody has restarted. Retry only once, and only if it refused at once."""
-    session.hurry()
+    session.use_short_timeout()
     started = time.monotonic()
     try:
         return read()

@@ -22,7 +22,7 @@ from ..files import limits
 from ..files.atomic_files import write
 from ..hosts.errors import HostError, Unreachable, Unreadable, WaitTimeout
 from ..hosts.jobs import boot_epoch, has_boot_time_changed
-from ..hosts.restart import BACK, GOING, SETTLE, settle
+from ..hosts.restart import RESTART_SECONDS, SETTLE_SECONDS, SHUTDOWN_SECONDS, settle
 from ..hosts.session import Session
 from .reachability import file_name_of, own_folder, read_when_reachable
 
@@ -71,14 +71,14 @@ def wait_after_restart(session: Session, address: str) -> bool:
     started = session.clock.now()
     while True:
         try:
-            boot_time = read_when_reachable(session, lambda: _boot_time(session), BACK, starting=True)
+            boot_time = read_when_reachable(session, lambda: _boot_time(session), RESTART_SECONDS, starting=True)
         except Unreachable:
             # Do not wait for the host a second time.
             forget_restart(address)
             raise
         if has_boot_time_changed(boot_times[-1], boot_time):
             break
-        if session.clock.now() - started > GOING or not _shutdown_pending(session, boot_time):
+        if session.clock.now() - started > SHUTDOWN_SECONDS or not _shutdown_pending(session, boot_time):
             return False
         session.clock.sleep(_PAUSE)
     if len(boot_times) > MAX_RESTARTS:
@@ -91,7 +91,7 @@ def wait_after_restart(session: Session, address: str) -> bool:
     _write_boot_times(address, [*boot_times, boot_time])
     session.progress("Windows has restarted again on its own; repeating the affected steps")
     with suppress(WaitTimeout):
-        settle(session, SETTLE)
+        settle(session, SETTLE_SECONDS)
     return True
 
 

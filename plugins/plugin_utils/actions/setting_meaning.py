@@ -46,7 +46,7 @@ _LOAD_BALANCER_TASKS = tuple(f"{_ROTATION}_{moment}_tasks" for moment in ("state
 CUSTOM_TASK_SETTINGS = (_HOOKS, _STEP_TASKS, *_LOAD_BALANCER_TASKS)
 
 _VALUE_READERS: dict[str, Callable[[Any], object]] = {
-    f"{PREFIX}optimizer": lambda value: legacy_for_setting().optimizer_answers(site_settings(value)),
+    f"{PREFIX}optimizer": lambda value: legacy_for_setting().optimizer_answer_lines(site_settings(value)),
     f"{PREFIX}directory": with_ca_file,
     f"{PREFIX}records": lambda value: [control_file(path, f"{PREFIX}records") for path in value],
     f"{PREFIX}connector_maps": lambda value: [

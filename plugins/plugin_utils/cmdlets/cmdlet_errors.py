@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from ..hosts import certificates
-from ..hosts.errors import NO_SUCH_NAME, NOT_LET_IN, OTHER_SETTINGS, ConnectionLost, HostError, Unreachable
-from ..hosts.kerberos_packages import installing_kerberos, missing_library
+from ..hosts.errors import LOGON_REFUSED, NO_SUCH_NAME, WRONG_SETTINGS, ConnectionLost, HostError, Unreachable
+from ..hosts.kerberos_packages import kerberos_install_remedy, missing_library
 from ..hosts.winrm import kerberos_errors, wsman_faults
 from ..hosts.winrm.transport import Endpoint
 from ..hosts.winrm.winrm_errors import COMMAND_GONE, NOT_EXECUTED, PORTS, SHELL_GONE, Redirected, fault_code, translate
@@ -124,10 +124,10 @@ def from_connection_error(error: Exception, endpoint: Endpoint, server: str, *, 
     if isinstance(error, ValueError) and "incompatible with the specified auth_provider" in str(error):
         return _logon_not_offered_error(endpoint, server)
     if isinstance(error, requests.exceptions.SSLError):
-        certificate_problem = certificates.refusal(error, endpoint.address, "ca_file")
+        certificate_problem = certificates.explain_refusal(error, endpoint.address, "ca_file")
         if certificate_problem:
             what, remedy = certificate_problem
-            return Unreachable(f"the certificate of {server} {what}", remedy=remedy, why=OTHER_SETTINGS)
+            return Unreachable(f"the certificate of {server} {what}", remedy=remedy, why=WRONG_SETTINGS)
     translated = translate(error, endpoint, server, may_have_run=may_have_run)
     if isinstance(error, Redirected):
         translated.remedy = (
@@ -167,7 +167,7 @@ def _no_remote_shell_error(status: int, endpoint: Endpoint, server: str, may_hav
         f"{server} has no Exchange remote PowerShell at {endpoint.url}",
         remedy="if a cumulative update has removed remote PowerShell, set mailops_exchange_cmdlets: local; otherwise "
         "specify a Mailbox server with Exchange 2013 or later: an Edge Transport server has none",
-        why=OTHER_SETTINGS,
+        why=WRONG_SETTINGS,
     )
 
 
@@ -180,7 +180,7 @@ def _forbidden_error(endpoint: Endpoint, server: str) -> HostError:
             f"mailops_exchange_shell; otherwise {remedy}"
         )
     message = f"{server} responds, but refuses remote PowerShell with HTTP 403 ({endpoint.url})"
-    return Unreachable(message, remedy=remedy, why=OTHER_SETTINGS)
+    return Unreachable(message, remedy=remedy, why=WRONG_SETTINGS)
 
 
 def _front_end_error(match: re.Match[str], server: str, may_have_run: bool) -> HostError:
@@ -200,7 +200,7 @@ def _logon_not_offered_error(endpoint: Endpoint, server: str) -> HostError:
         f"remote PowerShell on {server} does not offer {endpoint.auth} authentication over {endpoint.scheme}",
         remedy="Exchange accepts only Kerberos unless another method is enabled (Set-PowerShellVirtualDirectory), and "
         "Basic only over https",
-        why=NOT_LET_IN,
+        why=LOGON_REFUSED,
     )
 
 
@@ -212,7 +212,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
         error.remedy = "check what is listening there: the session configuration Microsoft.Exchange is missing"
     elif code == _ACCESS_DENIED or _NO_ROLE in error.message:
         # Exchange begins its sentence with numbers for its own log: [AuthZRequestId=...].
-        error = Unreachable(re.sub(r"\[\w+=[^\]]*\] *", "", error.message), why=NOT_LET_IN, **error.details)
+        error = Unreachable(re.sub(r"\[\w+=[^\]]*\] *", "", error.message), why=LOGON_REFUSED, **error.details)
         error.remedy = (
             "make the account a member of a role group of Exchange, such as Organization Management, and let it use the"
             " remote shell (Set-User NAME -RemotePowerShellEnabled $true)"
@@ -226,14 +226,14 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
         )
     elif why == NO_SUCH_NAME:
         error.remedy = "correct the server's name, or the control node's DNS"
-    elif why == NOT_LET_IN and endpoint.auth == "kerberos" and missing_library():
-        error.remedy = f"The Kerberos libraries are missing on the control node. {installing_kerberos()}"
-    elif why == NOT_LET_IN and endpoint.auth == "kerberos":
+    elif why == LOGON_REFUSED and endpoint.auth == "kerberos" and missing_library():
+        error.remedy = f"The Kerberos libraries are missing on the control node. {kerberos_install_remedy()}"
+    elif why == LOGON_REFUSED and endpoint.auth == "kerberos":
         error.remedy = (
             "check user (name@REALM, in capitals) and password, that the control node's krb5.conf knows the realm, "
             "and that the server is specified by its FQDN; without user and password a ticket from kinit is used"
         )
-    elif why == NOT_LET_IN:
+    elif why == LOGON_REFUSED:
         error.remedy = "check user and password, and that the account is not locked out"
     elif code == COMMAND_GONE:
         error.remedy = (
@@ -242,7 +242,7 @@ def _with_remedy(error: HostError, endpoint: Endpoint, server: str) -> HostError
         )
     elif isinstance(error, ConnectionLost):
         error.remedy = "check that the server is up and IIS is running; the request may have been carried out"
-    elif why != OTHER_SETTINGS:
+    elif why != WRONG_SETTINGS:
         error.remedy = "check that the server is up and IIS is running, or also specify another Exchange server"
     elif PORTS in error.remedy:
         error.remedy = (

@@ -25,7 +25,7 @@ from typing import Any, cast
 from ..hosts.computer import to_down_level_name
 from ..hosts.console.commands import quote
 from ..hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     CommandFailed,
     ConnectionLost,
     HostError,
@@ -93,7 +93,7 @@ class LocalShell(Runner):
                 remedy="use the connection mailops.exchange.winrm",
             )
         # The files of the shell are there in check mode too, and are no change of the host.
-        self._session = session.second()
+        self._session = session.scratch_session()
         self._account = account
         self._password = password
         self._snap_in = snap_in
@@ -161,7 +161,7 @@ class LocalShell(Runner):
                 task.start_program(program, arguments, account, self._password)
             started = self._read_result(task, "start", f"the Exchange Management Shell on {self.server}")
         except CommandFailed as error:
-            why = NOT_LET_IN if isinstance(error, PasswordRefused) else ""
+            why = LOGON_REFUSED if isinstance(error, PasswordRefused) else ""
             raise Unreachable(error.message, remedy=error.remedy, why=why) from None
         except WaitTimeout as error:
             raise Unreachable(error.message, remedy="check that the Exchange services are running there") from None

@@ -53,7 +53,7 @@ class IncompleteMessage(Exception):
 def require() -> None:
     """Raise Refused if psrpcore is missing, or its release does not work."""
     if PROBLEM:
-        raise Refused(PROBLEM, remedy=libraries.installing("psrpcore"))
+        raise Refused(PROBLEM, remedy=libraries.install_remedy("psrpcore"))
 
 
 class Conversation:

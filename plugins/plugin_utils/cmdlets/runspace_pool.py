@@ -17,7 +17,7 @@ from typing import Any, TypeVar, cast
 from xml.etree import ElementTree as ET
 
 from ..hosts.clock import Clock
-from ..hosts.errors import NOT_LET_IN, ConnectionLost, HostError, Unreachable
+from ..hosts.errors import LOGON_REFUSED, ConnectionLost, HostError, Unreachable
 from ..hosts.winrm.transport import Connection, Endpoint
 from ..hosts.winrm.winrm_errors import OPERATION_TIMEOUT, SHELL_GONE, fault_code
 from .cmdlet_errors import TIED_BY_HTTPS, from_connection_error, is_shell_limit, may_have_taken_effect
@@ -121,7 +121,7 @@ class PoolConnection:
             except Unreachable as error:
                 may_wait = (
                     self._clock.now() - started < _FREE_SHELL_SECONDS
-                    or time.monotonic() - real_start < self._clock.floor
+                    or time.monotonic() - real_start < self._clock.min_real_seconds
                 )
                 if not is_shell_limit(error) or not may_wait:
                     raise
@@ -146,7 +146,7 @@ class PoolConnection:
             except Unreachable as error:
                 self._hang_up()
                 # Every server would refuse the same password, until the account is locked.
-                if error.why == NOT_LET_IN:
+                if error.why == LOGON_REFUSED:
                     raise
                 self._trace(str(error))
                 refusals.append(error)
@@ -172,7 +172,7 @@ class PoolConnection:
         try:
             return self._open_pool()
         except Unreachable as error:
-            if old_link is None or not old_link.sent or error.why == NOT_LET_IN:
+            if old_link is None or not old_link.sent or error.why == LOGON_REFUSED:
                 raise
             self._trace(f"retrying as a new client after: {error}")
         self._hang_up()
@@ -240,7 +240,7 @@ class PoolConnection:
             translated = from_connection_error(
                 error, self._endpoints[0], self.server, may_have_run=may_have_run and link.sent
             )
-            if fault_code(translated) == SHELL_GONE and link.tied_by_https:
+            if fault_code(translated) == SHELL_GONE and link.needs_https_for_cookies:
                 translated.remedy = TIED_BY_HTTPS
             self._last_request_may_have_run = link.sent and may_have_taken_effect(
                 error, self._endpoints[0], self.server

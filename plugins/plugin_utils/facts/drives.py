@@ -103,7 +103,7 @@ def _paths_by_purpose(session: Session, registry: RegistryReading | None) -> dic
         "exchange": exchange_folder(registry),
         "packages": _STAGING_DRIVE,
     }
-    if registry.key(modern_exchange.SETUP_KEY).there:
+    if registry.key(modern_exchange.SETUP_KEY).exists:
         match = _QUEUE_PATH.search(session.run(QUEUE_PATH_COMMAND, changes=False).stdout)
         queue_path = match[1] if match else ""
         has_drive = queue_path[1:2] == ":"

@@ -134,11 +134,11 @@ def read_facts(
     facts["server_backup"] = facts["system"] in MODERN_SYSTEMS
     if role == "server":
         facts = _with_server_facts(session, facts, registry, services)
-        if registry is not None and registry.key(modern_exchange.SETUP_KEY).there:
+        if registry is not None and registry.key(modern_exchange.SETUP_KEY).exists:
             facts["installer"] = _read_or_report("installer", problems, lambda: read_installer(session, processes))
     else:
         legacy = legacy_for_host(session)
-        names = legacy.connector_questions()["services"] if legacy else []
+        names = legacy.connector_queries()["services"] if legacy else []
         installed = _read_or_report("connector", problems, lambda: session.services(names)) if names else {}
         facts["connector"] = None if installed is None else bool(installed)
         domain = "" if registry is None else registry.key(NETWORK_KEY).value("Domain", "")
@@ -269,7 +269,7 @@ def _with_registry_facts(facts: PreflightFacts, registry: RegistryReading) -> Pr
         "databases": _exchange55_databases(registry),
         "application_server": _is_application_server(registry),
         # The key exists while the Cluster service runs.
-        "quorum": {"resource": quorum.value("Resource")} if quorum.there else None,
+        "quorum": {"resource": quorum.value("Resource")} if quorum.exists else None,
         "web_certificates": _web_certificates(registry),
         "lost_web_certificates": _lost_web_certificates(registry),
         "command_processor": _command_processor(registry),
@@ -347,11 +347,11 @@ def _exchange55_databases(registry: RegistryReading) -> list[str] | None:
 
 def _is_application_server(registry: RegistryReading) -> bool | None:
     terminal = registry.key(TERMINAL_KEY)
-    return terminal.value("TSAppCompat") == 1 if terminal.there else None
+    return terminal.value("TSAppCompat") == 1 if terminal.exists else None
 
 
 def _rights(registry: RegistryReading, windows_version: str) -> str:
-    if registry.key(PRIVILEGED_KEY).there:
+    if registry.key(PRIVILEGED_KEY).exists:
         return "administrator"
     return "none" if windows_version == _SERVER2003 else "unknown"
 
@@ -378,9 +378,9 @@ def _restart_reasons(
         reasons.append(HARMLESS_FILE_RENAMES)
     if registry.key(VOLATILE_KEY).value("Flags") or registry.key(UPDATES_KEY).value("UpdateExeVolatile"):
         reasons.append("an update of Windows has asked for it")
-    if registry.key(UPDATE_REBOOT_KEY).there:
+    if registry.key(UPDATE_REBOOT_KEY).exists:
         reasons.append(ASKS_FOR_RESTART)
-    if registry.key(REBOOT_KEY).there:
+    if registry.key(REBOOT_KEY).exists:
         reasons.append(SERVICING)
     return reasons
 

@@ -231,7 +231,7 @@ def _add_legacy_cluster(session: Session, facts: HostFacts, request: HostRequest
 
     def read() -> Any:
         if procedure_of(exchange["product"]).upgrade == "itself":
-            return legacy.read_cluster_at_rest(session, request.settle_seconds, request.database_timeout)
+            return legacy.read_settled_cluster(session, request.settle_seconds, request.database_timeout)
         return legacy.read_cluster(session, request.settle_seconds)
 
     try:
@@ -281,7 +281,7 @@ def _read_remaining_facts(
     if legacy:
         updates = list(request.updates.values())
         facts["connector"] = legacy.read_connector(session, run_updates, request.shipped_maps, request.maps)
-        facts["exchange55"] = legacy.observe55(session, exchange, updates, services=services, processes=processes)
+        facts["exchange55"] = legacy.read_exchange55(session, exchange, updates, services=services, processes=processes)
         if procedure.needs_optimizer and exchange["clustered"]:
             facts["optimizer_by_hand"] = legacy.read_manual_optimizer(session)
     if request.with_preflight:
@@ -305,11 +305,11 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
     else:
         commands += server_record.questions(session, OTHER_SERVICES)
     legacy = legacy_for_host(session)
-    connector = legacy.connector_questions() if legacy else {"values": [], "services": []}
+    connector = legacy.connector_queries() if legacy else {"values": [], "services": []}
     keys = list(connector["values"])
     trees: list[str] = []
     if request.with_preflight:
-        commands += machine.questions()
+        commands += machine.prefetch_lines()
         of_preflight = registry_keys_of_facts()
         keys += of_preflight["values"]
         trees += of_preflight["trees"]

@@ -99,7 +99,7 @@ def _add_services_and_cluster(session: Session, status: HostStatus, pool: str | 
     legacy = legacy_for_host(session)
     state_files = questions(session, OTHER_SERVICES)
     if legacy:
-        state_files = [*state_files, read_command(session, legacy.saved_services)]
+        state_files = [*state_files, read_command(session, legacy.saved_services_file)]
     session.ask_ahead(state_files, values=[SETUP_KEY, *ROLE_KEYS])
     services = _read_services(session)
     names = list(exchange_services())
@@ -151,7 +151,7 @@ def _read_services(session: Session) -> dict[str, Service]:
 
 def has_modern_exchange(session: Session) -> bool:
     """Return whether the host has Exchange 2013 or later."""
-    return session.registry_key(SETUP_KEY).there
+    return session.registry_key(SETUP_KEY).exists
 
 
 def _exchange_status(services: Mapping[str, Service]) -> str | None:
@@ -187,7 +187,7 @@ def _read_node_status(session: Session, service_state: str) -> NodeStatus:
         return status
     cluster = legacy.read_cluster(session)
     virtual_servers = {
-        name: {"owner": group.owner, "state": legacy.state_of(session, cluster, name)}
+        name: {"owner": group.owner, "state": legacy.effective_group_state(session, cluster, name)}
         for name, group in cluster.groups.items()
         if group.virtual_server
     }

@@ -22,7 +22,7 @@ from ..exchange.state_files import restart_marks
 from ..formats.host import Exchange, Installation, UnfinishedWork
 from ..formats.update import ExitCode, Update, unknown_update
 from ..hosts.errors import Unreadable
-from ..hosts.lost_contact import GONE
+from ..hosts.lost_contact import CONNECTION_ERRORS
 from ..hosts.session import Session
 from .facts import read_restart_reasons
 
@@ -76,7 +76,7 @@ def wait(session: Session, seconds: float) -> None:
     def has_ended() -> bool | None:
         return None if _describe_running(session, ended_jobs.observe_jobs(session)) else True
 
-    session.wait(has_ended, what="the installation to end", timeout=seconds, tolerate=(*GONE, Unreadable))
+    session.wait(has_ended, what="the installation to end", timeout=seconds, tolerate=(*CONNECTION_ERRORS, Unreadable))
 
 
 def _job_keys(session: Session) -> list[str]:

@@ -76,7 +76,7 @@ def open_medium(path: str | Path) -> Iterator[dict[str, File]]:
     location = Path(path)
     if location.suffix.lower() == IMAGE:
         if PROBLEM:
-            raise Refused(PROBLEM, remedy=libraries.installing("pycdlib"))
+            raise Refused(PROBLEM, remedy=libraries.install_remedy("pycdlib"))
         with _open_file(location) as file:
             image = pycdlib.PyCdlib()
             with _as_damaged():

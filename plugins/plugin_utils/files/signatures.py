@@ -71,7 +71,7 @@ SHA-1 with RSA, which some of Microsoft's certificates have [V, the test files o
 def signature_problem(path: str | Path) -> str:
     """Return why a file is not as Microsoft has signed it, as a phrase to follow its name, or empty if it is."""
     if PROBLEM:
-        raise Refused(PROBLEM, remedy=libraries.installing(*NEEDED))
+        raise Refused(PROBLEM, remedy=libraries.install_remedy(*NEEDED))
     try:
         if _magic(path) == cabinets.IMAGE:
             return cabinets.UNSIGNED

@@ -72,7 +72,7 @@ class Site:
         account = {"account": r"CONTOSO\exsetup", "password": self.lab.password("exsetup")}
         share = {"share_user": r"CONTOSO\updshare", "share_password": self.lab.password("updshare")}
         with self.session() as session:
-            session.hello()
+            session.sync_rehearsal_clock()
             if killed_after is not None:
                 self._kill(session, killed_after)
             return prepare(session, self.update, self.look, **{**account, **share, **options})

@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     CommandFailed,
     ReadOnlyViolation,
     Refused,
@@ -123,7 +123,7 @@ def test_a_refused_logon(server: Samba, user: str | None, password: str) -> None
     with opened(server, **options) as session, pytest.raises(Unreachable, match="logon was refused") as raised:
         session.services(["x"])
     assert "password" in raised.value.remedy
-    assert raised.value.why == NOT_LET_IN
+    assert raised.value.why == LOGON_REFUSED
     assert password not in f"{raised.value!r} {raised.value.__cause__!r}"
 
 
@@ -314,15 +314,15 @@ def test_closing_a_folder_to_others(tmp_path_factory: pytest.TempPathFactory) ->
     with samba(tmp_path_factory.mktemp("l"), lists=True) as server, opened(server) as session:
         files = session.link().files
         files.make_dir("C:\\closed")
-        assert not session.rights("C:\\closed").is_closed
-        assert rights_of("exnode", files.protect("C:\\closed", descriptor())).is_closed
+        assert not session.rights("C:\\closed").is_administrators_only
+        assert rights_of("exnode", files.protect("C:\\closed", descriptor())).is_administrators_only
         files.make_dir("C:\\closed\\below")
         files.write_bytes("C:\\closed\\file", b"x")
         for name, flags in (("below", 3), ("file", 0)):
             found = session.rights(f"C:\\closed\\{name}").entries or ()
             assert {(each.account.sid, each.flags & 3) for each in found} == {(SYSTEM, flags), (ADMINISTRATORS, flags)}
         assert files.descriptor("C:\\nothing") is None
-        assert files.has_lists("C:\\closed")
+        assert files.has_access_lists("C:\\closed")
 
 
 @WITH_LISTS
@@ -340,7 +340,10 @@ def test_a_moved_folder_is_restricted_with_its_contents(tmp_path_factory: pytest
         files.make_dir("C:\\next")
         files.rename("C:\\other\\below", "C:\\next\\below")
         session.move_folder("C:\\next", "C:\\away")
-        assert session.rights("C:\\away").is_closed and session.rights("C:\\away\\below").is_closed
+        assert (
+            session.rights("C:\\away").is_administrators_only
+            and session.rights("C:\\away\\below").is_administrators_only
+        )
         note = session.rights("C:\\away\\below\\note")
         assert {each.account.sid for each in note.entries or ()} == {SYSTEM, ADMINISTRATORS}
         assert session.read_text("C:\\away\\below\\note") == "x"

@@ -21,7 +21,7 @@ from ansible.plugins.loader import connection_loader
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installer.package import stage
 from ansible_collections.mailops.exchange.plugins.plugin_utils.files import media
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     CommandFailed,
     ReadOnlyViolation,
     Refused,
@@ -199,7 +199,7 @@ def test_a_response_without_its_signature_is_none(older: Samba, tmp_path: Path) 
 def test_copy_failures_raise_specific_errors(server: Samba, package: Path) -> None:
     with pytest.raises(Unreachable) as caught:
         opened(server, password="wrong").put_file(str(package), REMOTE)
-    assert caught.value.why == NOT_LET_IN
+    assert caught.value.why == LOGON_REFUSED
     with pytest.raises(Unreachable, match="dropped repeatedly"):
         opened(server, port=1).put_file(str(package), REMOTE)
     with pytest.raises(CommandFailed, match="no such administrative share"):

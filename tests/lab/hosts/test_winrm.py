@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors impo
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import restart_and_wait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.session import WinrmSession
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import silence
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.transport import redirect_library_logs
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import begin, opened
 
 TEXT = st.text(alphabet='ab%^&|<>()"!:=~ x/?\\.,;@0179äé', max_size=25)
@@ -334,7 +334,7 @@ def test_libraries_are_silent_and_secrets_stay_inside(
     lab: Lab, caplog: pytest.LogCaptureFixture, capsys: pytest.CaptureFixture[str]
 ) -> None:
     said: list[str] = []
-    silence(said.append)
+    redirect_library_logs(said.append)
     with opened(lab, trace=said.append) as session:
         session.run("net use \\\\dc1\\updates Geheim1 /user:x", changes=True, secrets=["Geheim1"])
     refusal(lab, path="elsewhere")
@@ -346,7 +346,7 @@ def test_libraries_are_silent_and_secrets_stay_inside(
 
 def test_a_task_in_a_hurry_hurries_none_after_it(lab: Lab) -> None:
     with opened(lab) as session:
-        session.hurry()
+        session.use_short_timeout()
         session.run("hostname", changes=False)
         session.next_task(None)
         transport = session._get_connection()._wsman.transport

@@ -42,7 +42,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.host_checks
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.job_watch import FULL_CHECK_SECONDS
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.jobs import Job
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.process_names import running_on
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import BACK, restart_and_wait
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.restart import RESTART_SECONDS, restart_and_wait
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.wmi.session import WindowsSession
 from ansible_collections.mailops.exchange.tests.unit.hosts.lab_support import TODAY, begin, opened
 
@@ -218,10 +218,10 @@ def test_windows_that_does_not_go_down(tmp_path: Path, monkeypatch: pytest.Monke
     lab = begin(tmp_path, system=TODAY)
     with opened(lab, WindowsSession) as session:
         if installs:
-            assert restart_and_wait(session, "an update", BACK)["seconds"] > 45 * 60
+            assert restart_and_wait(session, "an update", RESTART_SECONDS)["seconds"] > 45 * 60
         else:
             with pytest.raises(WaitTimeout, match="did not shut down within 10 min") as caught:
-                restart_and_wait(session, "an update", BACK)
+                restart_and_wait(session, "an update", RESTART_SECONDS)
             assert "Check the server's console" in str(caught.value.remedy)
     lab.stop()
 

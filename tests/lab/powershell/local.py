@@ -56,7 +56,7 @@ class Server(WindowsSession):
         self._run_folder = str(self.root / "place")
         self.known_root = str(self.root)
 
-    def second(self) -> WindowsSession:
+    def scratch_session(self) -> WindowsSession:
         return self
 
     def make_dir(self, path: str) -> None:

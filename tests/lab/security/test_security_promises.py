@@ -197,7 +197,7 @@ def test_the_page_has_the_limits_of_responses() -> None:
 def test_a_response_beyond_the_limit_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sockets, "_MAX_RESPONSE_BYTES", 100)
     server, client = socket.socketpair()
-    with server, sockets.with_end(client) as connection, connection.makefile("rb", buffering=0) as response:
+    with server, sockets.limit_responses(client) as connection, connection.makefile("rb", buffering=0) as response:
         server.sendall(b"." * 101)
         assert len(response.read(100)) == 100
         with pytest.raises(TimeoutError, match="does not end"):

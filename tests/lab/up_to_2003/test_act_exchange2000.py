@@ -94,7 +94,7 @@ def test_a_wait_that_costs_nothing_is_not_explained(monkeypatch: pytest.MonkeyPa
     with lab_of(**cluster(database_minutes=60)) as lab:
         updated(lab)
         with opened(lab, "n2", said) as session:
-            monkeypatch.setattr(session.clock, "silent", True)
+            monkeypatch.setattr(session.clock, "waits_take_no_time", True)
             move_group(session, "EVS1", "N2", 14400)
     assert [line for line in said if "still coming online" in line or "waiting for" in line] == []
 

@@ -293,7 +293,7 @@ def test_databases_that_are_too_new_are_recognised(tmp_path: Path) -> None:
             operations.take_offline(session, "Exchange")
             operations.move_group(session, "Exchange", "N2", 600)
         with estate.session("n2") as session:
-            session.hello()
+            session.sync_rehearsal_clock()
             with pytest.raises(CommandFailed) as told, explain_failures(session, "5.5"):
                 operations.bring_online(session, "Exchange", 600)
             assert told.value.details["trouble"]["id"] == "database_too_new"

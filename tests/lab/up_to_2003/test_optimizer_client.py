@@ -229,10 +229,10 @@ def test_without_an_account_nothing_begins(lab: Lab) -> None:
 def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
     lab: Lab, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    table = dict(services55.exchange55_facts()["services"])
+    table = dict(services55.exchange55_data()["services"])
     with monkeypatch.context() as patch:
         # Another process starts Key Management Server, which is not known here as a cause of hanging.
-        patch.setitem(optimizer.exchange55_facts()["services"], "key_management", "MSExchangeNone")
+        patch.setitem(optimizer.exchange55_data()["services"], "key_management", "MSExchangeNone")
         with opened(lab) as session:
             optimizer.mark_due(session, SP4)
             with pytest.raises(WaitTimeout) as caught:
@@ -240,7 +240,7 @@ def test_a_hanging_optimizer_is_reported_and_rerun_after_it_was_ended(
             assert "Its log says" in caught.value.remedy and "MSExchangeKMS: 800FF351" in caught.value.remedy
             assert down(lab) == ["MSExchangeKMS"]
             assert optimizer.restore(session, 600)["after"]["MSExchangeKMS"] == "running"
-    assert optimizer.exchange55_facts()["services"] == table
+    assert optimizer.exchange55_data()["services"] == table
     assert (optimized(lab), down(lab)) == (0, [])
     end(lab, "perfwiz.exe")
     with opened(lab) as session:

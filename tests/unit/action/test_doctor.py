@@ -26,9 +26,14 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor im
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.doctor import doctor_report
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.clock import SteppedClock
-from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import Finding, knock, of_error, resolve
+from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.diagnosis import (
+    Finding,
+    check_port,
+    error_finding,
+    resolve,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     Refused,
     Unreachable,
     Unreadable,
@@ -70,7 +75,7 @@ def examine(
 
         def opened(read_only: bool, progress: Any = None) -> WinrmSession:
             session = kind(target, host="h", read_only=read_only, clock=SteppedClock())
-            session.hello()
+            session.sync_rehearsal_clock()
             return session
 
         action._connection.open_session = opened
@@ -436,15 +441,15 @@ def test_a_library_in_a_release_that_does_not_work(
 
 
 def test_a_password_that_the_domain_takes_is_not_called_wrong() -> None:
-    refused = of_error("logon", "Logon", Unreachable("ex1 does not accept user exadmin (ntlm)", why=NOT_LET_IN))
+    refused = error_finding("logon", "Logon", Unreachable("ex1 does not accept user exadmin (ntlm)", why=LOGON_REFUSED))
     read = Finding("directory", "Directory", "ok", "it shows 2 Exchange servers")
     (told, unchanged) = doctor.without_ntlm([refused, read])
     assert "password, so they are correct" in scrub(told.seen) and "Kerberos" in told.remedy and unchanged is read
     unread = Finding("directory", "Directory", "failed", "the password is wrong")
     assert doctor.without_ntlm([refused, unread]) == [refused, unread]
     assert told.remedy.endswith("rights).")
-    for other in (Unreachable("it does not respond"), Unreachable("access is denied", why=NOT_LET_IN, fault=5)):
-        failed = of_error("logon", "Logon", other)
+    for other in (Unreachable("it does not respond"), Unreachable("access is denied", why=LOGON_REFUSED, fault=5)):
+        failed = error_finding("logon", "Logon", other)
         assert doctor.without_ntlm([failed, read]) == [failed, read]
 
 
@@ -514,7 +519,7 @@ def test_silence_and_addresses() -> None:
         for each in waiting:
             each.setblocking(False)
             each.connect_ex(address)
-        found = knock(address[0], address[1], "WinRM", timeout=0.3)
+        found = check_port(address[0], address[1], "WinRM", timeout=0.3)
         for each in waiting:
             each.close()
     assert found.result == "failed" and "does not respond" in found.seen

@@ -21,8 +21,8 @@ FIRST, SECOND = "20261122101500.500000+000", "20261122103000.500000+000"
 class Leaping(Clock):
     """Clock on which a wait takes no real time."""
 
-    floor = 0.0
-    silent = True
+    min_real_seconds = 0.0
+    waits_take_no_time = True
 
     def __init__(self) -> None:
         self.time = 0.0

@@ -166,7 +166,7 @@ def test_a_member_stays_if_another_one_goes_down_after_the_check(monkeypatch: py
         lab.world.hosts["ex3"].crash(comes_back=False)
         lab.world.clock.sleep(60)
 
-    monkeypatch.setattr(dag_member, "BACK", 1.0)
+    monkeypatch.setattr(dag_member, "RESTART_SECONDS", 1.0)
     with lab_of(**dag(3)) as lab:
         after_the_check(monkeypatch, lab, crash)
         result = perform(lab, server_maintenance, state="entered")

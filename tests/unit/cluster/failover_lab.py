@@ -26,5 +26,5 @@ def cluster_of(*faults: dict[str, Any], **options: Any) -> Iterator[tuple[Failov
         with world.clock.lock:
             world.failover["DAG1"] = Simulated(world, "DAG1", world.hosts.values())
         with opened(lab, WindowsSession, **options) as session:
-            session.clock.floor = 0.0
+            session.clock.min_real_seconds = 0.0
             yield FailoverCluster(session, timeout=60), lab

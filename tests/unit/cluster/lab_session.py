@@ -101,10 +101,10 @@ class LabSession(Session):
     def close(self) -> None:
         """Do nothing, because no connection is open."""
 
-    def closed_first(self) -> str:
+    def restrict_folder_prefix(self) -> str:
         """Close the folder of the runs at once. A real connection does that over SMB."""
         if self.open_smb_session is not None:
-            return super().closed_first()
+            return super().restrict_folder_prefix()
         files = self.world.hosts[self.host].files
         files.make_dirs(self.run_folder)
         everything = tuple(Ace(sid, FULL, 3) for sid in (SYSTEM, ADMINISTRATORS))

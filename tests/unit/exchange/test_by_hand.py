@@ -23,7 +23,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.installe
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, WaitTimeout
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.rights import (
     ADMINISTRATORS,
-    CLOSED,
+    ADMINISTRATORS_ONLY,
     Account,
     Rights,
 )
@@ -126,7 +126,7 @@ def test_a_failure_report_at_the_path_of_an_earlier_release_is_detected(
     files.make_dirs(r"C:\mailops")
     monkeypatch.setattr(session, "is_link", lambda folder: False)
     monkeypatch.setattr(
-        session, "rights", lambda each: Rights(Account(owner if each == path else ADMINISTRATORS), CLOSED)
+        session, "rights", lambda each: Rights(Account(owner if each == path else ADMINISTRATORS), ADMINISTRATORS_ONLY)
     )
     session.world.clock.after(120, lambda: files.write(path, b"it is cold"))
     with pytest.raises(end):

@@ -20,7 +20,7 @@ def words(minutes: float, *, begun: bool) -> list[str]:
     session = Scripted(lambda line: Output(0), progress=said.append)
     going = InstallerProgress(session, minutes, 1800, starts_now=begun)
     while session.clock.now() <= 1200:
-        going.tell()
+        going.report_if_due()
         session.clock.sleep(10)
     return said
 

@@ -30,8 +30,8 @@ PORTS = {"ldaps": 636, "ldap": 389}
     ],
 )
 def test_an_address_is_read_and_shown(written: str, meant: str, shown: str) -> None:
-    assert addresses.plain(written) == meant
-    assert addresses.format_address(addresses.plain(written), 5985) == shown
+    assert addresses.without_brackets(written) == meant
+    assert addresses.format_address(addresses.without_brackets(written), 5985) == shown
 
 
 @pytest.mark.parametrize(
@@ -60,8 +60,8 @@ def test_an_invalid_directory_address_is_refused(uri: str) -> None:
 
 
 def test_a_path_of_windows_has_no_colon() -> None:
-    assert addresses.in_path("fe80::7%4") == "fe80--7s4.ipv6-literal.net"
-    assert addresses.in_path("mbx1") == "mbx1"
+    assert addresses.for_unc_path("fe80::7%4") == "fe80--7s4.ipv6-literal.net"
+    assert addresses.for_unc_path("mbx1") == "mbx1"
 
 
 def test_the_doctor_shows_an_address_in_brackets() -> None:

@@ -82,7 +82,7 @@ def test_a_host_that_does_not_answer_is_unreachable() -> None:
 
 
 def test_all_questions_of_a_machine_are_the_lines_that_it_asks(session: LabSession) -> None:
-    session.ask_ahead(machine.questions())
+    session.ask_ahead(machine.prefetch_lines())
     session.processes()
     for drive in ("C:", "C:", "C:"):
         assert session.free_space(drive)

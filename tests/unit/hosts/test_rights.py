@@ -36,7 +36,7 @@ def rights(*entries: Entry, owner: Account = OURS) -> Rights:
     ],
 )
 def test_only_administrators_can_have_written_it(found: Rights) -> None:
-    assert found.doubt() == found.doubt(folder=True) == ""
+    assert found.why_untrusted() == found.why_untrusted(folder=True) == ""
 
 
 @pytest.mark.parametrize(
@@ -51,11 +51,11 @@ def test_only_administrators_can_have_written_it(found: Rights) -> None:
     ],
 )
 def test_write_access_by_another_account_is_reported(found: Rights, why: str) -> None:
-    assert found.doubt() == found.doubt(folder=True) == why
+    assert found.why_untrusted() == found.why_untrusted(folder=True) == why
 
 
 @pytest.mark.parametrize("right", [ADD_FILE, ADD_FOLDER])
 def test_the_right_to_add_files_does_not_make_existing_files_untrusted(right: int) -> None:
     found = rights(Entry(USERS, right))
-    assert found.doubt(folder=True) == ""
-    assert found.doubt() == r"BUILTIN\Users can change it"
+    assert found.why_untrusted(folder=True) == ""
+    assert found.why_untrusted() == r"BUILTIN\Users can change it"

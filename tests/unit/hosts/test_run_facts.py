@@ -14,7 +14,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.run_folder 
 
 def test_of_tasks_that_begin_together_only_one_verifies_a_fact(tmp_path: Path) -> None:
     def verify(facts: RunFacts) -> bool:
-        with facts.alone("paused"):
+        with facts.exclusively("paused"):
             known = facts.knows("paused")
             time.sleep(0.02)
             facts.remember("paused")

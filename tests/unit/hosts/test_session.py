@@ -17,7 +17,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     CommandFailed,
     ConnectionLost,
     HostError,
@@ -309,7 +309,7 @@ def test_a_host_that_does_not_respond_is_reported_after_some_minutes() -> None:
 
 
 def test_the_third_refused_logon_ends_a_wait() -> None:
-    refused = Unreachable("n1 does not accept user anna", remedy="see ansible_password", why=NOT_LET_IN)
+    refused = Unreachable("n1 does not accept user anna", remedy="see ansible_password", why=LOGON_REFUSED)
     session, error = wait_for_host(refused)[::3]
     assert error is refused and session.reconnected == 3
     assert session.clock.now() >= 300, "a host that is starting refuses the right password, too"

@@ -65,14 +65,18 @@ def test_the_address_that_responds_is_used_and_the_other_one_is_reported(
     port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     answers = []
-    knock = sockets.knock
+    try_all = sockets.try_all_addresses
     with monkeypatch.context() as patch:
-        patch.setattr(sockets, "knock", lambda *given: (answers.append(answer) or answer for answer in knock(*given)))
+        patch.setattr(
+            sockets,
+            "try_all_addresses",
+            lambda *given: (answers.append(answer) or answer for answer in try_all(*given)),
+        )
         assert reachable_address("ex1", port, 60) == LIVE
     assert answers == [(LIVE, 0)], "nobody waits for the other one"
-    found = diagnosis.knock("ex1", port, "WinRM", timeout=0.3)
+    found = diagnosis.check_port("ex1", port, "WinRM", timeout=0.3)
     assert (found.result, DEAD in found.seen, LIVE in found.seen) == ("warning", True, False)
-    assert diagnosis.knock(DEAD, port, "WinRM", timeout=0.3).result == "failed"
+    assert diagnosis.check_port(DEAD, port, "WinRM", timeout=0.3).result == "failed"
 
 
 def test_a_response_that_does_not_end_is_given_up(port: int, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -88,7 +88,7 @@ def test_a_wait_that_affects_users_polls_early(lasts: float) -> None:
         looks.append(clock.time - 1000.0)
         return looks[-1] >= lasts or None
 
-    assert wait_for(probe, what="x", timeout=600, clock=clock, interval=10, soon=True)
+    assert wait_for(probe, what="x", timeout=600, clock=clock, interval=10, expect_soon=True)
     assert looks[:2] == [0, 1] and looks[-1] <= max(lasts * 1.25, lasts + 1)
     pauses = [after - before for before, after in pairwise(looks)]
     assert pauses == sorted(pauses) and len(looks) <= 18 + lasts / 10
@@ -174,5 +174,5 @@ def test_an_estate_with_a_frozen_clock_reports_the_duration_of_a_wait(real_pause
     assert sum(real_pauses) < 5
     clock.set_time(8650)
     assert clock.now() == 8660
-    clock.ask = lambda: 9000.0
+    clock.read_estate_time = lambda: 9000.0
     assert clock.now() == 9000

@@ -15,7 +15,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.trans
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.winrm.winrm_errors import (
     NOT_EXECUTED,
     fault_code,
-    of_wmi,
+    parse_wmi_error,
     translate,
 )
 from ansible_collections.mailops.exchange.tests.unit.hosts.winrm_faults import PLUGIN, answered
@@ -42,7 +42,7 @@ def test_number_and_sentence(error: Exception, number: int, sentence: str) -> No
     found = translate(error, Endpoint("127.0.0.1"), "n1", may_have_run=True)
     assert isinstance(found, Unreachable)
     assert (fault_code(found), found.message.rpartition(", ")[2]) == (number, sentence)
-    assert of_wmi(error) == (None if number in NOT_EXECUTED else (number, f"error {number}, {sentence}"))
+    assert parse_wmi_error(error) == (None if number in NOT_EXECUTED else (number, f"error {number}, {sentence}"))
 
 
 def test_a_limit_of_current_windows_is_explained(tmp_path: Path) -> None:

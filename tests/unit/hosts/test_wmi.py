@@ -135,7 +135,7 @@ def test_a_slow_search_is_asked_on() -> None:
     assert requests.query(ask, "SELECT A FROM B", slow=True) == [{"A": "1"}, {"A": "2"}]
     answers += [page(context="uuid:1", ended=False), Unreachable("nothing yet", fault=OPERATION_TIMEOUT)]
     with pytest.raises(Unreachable):
-        requests.query(ask, "SELECT A FROM B", otherwise=True)
+        requests.query(ask, "SELECT A FROM B", has_fallback=True)
 
 
 @pytest.mark.parametrize(("slow", "late"), [(False, 2), (True, 1)])

@@ -26,7 +26,7 @@ LINES = "\n".join(
 def test_the_requirements_name_the_same_releases() -> None:
     wanted = {each.requirement for name, each in libraries.LIBRARIES.items() if name != "ansible-core"}
     assert wanted - set(LINES) == set()
-    least = libraries.LIBRARIES["ansible-core"].least
+    least = libraries.LIBRARIES["ansible-core"].min_version
     assert f'requires_ansible: ">={least}"' in (ROOT / "meta/runtime.yml").read_text(encoding="utf-8")
 
 
@@ -49,7 +49,7 @@ def test_the_development_environment_keeps_within_them() -> None:
     for line in (ROOT / "requirements/dev.txt").read_text(encoding="utf-8").splitlines():
         name, version = line.partition(" ;")[0].split("==")
         if name in libraries.LIBRARIES:
-            assert libraries.LIBRARIES[name].misfit(version) == "", line
+            assert libraries.LIBRARIES[name].version_problem(version) == "", line
 
 
 @pytest.mark.parametrize(

@@ -23,10 +23,10 @@ from ...formats.update import Update
 from ...gates.disks import USUAL_LOG_FOLDERS
 from ...gates.machine import describe_failed_trial
 from ...gates.update_requirements import CONTENT_FILTER, GRANT_ORGANIZATION_RIGHT, service_pack_conditions
-from ...hosts.diagnosis import Finding, of_error
-from ...hosts.errors import NOT_LET_IN, HostError, NotTried, PasswordRefused, ReadOnlyViolation, sentence
+from ...hosts.diagnosis import Finding, error_finding
+from ...hosts.errors import LOGON_REFUSED, HostError, NotTried, PasswordRefused, ReadOnlyViolation, sentence
 from ...hosts.host_checks import examine
-from ...hosts.libraries import LIBRARIES, installing, version_of
+from ...hosts.libraries import LIBRARIES, install_remedy, version_of
 from ...hosts.session import Session
 from ...hosts.winrm.diagnosis import kerberos
 from ...hosts.winrm.winrm_errors import WITHOUT_NTLM
@@ -89,12 +89,12 @@ def check_libraries(channel: str, *, directory: bool) -> Iterator[Finding]:
         problem = "" if name == "ansible-core" else _import_problem(library.module)
         version = version_of(name)
         result_if_unusable = "failed" if name in needed else "warning"
-        misfit = library.misfit(version) if version else ""
+        misfit = library.version_problem(version) if version else ""
         if misfit:
-            yield Finding(id_, title, result_if_unusable, misfit, installing(name))
+            yield Finding(id_, title, result_if_unusable, misfit, install_remedy(name))
         elif problem or version is None:
             detail = f"missing, needed for {library.use}{f' ({problem})' if problem else ''}"
-            yield Finding(id_, title, result_if_unusable, detail, installing(name))
+            yield Finding(id_, title, result_if_unusable, detail, install_remedy(name))
         else:
             yield Finding(id_, title, "ok", version)
 
@@ -112,7 +112,7 @@ def check_host(
         try:
             finding = step()
         except HostError as error:
-            finding = of_error(id_, _TITLES.get(id_, id_.capitalize()), error)
+            finding = error_finding(id_, _TITLES.get(id_, id_.capitalize()), error)
         if finding is not None:
             yield finding
 
@@ -197,12 +197,12 @@ def _try_cmdlets(name: str, options: Mapping[str, Any], trace: Callable[[str], N
     id_ = "remote_shell"
     title = "Local shell" if options["cmdlets"] == LOCAL else _TITLES["remote_shell"]
     if options["cmdlets"] != LOCAL and options["transport"] == "kerberos" and (library := kerberos()).result != "ok":
-        return of_error(id_, title, HostError(library.seen, remedy=library.remedy))
+        return error_finding(id_, title, HostError(library.seen, remedy=library.remedy))
     try:
         with exchange_shell(options, read_only=True, trace=trace, session=session) as shell:
             missing = missing_cmdlets(shell, name, None)
     except HostError as error:
-        return of_error(id_, title, error)
+        return error_finding(id_, title, error)
     if missing:
         remedy = "Make the account a member of Organization Management."
         return Finding(id_, title, "failed", f"the account is not allowed to run {', '.join(missing)}", remedy)
@@ -316,7 +316,7 @@ def check_directory(options: Mapping[str, Any] | None, *, is_exchange_55: bool =
         servers = reader.servers()
         has_organization = bool(servers) or reader.has_organization()
     except HostError as error:
-        return of_error("directory", "Directory", error)
+        return error_finding("directory", "Directory", error)
     if not servers and is_exchange_55:
         detail = f"{options['uri']} responds and lists no Exchange server; Exchange 5.5 has its own directory"
         return Finding("directory", "Directory", "ok", detail)
@@ -338,7 +338,7 @@ def check_directory_readings(options: Mapping[str, Any]) -> Finding:
         forest.trying = guard_for_controllers()
         return doctor_readings.check_directory(forest)
     except HostError as error:
-        return of_error("directory_readings", _TITLES["directory_readings"], error)
+        return error_finding("directory_readings", _TITLES["directory_readings"], error)
 
 
 def is_refusal(finding: Finding | None) -> bool:
@@ -349,7 +349,7 @@ def is_refusal(finding: Finding | None) -> bool:
     error = finding.error if finding else None
     if error is None or "fault" in error.details:
         return False
-    return isinstance(error, PasswordRefused) or getattr(error, "why", "") == NOT_LET_IN
+    return isinstance(error, PasswordRefused) or getattr(error, "why", "") == LOGON_REFUSED
 
 
 def without_consequences(findings: Sequence[Finding], *, one_account: bool) -> list[Finding]:
@@ -455,7 +455,7 @@ def check_setup_logon(
         try:
             yield _check_organization_right(reader.organizations(), account, rights)
         except HostError as error:
-            yield of_error("organisation_right", "Organization", error)
+            yield error_finding("organisation_right", "Organization", error)
 
 
 def _check_organization_right(

@@ -223,10 +223,10 @@ def _role(setup: Key, keys: Sequence[Key]) -> str:
     If there are only the tools, setup has not written a value ``Services`` [V, Confirm-ExchangeShell.ps1 of
     CSS-Exchange].
     """
-    installed_roles = {name for name, key in zip(ROLES, keys, strict=True) if key.there}
+    installed_roles = {name for name, key in zip(ROLES, keys, strict=True) if key.exists}
     if "EdgeTransportRole" in installed_roles:
         return EDGE
-    if setup.there and installed_roles == {"AdminTools"} and "Services" not in setup:
+    if setup.exists and installed_roles == {"AdminTools"} and "Services" not in setup:
         return TOOLS
     return CLIENT_ACCESS if "CafeRole" in installed_roles and "MailboxRole" not in installed_roles else MAILBOX
 

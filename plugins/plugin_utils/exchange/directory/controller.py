@@ -18,7 +18,7 @@ from ...formats.host import DirectoryServer
 from ...hosts import libraries
 from ...hosts.accounts import principal
 from ...hosts.addresses import split
-from ...hosts.certificates import as_ever, is_unknown
+from ...hosts.certificates import has_unknown_ca, relax_strict_checks
 from ...hosts.clock import Clock
 from ...hosts.errors import HostError, WaitTimeout
 from ...hosts.realms import is_realm
@@ -131,7 +131,7 @@ class Directory:
     ) -> None:
         """Check the arguments; nothing is sent yet."""
         if _LIBRARY_PROBLEM:
-            raise DirectoryError(_LIBRARY_PROBLEM, remedy=libraries.installing("sansldap"))
+            raise DirectoryError(_LIBRARY_PROBLEM, remedy=libraries.install_remedy("sansldap"))
         try:
             scheme, host, port = split(uri, PORTS)
         except ValueError as error:
@@ -353,7 +353,9 @@ class Directory:
         patience = _RETRY_SECONDS_IN_STEP if session else _RETRY_SECONDS
         try:
             try:
-                return wait(attempt, what=f"the directory at {self.uri} to respond", timeout=patience, soon=True)[0]
+                return wait(
+                    attempt, what=f"the directory at {self.uri} to respond", timeout=patience, expect_soon=True
+                )[0]
             except WaitTimeout:
                 raise errors[-1] from None
         except OSError as error:
@@ -363,7 +365,7 @@ class Directory:
     @property
     def authority_unknown(self) -> bool:
         """True if the last connection failed because the authority of the certificate is not trusted here."""
-        return is_unknown(self._tls_error)
+        return has_unknown_ca(self._tls_error)
 
     def _read_once(self, read: Callable[[LdapConnection], T]) -> T:
         connection = LdapConnection(self.uri, self.host, self.port, self.timeout)
@@ -402,7 +404,7 @@ class Directory:
         self._logon_accepted = True
 
     def _tls_context(self) -> ssl.SSLContext:
-        context = as_ever(ssl.create_default_context(cafile=self.ca_file))
+        context = relax_strict_checks(ssl.create_default_context(cafile=self.ca_file))
         context.minimum_version = _TLS_VERSIONS[self.tls_minimum]
         if self.tls_minimum in ("1.0", "1.1"):
             # OpenSSL 3 allows TLS 1.0 and SHA-1 signatures only at its security level 0.

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from ...hosts import certificates, tls_probe
 from ...hosts.errors import HostError, PasswordRefused
-from ...hosts.kerberos_packages import installing_kerberos
+from ...hosts.kerberos_packages import kerberos_install_remedy
 from ...hosts.typed_fields import NotKnown
 from ...hosts.winrm.kerberos_errors import cause, is_unusable_account
 from ..catalogue.builds import load_data
@@ -74,7 +74,7 @@ class WrongPassword(LdapBindRefused, PasswordRefused):
 def from_ldap_error(error: OSError, uri: str, host: str, port: int, *, ldaps: bool) -> DirectoryError:
     """Return the error for a connection that failed. ``ldaps``: it was to start with TLS."""
     text = re.sub(r" ?\(_ssl\.c:\d+\)", "", " ".join(str(error.strerror or error).split()))[:300]
-    certificate_problem = certificates.refusal(error, host, "ca_file (mailops_exchange_directory)")
+    certificate_problem = certificates.explain_refusal(error, host, "ca_file (mailops_exchange_directory)")
     if certificate_problem:
         what, remedy = certificate_problem
         remedy = f"{remedy[:1].upper()}{remedy[1:]}."
@@ -156,7 +156,7 @@ def bind_refused_error(
 def _explain_missing_ticket(error: Exception) -> str:
     """Return why Kerberos gave no ticket, with its remedy."""
     if isinstance(error, ImportError):
-        return f"Kerberos was not tried, because its libraries are missing. {installing_kerberos()}."
+        return f"Kerberos was not tried, because its libraries are missing. {kerberos_install_remedy()}."
     reason, remedy = cause(error) or (" ".join(str(error).split())[:200], "check krb5.conf, DNS, and the clocks")
     return f"Kerberos issued no ticket: {reason}; {remedy}."
 

@@ -17,7 +17,7 @@ from ...formats.directory import Preparation
 from ...formats.update import Update
 from ...hosts.errors import CommandFailed, Refused, WaitTimeout
 from ...hosts.jobs import JobState
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...updates.cumulative import DIRECTORY_PARTS
@@ -237,7 +237,7 @@ def _wait_for_replication(session: Session, update: Update, read_directory: Read
 
     what = f"every domain controller to show that Active Directory is prepared for {update['title']}"
     try:
-        session.wait(is_replicated, what=what, timeout=timeout, tolerate=(DirectoryError, *GONE))
+        session.wait(is_replicated, what=what, timeout=timeout, tolerate=(DirectoryError, *CONNECTION_ERRORS))
     except WaitTimeout as error:
         if not lagging_before:
             raise

@@ -21,8 +21,8 @@ from ...formats.update import Update
 from ...hosts.console.files import read_line
 from ...hosts.errors import HostError, Refused, WaitTimeout
 from ...hosts.jobs import LOG_FILES, Job, JobState
-from ...hosts.lost_contact import GONE
-from ...hosts.restart import BACK
+from ...hosts.lost_contact import CONNECTION_ERRORS
+from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
 from ...updates.broken_updates import describe_broken_update
 from ...updates.kinds import kind_of
@@ -321,8 +321,8 @@ def install(
     return session.wait(
         lambda: _evaluate_ended_job(setup, installer, before, state, limit, database_timeout, began_at),
         what=f"{session.host} to come back after the installation",
-        timeout=BACK,
-        tolerate=GONE,
+        timeout=RESTART_SECONDS,
+        tolerate=CONNECTION_ERRORS,
     )
 
 
@@ -464,7 +464,7 @@ def _timeout_advice(session: Session, installer: Installer) -> str:
     try:
         programs = installer_processes.running_programs(session, installer)
         status = f"{', '.join(programs)} is still running" if programs else "none of its processes is visible"
-    except GONE as error:
+    except CONNECTION_ERRORS as error:
         advice = (
             f"It is unknown whether the installer is still running: {error.message.rstrip('.')}. Bring "
             f"{session.host} back online."

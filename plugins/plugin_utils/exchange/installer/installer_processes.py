@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from ...formats.host import Exchange
 from ...formats.update import Update
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ..catalogue.builds import store_difference
@@ -50,7 +50,7 @@ def wait_for_processes(session: Session, installer: Installer, timeout: float) -
         have_ended,
         what=f"{', '.join(installer.update['processes'])} of {installer.key} to end",
         timeout=max(timeout, 60.0),
-        tolerate=GONE,
+        tolerate=CONNECTION_ERRORS,
     )
 
 

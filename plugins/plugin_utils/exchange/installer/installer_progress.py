@@ -27,10 +27,10 @@ class InstallerProgress(ProgressReporter):
         self._usual_seconds = minutes * 60 if starts_now else 0.0
         self._next = _SECONDS_BETWEEN_MESSAGES
 
-    def tell(self, *, seen: bool = True) -> None:
+    def report_if_due(self, *, has_responded: bool = True) -> None:
         """Report the progress if a message is due, and if the host has responded."""
         elapsed = self._clock.now() - self.start
-        if self._progress is None or elapsed < self._next or not seen:
+        if self._progress is None or elapsed < self._next or not has_responded:
             return
         self._next = (elapsed // _SECONDS_BETWEEN_MESSAGES + 1) * _SECONDS_BETWEEN_MESSAGES
         running_time = format_wait(elapsed // 60 * 60)

@@ -16,7 +16,7 @@ from dataclasses import replace
 from ...formats.host import Exchange
 from ...hosts.errors import WaitTimeout
 from ...hosts.jobs import JobState, boot_epoch, has_boot_time_changed
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from . import windows_installer
 from .installer import Installer
@@ -60,7 +60,7 @@ def wait_for_restart(session: Session, installer: Installer, state: JobState) ->
             lambda: has_boot_time_changed(boot_time, session.boot_time()) or None,
             what=f"{session.host} to be restarted by its installer",
             timeout=_RESTART_TIMEOUT,
-            tolerate=GONE,
+            tolerate=CONNECTION_ERRORS,
         )
         return replace(state, restart_since=True)
     return state

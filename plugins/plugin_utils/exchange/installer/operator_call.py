@@ -17,7 +17,7 @@ from typing import NotRequired, Protocol, TypedDict, TypeVar
 from ...formats import run_clock
 from ...hosts.errors import CommandFailed, HostError, Unreadable, WaitTimeout
 from ...hosts.legacy_folder import ROOT
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
 from ...wording.durations import format_wait
@@ -189,7 +189,7 @@ def wait_for_operator(
             if proof is None:
                 _raise_if_reported_failed(session, terminal, call, failure_files)
             answered_at = session.clock.now()
-        except GONE as error:
+        except CONNECTION_ERRORS as error:
             silent_seconds = session.clock.now() - answered_at
             if absence is not None and silent_seconds > absence:
                 raise CommandFailed(
@@ -211,7 +211,7 @@ def wait_for_operator(
             read_status,
             what=f"an operator to {call.task}",
             timeout=limit.remaining_seconds,
-            tolerate=(*GONE, *tolerate),
+            tolerate=(*CONNECTION_ERRORS, *tolerate),
         )
         if programs:
             _wait_for_programs(session, programs, limit)
@@ -298,7 +298,7 @@ def _is_trusted(session: Session, path: str) -> bool:
     if session.legacy_folder is None or not path.startswith(ROOT):
         return True
     try:
-        return session.legacy_folder.believes(path)
+        return session.legacy_folder.trusts(path)
     except Unreadable:
         # While a setup has WMI stopped, the owner cannot be read. The next check tries again.
         return False
@@ -311,7 +311,7 @@ def _wait_for_programs(session: Session, programs: Sequence[str], limit: Limit) 
         return None if running_on(session, programs) else True
 
     what = f"{', '.join(programs)} to end"
-    session.wait(have_ended, what=what, timeout=max(limit.remaining_seconds, 60.0), tolerate=GONE)
+    session.wait(have_ended, what=what, timeout=max(limit.remaining_seconds, 60.0), tolerate=CONNECTION_ERRORS)
 
 
 def _delete_files(session: Session, paths: Sequence[str]) -> None:

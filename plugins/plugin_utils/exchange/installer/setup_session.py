@@ -73,7 +73,7 @@ class SetupSession:
         """Look for the programs of the setup until they have been seen once."""
         if not self.matters or self._sessions_of_setup:
             return
-        desktops = self._session.desktops() or []
+        desktops = self._session.process_sessions() or []
         names = running((image for image, _number in desktops), self._programs)
         self._sessions_of_setup = {number for image, number in desktops if image in names}
 

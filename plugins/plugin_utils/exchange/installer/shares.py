@@ -116,7 +116,7 @@ class OpenedShare:
 
 def open_share(session: Session, share: str, user: str, password: str | None) -> None:
     """Connect the host to a share as ``user``, until ``close_share``."""
-    if not session.by_programs:
+    if not session.uses_console_programs:
         raise Refused(
             f"{share} was not opened on {session.host} as {user}: the password would be stored in a file there",
             remedy="Put the package on the control node, or give the server's computer account read access to "

@@ -48,7 +48,7 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
         if isinstance(error, Unreadable):
             failure["is_unread"] = True
         return {**result, "administrator": None, "sees": None, **failure}
-    return {**result, "administrator": trial.administrator, "sees": trial.sees}
+    return {**result, "administrator": trial.administrator, "sees": trial.can_read_file}
 
 
 def shared_files(session: Session, updates: Iterable[Update], user: str | None, password: str | None) -> Files:

@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from ...formats.update import Update
 from ...hosts.errors import HostError
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.models import Event
 from ...hosts.session import Session
 from .virtual_server_troubles import APPLICATION_LOG, CLOCK_SKEW_SECONDS
@@ -88,7 +88,7 @@ def read_results(session: Session, since: float | None) -> list[Event]:
     """Return the results of patches, newest first, or none if the event log cannot be searched."""
     try:
         return session.events(APPLICATION_LOG, source=_EVENT_SOURCE, ids=_RESULT_EVENTS, since=since)
-    except GONE:
+    except CONNECTION_ERRORS:
         raise
     except HostError as error:
         session.trace(f"the event log cannot be searched for the result: {error.message}")

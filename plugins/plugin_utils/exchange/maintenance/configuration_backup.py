@@ -64,7 +64,9 @@ def back_up_files(session: Session, update: str, build: str) -> None:
 def _copy_files(session: Session, exchange_folder: str, backup_folder: str) -> Output:
     """Copy the files to a folder for administrators only, as they may contain connection strings and keys."""
     return session.run(
-        session.closed_first() + _copy_command_line(exchange_folder, backup_folder), changes=True, timeout=1800
+        session.restrict_folder_prefix() + _copy_command_line(exchange_folder, backup_folder),
+        changes=True,
+        timeout=1800,
     )
 
 

@@ -35,7 +35,7 @@ from ...hosts.caller import Expected
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import CommandFailed, HostError, Refused, Unreadable, WaitTimeout
 from ...hosts.failover import DOWN, PAUSED, UP, FailoverCluster
-from ...hosts.restart import BACK
+from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
 from ...wording.servers import short
 from ..catalogue.modern_exchange import REPLICATION
@@ -206,7 +206,7 @@ class Membership:
 
         try:
             return self.session.wait(
-                others_can_take_over, what=f"the other members of {self.group}", timeout=BACK, interval=15
+                others_can_take_over, what=f"the other members of {self.group}", timeout=RESTART_SECONDS, interval=15
             )
         except WaitTimeout:
             return False

@@ -79,7 +79,7 @@ class Moves:
                     lambda: None if is_moving(self._read_copies(database)) else True,
                     what=f"the switchover of {database} that is in progress",
                     timeout=SWITCHOVER_SECONDS,
-                    soon=True,
+                    expect_soon=True,
                 )
         return self.where(database)
 

@@ -60,7 +60,7 @@ def read_queue_length(session: Session) -> int | None:
 
 def is_edge(session: Session) -> bool:
     """Return whether the host is an Edge Transport server."""
-    return session.registry_key(_ROLE_KEY).there
+    return session.registry_key(_ROLE_KEY).exists
 
 
 @dataclass

@@ -15,7 +15,7 @@ from dataclasses import dataclass
 
 from ...formats.host import RunningInstaller
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from ...wording.durations import format_wait
 from ..catalogue.builds import load_data
@@ -126,7 +126,9 @@ class _Wait:
         session.progress(f"{name} is running; waiting up to {format_wait(expected)} for its end")
         session.prefetched.clear()
         with suppress(WaitTimeout):
-            session.wait(lambda: self._is_over() or None, what=f"{name} to end", timeout=seconds, tolerate=GONE)
+            session.wait(
+                lambda: self._is_over() or None, what=f"{name} to end", timeout=seconds, tolerate=CONNECTION_ERRORS
+            )
         if self.installer:
             session.run_facts.remember(_short_wait_fact(session) if self.allows_return else timeout_fact)
         return True

@@ -70,7 +70,7 @@ def has_open_installation(session: Session) -> bool:
     """Return whether Windows Installer is at work. Its mark alone may be left from a crash."""
     with suppress(Unreadable):
         answers = session.ask([mark_question(session)], values=[IN_PROGRESS_KEY])
-        if answers.outputs[0].stdout.strip() == "yes" or answers.registry.key(IN_PROGRESS_KEY).there:
+        if answers.outputs[0].stdout.strip() == "yes" or answers.registry.key(IN_PROGRESS_KEY).exists:
             service = session.services([_MSI_SERVICE]).get(_MSI_SERVICE)
             return service is not None and service.state == "running"
     return False

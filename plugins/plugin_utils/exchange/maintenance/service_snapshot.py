@@ -185,7 +185,7 @@ class ServiceSnapshot:
             return None if is_pending or may_not_have_begun else True
 
         try:
-            session.wait(have_settled, what="the Exchange services to start", timeout=_START_SECONDS, soon=True)
+            session.wait(have_settled, what="the Exchange services to start", timeout=_START_SECONDS, expect_soon=True)
         except WaitTimeout:
             session.progress("continuing, although not all of them are running yet")
         return True
@@ -217,7 +217,7 @@ class ServiceSnapshot:
 
         if stopped:
             with suppress(WaitTimeout):
-                session.wait(all_keep_running, what=f"{', '.join(stopped)} to start", timeout=timeout, soon=True)
+                session.wait(all_keep_running, what=f"{', '.join(stopped)} to start", timeout=timeout, expect_soon=True)
         return stopped
 
     def stopped_services(self, only: Container[str] | None = None) -> list[str]:

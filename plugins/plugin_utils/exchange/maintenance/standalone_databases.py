@@ -45,7 +45,7 @@ def mount(session: Session, shell: ExchangeShell, server: str, names: Sequence[s
     def wait_until_mounted(seconds: float) -> bool:
         what = f"{', '.join(dismounted)} to be mounted on {server}"
         try:
-            return session.wait(all_are_mounted, what=what, timeout=seconds, tolerate=(CmdletFailed,), soon=True)
+            return session.wait(all_are_mounted, what=what, timeout=seconds, tolerate=(CmdletFailed,), expect_soon=True)
         except WaitTimeout:
             return False
 

@@ -127,7 +127,7 @@ def read_exchange(session: Session) -> Exchange:
         exchange["hotfixes"] = sorted({*exchange["hotfixes"], *dates})
         exchange["windows_build"] = windows_build(answers.registry.key(WINDOWS_KEY))
         exchange["windows_updated"] = newest_installation(dates.values())
-        exchange["pending_restart"] |= session.registry_key(REBOOT_KEY).there
+        exchange["pending_restart"] |= session.registry_key(REBOOT_KEY).exists
         exchange = _with_modern_exchange(session, exchange)
     store = _store_path(answers.registry) if exchange["installed"] else None
     if store:
@@ -317,7 +317,7 @@ def _edition(suites: list[str], services: Mapping[str, object]) -> str | None:
 def _suite_level(registry: RegistryReading) -> int | None:
     """Return the service pack of Small Business Server: 0 if its key has none, None if there is no such key."""
     suite = registry.key(SUITE_KEY)
-    return suite.value("ServicePackNumber", 0) if suite.there else None
+    return suite.value("ServicePackNumber", 0) if suite.exists else None
 
 
 def find_hotfixes(

@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 
 from ...dag.client_cover import WEB_SERVICES
-from ...hosts.sockets import EndingTlsSocket, connect
+from ...hosts.sockets import LimitedTlsSocket, connect
 
 PAGES = {name: service.words for name, service in WEB_SERVICES.items()}
 """Folder of the page -> name of the clients that need it."""
@@ -52,7 +52,7 @@ def _connect(address: str, port: int) -> ssl.SSLSocket:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
-    context.sslsocket_class = EndingTlsSocket
+    context.sslsocket_class = LimitedTlsSocket
     with connect(address, port, SECONDS) as plain:
         return context.wrap_socket(plain, server_hostname=address)
 

@@ -15,7 +15,7 @@ from collections.abc import Callable, Mapping
 
 from ...formats.host import Exchange, ServiceFacts
 from ...hosts.errors import HostError, WaitTimeout
-from ...hosts.lost_contact import GONE
+from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.session import Session
 from .exchange_info import exchange_services, read_exchange
 
@@ -75,7 +75,7 @@ def read_started(
             what=f"{names} to start",
             timeout=timeout,
             interval=max(INTERVAL, session.poll_interval),
-            tolerate=GONE,
+            tolerate=CONNECTION_ERRORS,
         )
     except WaitTimeout as error:
         error.remedy = DATABASE_UPGRADE_REMEDY

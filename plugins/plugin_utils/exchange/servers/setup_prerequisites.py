@@ -110,7 +110,7 @@ def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> Set
         "framework": registry.key(FRAMEWORK_KEY).value("Release"),
         "found": [
             *(component for component, name in _COMPONENT_FILES.items() if name in system_files),
-            *(component for component, key in _COMPONENT_KEYS.items() if registry.key(key).there),
+            *(component for component, key in _COMPONENT_KEYS.items() if registry.key(key).exists),
         ],
         "lost_packages": _missing_packages(
             titles, _values_by_code(session.host, packages, "LocalPackage"), installer_folder

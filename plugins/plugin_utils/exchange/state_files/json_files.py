@@ -142,7 +142,7 @@ def put_legacy_folder_away(session: Session, *, judged: bool = True) -> None:
         text = legacy_folder.text(rf"{_FOLDER}\{name}")
         if text is not None and '"told": true' not in text:
             return
-    legacy_folder.put_away(judged=judged)
+    legacy_folder.move_away(results_evaluated=judged)
 
 
 def json_lines(state_file: Mapping[str, Any]) -> list[str]:

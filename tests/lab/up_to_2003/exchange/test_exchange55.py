@@ -30,8 +30,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchan
     in_start_order,
     is_due,
     newest_build,
-    observe55,
     optimizer_due,
+    read_exchange55,
     read_optimizer_state,
     read_saved_services,
 )
@@ -54,7 +54,7 @@ def lab(tmp_path: Path) -> Iterator[Lab]:
 
 def observed(lab: Lab, updates: list[dict[str, Any]] | None = None) -> dict[str, Any]:
     with opened(lab, read_only=True) as session:
-        found = observe55(session, read_exchange(session), [update_of()] if updates is None else updates)
+        found = read_exchange55(session, read_exchange(session), [update_of()] if updates is None else updates)
     assert found is not None
     return found
 
@@ -82,7 +82,7 @@ def test_a_bare_server_with_the_service_pack_and_a_monitor(tmp_path: Path) -> No
         found = observed(lab, [])
         assert (found["addons"], found["monitors"]) == ({}, ["perfmon.exe"])
         with opened(lab, "mbx2") as session:
-            other = observe55(session, read_exchange(session), [])
+            other = read_exchange55(session, read_exchange(session), [])
     assert other is not None and other["monitors"] == ["admin.exe"]
 
 
@@ -108,7 +108,7 @@ def test_an_optimizer_is_due_once_the_service_pack_is_there(tmp_path: Path) -> N
 
 def test_another_product_has_none_of_it(lab: Lab) -> None:
     with opened(lab) as session:
-        assert observe55(session, {"product": "2003"}, []) is None
+        assert read_exchange55(session, {"product": "2003"}, []) is None
 
 
 @pytest.mark.parametrize(

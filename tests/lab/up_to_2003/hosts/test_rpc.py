@@ -18,7 +18,7 @@ from ansible_collections.mailops.exchange.lab.rehearsal.simulation import Lab
 from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.lockout_guard import try_on_one_host_first
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts import restart
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     CommandFailed,
     ConnectionLost,
     ReadOnlyViolation,
@@ -83,7 +83,7 @@ def test_the_older_logon_is_for_those_that_know_no_better(kind: str, lab: Lab) -
 def test_a_refused_logon(lab: Lab, change: dict[str, str], message: str) -> None:
     with opened(lab, **change) as session, pytest.raises(Unreachable, match=message) as raised:
         session.registry_values("HKLM\\SOFTWARE")
-    assert raised.value.why == NOT_LET_IN
+    assert raised.value.why == LOGON_REFUSED
 
 
 def test_a_password_that_was_refused_twice_is_not_tried_again(lab: Lab, tmp_path: Path) -> None:

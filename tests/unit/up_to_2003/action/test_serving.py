@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import CommandFailed, Refused
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions import virtual_server_recovery
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.actions.virtual_server_recovery import (
-    find_carrying_node,
+    find_suitable_node,
     restore_virtual_server,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.model import ClusterState, Group
@@ -45,14 +45,14 @@ from ...action.runner import FakeSession
     ],
 )
 def test_carrier(owner: str, node_updated: bool, server_upgraded: bool | None, expected: str | None) -> None:
-    found = find_carrying_node(
+    found = find_suitable_node(
         owner=owner, here="N2", fallback="N1", node_updated=node_updated, server_upgraded=server_upgraded
     )
     assert found == expected
 
 
 def test_without_a_fallback_no_node_is_known() -> None:
-    assert find_carrying_node(owner="N2", here="N2", fallback=None, node_updated=True, server_upgraded=False) is None
+    assert find_suitable_node(owner="N2", here="N2", fallback=None, node_updated=True, server_upgraded=False) is None
 
 
 class Cluster:

@@ -55,7 +55,7 @@ class Cluster55:
             options = {"host": name, "clock": LabClock(self.world), "poll_interval": 15.0, "progress": self.said.append}
             session = DirectRpcSession(endpoint, self._server(name), lambda: False, **options)
         # Every action does this first. Otherwise a wait would end with the first response, which has the estate's time.
-        session.hello()
+        session.sync_rehearsal_clock()
         return session
 
     def stage(self, name: str, key: str) -> str:

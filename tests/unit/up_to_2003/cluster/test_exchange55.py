@@ -45,7 +45,9 @@ def test_the_group_is_read_and_driven(tmp_path: Path, language: str, os: str) ->
         assert state.unknown == [] and {node.state for node in state.nodes.values()} == {"up"}
         assert find_exchange_group(state.to_dict()) == "Exchange"
         assert sorted(services_of(state, "Exchange")) == sorted(SERVICES)
-        kept = {name for name, entry in state.resources_of("Exchange").items() if entry.type in operations.KEPT_TYPES}
+        kept = {
+            name for name, entry in state.resources_of("Exchange").items() if entry.type in operations.STAY_ONLINE_TYPES
+        }
         assert len(kept) == 3
 
         offline = operations.take_offline(session, "Exchange")

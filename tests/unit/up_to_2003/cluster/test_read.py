@@ -32,7 +32,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     refresh_states,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.servers.databases import (
-    read_cluster_at_rest,
+    read_settled_cluster,
 )
 from ansible_collections.mailops.exchange.tests.unit.cluster.lab_session import CLUSTER, LabSession, world_of
 
@@ -164,7 +164,7 @@ def test_an_unknown_state_is_not_waited_for_as_long_as_databases_are(session: Al
     session.alter = in_french
     session.run('cluster res "EVS1 IP Address" /off /wait:60', changes=True)
     begun = session.clock.now()
-    state = read_cluster_at_rest(session, 60, 14400)
+    state = read_settled_cluster(session, 60, 14400)
     assert state.groups["EVS1"].state == "unknown"
     assert session.clock.now() - begun < 600
 

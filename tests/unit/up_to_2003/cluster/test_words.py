@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_words import (
-    Words,
+    StateWords,
     learn_words,
     states_by_word,
 )
@@ -33,7 +33,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluste
     ],
 )
 def test_dictionary(kind: str, word: str, state: str) -> None:
-    assert Words().meaning(kind, word) == state
+    assert StateWords().meaning(kind, word) == state
 
 
 def test_no_kind_is_empty_and_every_english_word_is_known() -> None:

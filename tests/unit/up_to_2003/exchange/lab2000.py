@@ -23,7 +23,7 @@ SP3 = "exchange2000-sp3"
 class Quick(RehearsalClock):
     """Clock with simulated time, on which a wait may be as short as its limit."""
 
-    floor = 0.0
+    min_real_seconds = 0.0
 
 
 @contextmanager

@@ -132,7 +132,7 @@ def test_both_attributes_are_read(lab: Lab, options: dict[str, Any]) -> None:
 
 
 def test_a_missing_policy_is_reported(options: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(schema_maps.policy_facts(), "policy", "CN=Nothing,CN=Services")
+    monkeypatch.setitem(schema_maps.policy_data(), "policy", "CN=Nothing,CN=Services")
     with pytest.raises(DirectoryError, match="CN=Nothing"):
         schema_maps.read_maps(Directory(**options["directory"]))
 

@@ -17,7 +17,7 @@ from impacket.ldap.ldaptypes import SR_SECURITY_DESCRIPTOR
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.console.commands import escape
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import (
-    NOT_LET_IN,
+    LOGON_REFUSED,
     Refused,
     Unreachable,
     Unreadable,
@@ -173,7 +173,7 @@ def test_the_rights_of_a_closed_folder() -> None:
         for ace in found["Dacl"].aces
     ]
     assert entries == [(0, 3, 0x1F01FF, "S-1-5-18"), (0, 3, 0x1F01FF, "S-1-5-32-544")]
-    assert rights_of("n1", descriptor()).is_closed
+    assert rights_of("n1", descriptor()).is_administrators_only
 
 
 def test_a_descriptor_that_is_cut_off_is_no_list_without_entries() -> None:
@@ -353,5 +353,5 @@ def test_a_refused_logon_is_known_as_one(status: int) -> None:
     error = logon_refused("n1", "D\\u", status)
     assert isinstance(error, Unreachable)
     # Retries for a host that is starting count these errors, because a wrong password would lock the account.
-    assert error.why == NOT_LET_IN
+    assert error.why == LOGON_REFUSED
     assert error.remedy

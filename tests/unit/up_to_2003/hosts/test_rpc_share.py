@@ -133,7 +133,7 @@ def test_a_file_server_that_nobody_finds(lab: Lab, data: bytes) -> None:
         ({"share_address": "nowhere.invalid"}, "full name"),
         ({"share_address": "127.0.0.1", "share_port": closed_port()}, "open port 445"),
     ):
-        with rpc_support.opened(lab, first_timeout=2, **way) as session, pytest.raises(CommandFailed) as caught:
+        with rpc_support.opened(lab, short_timeout=2, **way) as session, pytest.raises(CommandFailed) as caught:
             stage(session, update_of(data), None, session.run_path("x"), user, password)
         assert remedy in caught.value.remedy
 
