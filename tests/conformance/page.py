@@ -111,11 +111,11 @@ def _disguise(host: str, names: Iterable[str], secrets: Iterable[str]) -> Callab
     known = (words().known | {*re.findall(r"\w+(?:-+\w+)*", own)}) - {each.casefold() for each in secrets}
     disguise = Pseudonymiser(replace(words(), known=known), servers=[host], secrets=secrets)
     for name in names:
-        disguise.name(name)
+        disguise.learn_name(name)
 
     def hide(text: str) -> str:
-        disguise.learn(text)
+        disguise.learn_names_in(text)
         # Word by word, because in a whole line everything after a registry key would count as a part of it.
-        return " ".join(map(disguise.text, redaction.hide(text, secrets).split()))
+        return " ".join(map(disguise.replace_in_text, redaction.hide(text, secrets).split()))
 
     return hide

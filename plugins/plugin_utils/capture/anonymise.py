@@ -40,8 +40,8 @@ def merge_entries(entries: Iterable[Entry]) -> list[Entry]:
             continue
         if channel in entry:
             last[f"{entry['server']} {channel}"] = entry
-        question = {name: entry[name] for name in _QUERY_KEYS if name in entry}
-        merged[json.dumps(question, sort_keys=True, default=str)] = entry
+        query = {name: entry[name] for name in _QUERY_KEYS if name in entry}
+        merged[json.dumps(query, sort_keys=True, default=str)] = entry
     return list(merged.values())
 
 
@@ -66,11 +66,11 @@ _QUERY_KEYS = (
 def learn_names(pseudonymiser: Pseudonymiser, words: Words, entries: Iterable[Entry]) -> None:
     """Collect all names in the entries. Do this before the first name is replaced."""
     for entry in entries:
-        pseudonymiser.name(str(entry["server"]).partition("://")[2] or str(entry["server"]))
+        pseudonymiser.learn_name(str(entry["server"]).partition("://")[2] or str(entry["server"]))
         for name, text in _texts(entry):
-            pseudonymiser.learn(text)
+            pseudonymiser.learn_names_in(text)
             if "cmdlet" in entry and name.casefold() in words.naming:
-                pseudonymiser.name(text)
+                pseudonymiser.learn_name(text)
 
 
 def _texts(value: Any, name: str = "") -> Iterator[tuple[str, str]]:
@@ -89,7 +89,11 @@ def anonymise_entry(pseudonymiser: Pseudonymiser, words: Words, entry: Entry) ->
 
     def replace_names(value: Any, name: str) -> Any:
         if isinstance(value, str):
-            return pseudonymiser.state(value) if name.casefold() in words.states else pseudonymiser.text(value)
+            return (
+                pseudonymiser.replace_in_state(value)
+                if name.casefold() in words.states
+                else pseudonymiser.replace_in_text(value)
+            )
         if isinstance(value, bool) or value is None:
             return value
         if isinstance(value, int | float):
@@ -108,10 +112,12 @@ def anonymise_entry(pseudonymiser: Pseudonymiser, words: Words, entry: Entry) ->
     anonymous: Entry = {}
     for key, value in entry.items():
         if key in _QUERY_TEXT_KEYS:
-            anonymous[key] = pseudonymiser.line(value)
+            anonymous[key] = pseudonymiser.replace_in_command(value)
         elif key == "of":
             anonymous[key] = (
-                pseudonymiser.line(f'"{value}"')[1:-1] if entry["asked"] in _PATH_QUERIES else pseudonymiser.line(value)
+                pseudonymiser.replace_in_command(f'"{value}"')[1:-1]
+                if entry["asked"] in _PATH_QUERIES
+                else pseudonymiser.replace_in_command(value)
             )
         elif key in _UNCHANGED_KEYS:
             anonymous[key] = value

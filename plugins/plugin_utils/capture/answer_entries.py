@@ -168,66 +168,66 @@ def _error(record: Any) -> dict[str, Any]:
     }
 
 
-def value(thing: Any) -> Any:
+def value(ps_value: Any) -> Any:
     """Return a value of PowerShell for YAML. Types that YAML does not have become a mapping with ``is``."""
-    if thing is None or isinstance(thing, bool):
-        return thing
-    if isinstance(thing, datetime):
-        return {"is": "datetime", "text": _iso_text(thing)}
-    if isinstance(thing, timedelta):
-        return {"is": "timespan", "seconds": thing.total_seconds()}
-    if isinstance(thing, UUID):
-        return {"is": "guid", "text": str(thing)}
-    if isinstance(thing, Mapping):
-        return {"is": "table", "pairs": [[value(key), value(item)] for key, item in thing.items()]}
-    if isinstance(thing, str):
-        return str.__str__(thing)
-    if isinstance(thing, bytes):
-        return {"is": "bytes", "count": len(thing)}
-    if isinstance(thing, int | float):
-        return _number(thing)
-    if isinstance(thing, Iterable):
-        return [value(item) for item in thing]
-    return _object(thing)
+    if ps_value is None or isinstance(ps_value, bool):
+        return ps_value
+    if isinstance(ps_value, datetime):
+        return {"is": "datetime", "text": _iso_text(ps_value)}
+    if isinstance(ps_value, timedelta):
+        return {"is": "timespan", "seconds": ps_value.total_seconds()}
+    if isinstance(ps_value, UUID):
+        return {"is": "guid", "text": str(ps_value)}
+    if isinstance(ps_value, Mapping):
+        return {"is": "table", "pairs": [[value(key), value(item)] for key, item in ps_value.items()]}
+    if isinstance(ps_value, str):
+        return str.__str__(ps_value)
+    if isinstance(ps_value, bytes):
+        return {"is": "bytes", "count": len(ps_value)}
+    if isinstance(ps_value, int | float):
+        return _number(ps_value)
+    if isinstance(ps_value, Iterable):
+        return [value(item) for item in ps_value]
+    return _object(ps_value)
 
 
-def _number(thing: Any) -> Any:
-    number = float(thing) if isinstance(thing, float) else int(thing)
-    text = getattr(getattr(thing, "PSObject", None), "to_string", None)
+def _number(ps_value: Any) -> Any:
+    number = float(ps_value) if isinstance(ps_value, float) else int(ps_value)
+    text = getattr(getattr(ps_value, "PSObject", None), "to_string", None)
     if text in (None, "", str(number)):
         return number
-    types = _types(thing)
+    types = _types(ps_value)
     return {"is": "enumeration", "type": types[0] if types else "", "text": str(text), "number": number}
 
 
-def _object(thing: Any) -> Any:
-    meta = getattr(thing, "PSObject", None)
+def _object(ps_value: Any) -> Any:
+    meta = getattr(ps_value, "PSObject", None)
     if meta is None:
-        return {"is": "object", "type": type(thing).__name__, "text": str(thing)}
-    entry: dict[str, Any] = {"is": "object", "type": (_types(thing) or [""])[0]}
+        return {"is": "object", "type": type(ps_value).__name__, "text": str(ps_value)}
+    entry: dict[str, Any] = {"is": "object", "type": (_types(ps_value) or [""])[0]}
     if meta.to_string is not None:
         entry["text"] = str(meta.to_string)
     all_properties = [*meta.adapted_properties, *meta.extended_properties]
-    properties = {str(prop.name): _object_property(str(prop.name), prop.get_value(thing)) for prop in all_properties}
+    properties = {str(prop.name): _object_property(str(prop.name), prop.get_value(ps_value)) for prop in all_properties}
     return {**entry, "properties": properties} if properties else entry
 
 
-def _object_property(name: str, thing: Any) -> Any:
+def _object_property(name: str, ps_value: Any) -> Any:
     """Return a property. A certificate, which arrives as bytes, is decoded."""
     if name == _CERTIFICATE:
-        certificate = _certificate(thing)
+        certificate = _certificate(ps_value)
         if certificate is not None:
             return certificate
-    return value(thing)
+    return value(ps_value)
 
 
-def _certificate(thing: Any) -> dict[str, Any] | None:
+def _certificate(ps_value: Any) -> dict[str, Any] | None:
     """Return the fields of a certificate, or None if it is none. Its bytes would contain names of the site."""
     # Import the library only if there is a certificate.
     from cryptography import x509
 
     try:
-        data = _certificate_bytes(thing)
+        data = _certificate_bytes(ps_value)
         certificate = x509.load_der_x509_certificate(data)
         entry: dict[str, Any] = {
             "is": "certificate",
@@ -254,8 +254,8 @@ def _certificate_bytes(raw: Any) -> bytes:
     return bytes.fromhex(text) if text[:2] == "30" else b64decode(text)
 
 
-def _types(thing: Any) -> list[str]:
-    names = getattr(getattr(thing, "PSObject", None), "type_names", None) or []
+def _types(ps_value: Any) -> list[str]:
+    names = getattr(getattr(ps_value, "PSObject", None), "type_names", None) or []
     return [str(name).removeprefix(_DESERIALIZED) for name in names]
 
 

@@ -20,9 +20,9 @@ from .known_words import words
 from .pseudonyms import Pseudonymiser
 
 VERSION = 1
-FIRST = "# What servers answered to mailops.exchange, for `python -m lab replay`"
+FIRST_LINE = "# What servers answered to mailops.exchange, for `python -m lab replay`"
 """First line of every capture, by which captures are recognised."""
-_HEADER = f"""{FIRST}
+_HEADER = f"""{FIRST_LINE}
 #
 # Names, domains, addresses and identifiers are replaced, each always by the same one. Other words are removed, unless
 # they are words of Windows or Exchange. Read the file before you share it. You can change or remove anything: the
@@ -62,18 +62,18 @@ def write(
     secrets = sorted(filter(None, set(secrets)))
     pseudonymiser = Pseudonymiser(known_words, servers=hosts, secrets=secrets)
     for name in [*names, *(other for others in hosts.values() for other in others)]:
-        pseudonymiser.learn(name)
-        pseudonymiser.name(name)
+        pseudonymiser.learn_names_in(name)
+        pseudonymiser.learn_name(name)
     order = {host: position for position, host in enumerate(hosts)}
     entries = sorted(merge_entries(entries), key=lambda entry: order.get(entry["server"], len(order)))
     learn_names(pseudonymiser, known_words, entries)
     written = [_with_output_lines(anonymise_entry(pseudonymiser, known_words, entry)) for entry in entries]
-    pseudonyms = {host: pseudonymiser.text(host) for host in hosts}
+    pseudonyms = {host: pseudonymiser.replace_in_text(host) for host in hosts}
     queried_hosts = {entry["server"] for entry in entries} & hosts.keys()
     head = {
         "capture": VERSION,
         **(about or {}),
-        "accounts": {purpose: pseudonymiser.text(name) for purpose, name in (accounts or {}).items()},
+        "accounts": {purpose: pseudonymiser.replace_in_text(name) for purpose, name in (accounts or {}).items()},
         "servers": {pseudonyms[host]: {"controller": host in controllers} for host in hosts if host in queried_hosts},
     }
     lines = [_HEADER, _yaml(head), "answers:\n", *(_yaml([entry]) for entry in written)]

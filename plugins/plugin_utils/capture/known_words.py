@@ -20,10 +20,15 @@ class Words:
     """Lists of data/words.yml in lower case, except ``phrases``, which is a pattern."""
 
     known: frozenset[str]
+    """Single words that every site has."""
     phrases: re.Pattern[str]
+    """Names chosen by Exchange and Windows that may contain a site's own name by chance."""
     entries: frozenset[str]
+    """The names of entries that every directory has."""
     states: frozenset[str]
+    """Properties whose text is a word of an enumeration."""
     naming: frozenset[str]
+    """Properties that contain a name of the site."""
 
 
 @cache

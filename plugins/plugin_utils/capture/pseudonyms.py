@@ -104,7 +104,7 @@ class Pseudonymiser:
     # ---- learning --------------------------------------------------------------------------------------------------
 
     def _learn_server(self, name: str) -> None:
-        self.name(name)
+        self.learn_name(name)
         first = normalise(name.partition(".")[0])
         if _is_address(name) or self._is_number(first) or first in self._replacements:
             return
@@ -112,7 +112,7 @@ class Pseudonymiser:
         # A NetBIOS name has at most 15 characters.
         self._replacements.setdefault(first[:15], self._replacements[first])
 
-    def name(self, text: str) -> None:
+    def learn_name(self, text: str) -> None:
         """Learn a name or an address of the site. In a name with dots, each part is learnt."""
         for candidate in re.split(r"[\\/@]", text):
             if _is_address(candidate):
@@ -122,13 +122,13 @@ class Pseudonymiser:
                     part for part in normalise(candidate).split(".") if part and not self._is_number(part)
                 )
 
-    def learn(self, text: str) -> None:
+    def learn_names_in(self, text: str) -> None:
         """Learn the names that stand where only names can be: in distinguished names, addresses and paths of shares."""
         for match in _RDN.finditer(text):
             if normalise(match[1].strip()) not in self._words.entries:
-                self.name(match[1].strip())
+                self.learn_name(match[1].strip())
         for match in _REMOTE_NAME.finditer(text):
-            self.name(match[1].strip(".-"))
+            self.learn_name(match[1].strip(".-"))
         if re.fullmatch(r"\w+(?:-+\w+)*", text) and not self._is_known(text):
             # A text of a single unknown word is a name, also where it occurs in free text.
             self._single_words.add(normalise(text))
@@ -139,7 +139,7 @@ class Pseudonymiser:
         """Return a number, or 0 if it is a secret."""
         return 0 if number in self._numbers else number
 
-    def text(self, text: str) -> str:
+    def replace_in_text(self, text: str) -> str:
         """Return a server's text with its names replaced."""
         return "\n".join(map(self._replace_row, self._without_secrets(text).split("\n")))
 
@@ -156,15 +156,15 @@ class Pseudonymiser:
 
         return self._replace_pieces(row, mask_unknown)
 
-    def state(self, text: str) -> str:
-        """Return a text unchanged if all its words are known, even if one is a name of the site; else as ``text``."""
+    def replace_in_state(self, text: str) -> str:
+        """Return a state with its names replaced. If all its words are known, it stays, even if one is a name."""
         text = self._without_secrets(text)
         pieces = [piece for piece in _PIECES.finditer(text) if piece["word"]]
         if all(self._is_known(piece["word"]) for piece in pieces):
             return text
-        return self.text(text)
+        return self.replace_in_text(text)
 
-    def line(self, text: str) -> str:
+    def replace_in_command(self, text: str) -> str:
         """Return a command line, query or filter of this collection with its names replaced.
 
         Outside quotes, known words stay even if they are names of the site.

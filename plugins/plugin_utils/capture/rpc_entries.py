@@ -34,8 +34,8 @@ def calls(host: str, question: Question, answer: Any) -> Iterator[Entry]:
     if isinstance(answer, HostError):
         yield {**entry, "fault": answer.details.get("exit_code")}
     else:
-        form = _FORMS.get(kind)
-        yield {**entry, "answer": form(answer) if form and answer is not None else answer}
+        convert = _CONVERTER_BY_KIND.get(kind)
+        yield {**entry, "answer": convert(answer) if convert and answer is not None else answer}
 
 
 def _service(service: Service | None) -> Any:
@@ -83,7 +83,7 @@ def _folder(entries: Sequence[Any]) -> Any:
     return [{"name": entry.name, **_file(entry)} for entry in entries]
 
 
-_FORMS: dict[str, Callable[[Any], Any]] = {
+_CONVERTER_BY_KIND: dict[str, Callable[[Any], Any]] = {
     "text": lambda text: text.split("\n"),
     "services": _services,
     "registry": _key,

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 MAGIC = b"MSCF"
-IMAGE = b"MSWI"
+IMAGE_MAGIC = b"MSWI"
 """First bytes of a file. The second is an image (MSWIM), the format of updates since Windows Server 2025 [V, DISM's
 help]."""
 UNSIGNED = "is an image; Microsoft signs the files in it, not the image"
@@ -32,16 +32,16 @@ _MAX_NAME_BYTES = 1 << 16
 
 @dataclass(frozen=True)
 class Cabinet:
-    """File names in a cabinet. ``begin``, ``size``: of the signature at its end; both 0 if it has none."""
+    """File names in a cabinet, and the signature at its end. Its offset and size are 0 if there is none."""
 
     names: tuple[str, ...]
-    begin: int
-    size: int
+    signature_offset: int
+    signature_size: int
 
     @property
     def signed_ranges(self) -> Iterator[tuple[int, int]]:
         """Signed ranges of the file: all but the signature, its position, and the space reserved for both."""
-        yield from ((0, 4), (8, 34), (56, self.begin))
+        yield from ((0, 4), (8, 34), (56, self.signature_offset))
 
 
 def is_cabinet(path: str | Path) -> bool:
@@ -58,11 +58,11 @@ def read(path: str | Path) -> Cabinet:
             files_offset = header[4]
             count = header[9]
             flags = header[10]
-            begin = size = 0
+            signature_offset = signature_size = 0
             if flags & _HAS_RESERVED_DATA:
                 file.seek(_SIGNATURE_POSITION)
-                begin, size = struct.unpack("<II", file.read(8))
-            return Cabinet(tuple(_read_names(file, files_offset, count)), begin, size)
+                signature_offset, signature_size = struct.unpack("<II", file.read(8))
+            return Cabinet(tuple(_read_names(file, files_offset, count)), signature_offset, signature_size)
         except struct.error as error:
             raise ValueError(f"a truncated cabinet: {error}") from error
 

@@ -51,7 +51,7 @@ JSON_PARTS = 4_000_000
 YAML_PARTS = 250_000
 """Most keys and values. Each takes a hundred bytes of memory, or more. A plan has some 3,000 for a server with ten
 databases."""
-UNPACKED = 200
+MAX_UNPACK_RATIO = 200
 """A packed plan may grow to so many times its size."""
 TOO_DEEP = f"nested too deeply: the limit is {DEPTH} levels"
 

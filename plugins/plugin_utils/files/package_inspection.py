@@ -28,7 +28,7 @@ from . import atomic_files, cabinets, limits
 
 IMAGE = ".iso"
 SETUP = "setup.exe"
-PROOF = "setup/serverroles/common/exsetup.exe"
+VERSION_PROGRAM = "setup/serverroles/common/exsetup.exe"
 """Program of a medium whose version is that of the medium [V, michelderooij/Install-Exchange15]."""
 NOT_SIGNED = "is not signed, and Microsoft signs each of its packages"
 SHA1_ONLY = "is signed only with SHA-1, which is accepted only for Exchange 2003 and earlier"
@@ -43,45 +43,49 @@ class PackageInfo:
     sha256: str
     """Empty if the file was not read."""
     unsound: str
-    """Reason why the file is not as Microsoft has signed it, or empty if it is."""
+    """The problem of its signature: why the file is not as Microsoft has signed it, or empty if it is."""
     labels: tuple[str, ...]
     """Texts by which the file describes itself."""
 
 
-def examine(path: Path, memory: str = "") -> PackageInfo:
-    """Inspect a package. ``memory``: folder of the cache, or empty for none. Raises OSError.
+def examine(path: Path, cache_folder: str = "") -> PackageInfo:
+    """Inspect a package. ``cache_folder``: folder of the cache, or empty for none. Raises OSError.
 
     A forged cache entry is of no use to anybody, because a package must have the cached hash when it is copied to a
     server.
     """
-    return _cached_info([path], memory, _inspect_file, "one copy of it, text by text")
+    return _cached_info([path], cache_folder, _inspect_file, "one copy of it, text by text")
 
 
-def examine_medium(path: Path, memory: str = "") -> PackageInfo | None:
+def examine_medium(path: Path, cache_folder: str = "") -> PackageInfo | None:
     """Inspect an installation medium of Exchange by two of its programs, or return None if the file is something else.
 
     These are Setup.exe, which is run, and ExSetup.exe, which has the medium's version; the hash is that of the
     first, the labels are those of the second. ``unsound`` begins with the name of the program. ``path``: an image, or
     the Setup.exe of an unpacked one.
     """
-    files = [path] if path.suffix.lower() == IMAGE else [path, *_find_in_any_case(path.parent, PROOF)]
-    info = _cached_info(files, memory, _inspect_medium, "its names, Setup.exe with its hash and texts, and ExSetup.exe")
+    files = [path] if path.suffix.lower() == IMAGE else [path, *_find_in_any_case(path.parent, VERSION_PROGRAM)]
+    info = _cached_info(
+        files, cache_folder, _inspect_medium, "its names, Setup.exe with its hash and texts, and ExSetup.exe"
+    )
     return info if info.sha256 else None
 
 
-def cached_hash(medium: Path, memory: str, compute: Callable[[], str]) -> str:
+def cached_hash(medium: Path, cache_folder: str, compute: Callable[[], str]) -> str:
     """Return the hash of a whole medium, which is computed again only after a change. Raises OSError."""
     root = _medium_root(medium)
     # A folder changes when a file in it is added, removed or renamed.
     files = [root, *sorted(file for file in root.rglob("*") if file.exists())]
-    return _cached_info(files, memory, lambda _path, _memory: PackageInfo(compute(), "", ()), "all files").sha256
+    return _cached_info(
+        files, cache_folder, lambda _path, _cache_folder: PackageInfo(compute(), "", ()), "all files"
+    ).sha256
 
 
 def _medium_root(medium: Path) -> Path:
     return medium if medium.is_dir() or medium.suffix.lower() == IMAGE else medium.parent
 
 
-def open_to_all(medium: Path) -> Path | None:
+def find_world_writable(medium: Path) -> Path | None:
     """Return the medium, or the folder that contains it, if every user of this machine can change it; otherwise None.
 
     ``medium``: an image, an unpacked one, or the Setup.exe of that. Setup loads files next to it, so an added file is
@@ -111,7 +115,7 @@ def _find_in_any_case(folder: Path, path: str) -> list[Path]:
 
 
 def _cached_info(
-    files: Sequence[Path], memory: str, inspect: Callable[[Path, str], PackageInfo], inspected: str
+    files: Sequence[Path], cache_folder: str, inspect: Callable[[Path, str], PackageInfo], inspected: str
 ) -> PackageInfo:
     """Return the cached result for the first of ``files``, or inspect it. The result depends on all of them."""
     # ctime is part of the key, because no user can set it back.
@@ -119,12 +123,12 @@ def _cached_info(
     # So is the scope of the inspection: a release that checks more ignores the entries of earlier ones.
     identity = f"{files[0].absolute()}\n{states}\n{inspected}"
     key = sha256(identity.encode("utf-8", "replace")).hexdigest()
-    cached = Path(memory) / f"{key}.json" if memory else None
+    cached = Path(cache_folder) / f"{key}.json" if cache_folder else None
     if cached is not None:
         with suppress(OSError, ValueError, TypeError, KeyError):
             entry = limits.parse_json(limits.read(cached, limits.RECORD).decode())
             return PackageInfo(**{**entry, "labels": tuple(entry["labels"])})
-    info = inspect(files[0], memory)
+    info = inspect(files[0], cache_folder)
     if cached is not None:
         with suppress(OSError):
             cached.parent.mkdir(parents=True, exist_ok=True)
@@ -132,16 +136,16 @@ def _cached_info(
     return info
 
 
-def _inspect_file(path: Path, memory: str) -> PackageInfo:
+def _inspect_file(path: Path, cache_folder: str) -> PackageInfo:
     try:
         with limits.open_file(path, limits.PACKAGE) as source:
-            if source.read(len(cabinets.IMAGE)) == cabinets.IMAGE:
+            if source.read(len(cabinets.IMAGE_MAGIC)) == cabinets.IMAGE_MAGIC:
                 # It has neither a signature nor labels, so its gigabytes need no copy.
                 return PackageInfo("", cabinets.UNSIGNED, ())
             size = source.seek(0, os.SEEK_END)
             limits.SIGNED.check(size, path)
             source.seek(0)
-            return _inspect(source, size, path, memory)
+            return _inspect(source, size, path, cache_folder)
     except OSError as error:
         if error.errno != errno.EFBIG:
             raise
@@ -149,19 +153,19 @@ def _inspect_file(path: Path, memory: str) -> PackageInfo:
         return PackageInfo("", f"cannot be read: {error.strerror}", ())
 
 
-def _inspect_medium(path: Path, memory: str) -> PackageInfo:
+def _inspect_medium(path: Path, cache_folder: str) -> PackageInfo:
     from . import media
 
     with media.open_medium(path) as files:
-        if not {PROOF, SETUP} <= files.keys():
+        if not {VERSION_PROGRAM, SETUP} <= files.keys():
             return PackageInfo("", "", ())
         media.check_names(files.values())
         info = {}
-        for name, member in (("Setup.exe", SETUP), ("ExSetup.exe", PROOF)):
+        for name, member in (("Setup.exe", SETUP), ("ExSetup.exe", VERSION_PROGRAM)):
             program = (path if path.suffix.lower() == IMAGE else path.parent) / name
             limits.PROGRAM.check(files[member].size, program)
             with files[member].open() as source:
-                info[name] = _inspect(source, files[member].size, program, memory)
+                info[name] = _inspect(source, files[member].size, program, cache_folder)
     reasons = [f"{name} that {program_info.unsound}" for name, program_info in info.items() if program_info.unsound]
     if not _is_setup(info["Setup.exe"].labels, info["ExSetup.exe"].labels):
         reasons.append(NOT_SETUP)
@@ -178,13 +182,13 @@ def _is_setup(labels: Sequence[str], medium_labels: Sequence[str]) -> bool:
     return own_version == medium_version or any("exchange" in label.lower() for label in labels)
 
 
-def _inspect(source: BinaryIO, size: int, path: Path, memory: str) -> PackageInfo:
+def _inspect(source: BinaryIO, size: int, path: Path, cache_folder: str) -> PackageInfo:
     """Inspect a private copy of the first ``size`` bytes of an open file."""
     # Their libraries are only needed if there is a folder with packages.
     from .file_metadata import labels
     from .signatures import signature_problem
 
-    with TemporaryDirectory(dir=_folder_with_room(size, path, memory)) as folder:
+    with TemporaryDirectory(dir=_folder_with_room(size, path, cache_folder)) as folder:
         copy = Path(folder) / path.name
         digest = sha256()
         with copy.open("wb") as file:
@@ -194,9 +198,9 @@ def _inspect(source: BinaryIO, size: int, path: Path, memory: str) -> PackageInf
         return PackageInfo(digest.hexdigest(), signature_problem(copy), tuple(labels(copy)))
 
 
-def _folder_with_room(size: int, path: Path, memory: str) -> str:
+def _folder_with_room(size: int, path: Path, cache_folder: str) -> str:
     """Return the temporary folder, or that of the cache if only that has room for a copy. Raises OSError."""
-    for folder in filter(None, (gettempdir(), memory)):
+    for folder in filter(None, (gettempdir(), cache_folder)):
         with suppress(OSError):
             Path(folder).mkdir(parents=True, exist_ok=True)
             if disk_usage(folder).free > size:

@@ -36,7 +36,7 @@ class Folders:
     """Folders where the run was started."""
     named_in: str = ""
     """Folder of the file that contains the path, if that is not the inventory. It comes last."""
-    memory: str = field(default="", compare=False)
+    cache_folder: str = field(default="", compare=False)
     """Folder of the cache for inspected files, or empty for none. No paths are looked up there."""
 
 
@@ -48,7 +48,7 @@ def find(path: str, setting: str, folders: Folders) -> str:
     """
     given = _without_scheme(_strip_quotes(path, setting))
     # //srv/a.yml may also come from a template that joins a folder with a trailing slash and a path.
-    if is_of_windows(given) and not Path(given).exists():
+    if is_windows_path(given) and not Path(given).exists():
         raise Refused(
             f"{setting} is set to the Windows path {given}, but a file on the control node is expected",
             remedy="Copy the file to the machine that runs ansible-playbook, and specify its path there.",
@@ -80,7 +80,7 @@ def server_path(path: str, setting: str) -> str:
     for a path of the control node, an incomplete share, and a path damaged by double quotes in YAML.
     """
     text = normalise_path(path, setting)
-    if is_of_windows(text):
+    if is_windows_path(text):
         return text
     raise Refused(
         f"{setting} names {text}, which is not a path on a Windows server; control node paths do not work there",
@@ -91,7 +91,7 @@ def server_path(path: str, setting: str) -> str:
 def normalise_path(path: str, setting: str) -> str:
     """Return a path as ``server_path`` does, or one of the control node without surrounding blanks and quotes."""
     text = _without_scheme(_strip_quotes(path, setting))
-    if is_of_windows(text):
+    if is_windows_path(text):
         return _in_windows_spelling(text)
     if re.match(r"\\[^\\]", text):
         raise Refused(
@@ -100,7 +100,7 @@ def normalise_path(path: str, setting: str) -> str:
     return text
 
 
-def is_of_windows(path: str) -> bool:
+def is_windows_path(path: str) -> bool:
     """Return whether a path is one on a Windows server or a share, with backslashes or slashes."""
     return bool(_WINDOWS_PATH.match(path))
 
@@ -155,7 +155,7 @@ def _without_scheme(text: str) -> str:
     path = unquote(path)
     if server.lower() not in ("", "localhost"):
         return "\\\\" + f"{server}\\{path}".replace("/", "\\")
-    return path if is_of_windows(path) else slash + path
+    return path if is_windows_path(path) else slash + path
 
 
 def _candidates(given: str, folders: Folders) -> Iterator[Path]:
@@ -188,4 +188,4 @@ def _describe_search(given: str, folders: Folders) -> str:
     return f"is not in the working folder ({working}); the inventory is not a file, so it has no folder to search"
 
 
-__all__ = ["Folders", "exists", "find", "is_of_windows", "name_problem", "normalise_path", "server_path"]
+__all__ = ["Folders", "exists", "find", "is_windows_path", "name_problem", "normalise_path", "server_path"]

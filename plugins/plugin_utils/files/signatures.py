@@ -63,7 +63,7 @@ _BROKEN = "is incomplete, or was changed after it was signed"
 _MAX_SIGNATURE_BYTES = 1 << 20
 """Most bytes of all signatures of a file. Those of Microsoft have some thousand."""
 _MOST_CERTIFICATES = 32
-_WEAK_LINKS = {"1.2.840.113549.1.1.5": "sha1", "1.3.14.3.2.29": "sha1", "1.2.840.113549.1.1.4": "md5"}
+_WEAK_HASH_BY_ALGORITHM = {"1.2.840.113549.1.1.5": "sha1", "1.3.14.3.2.29": "sha1", "1.2.840.113549.1.1.4": "md5"}
 """Algorithms of certificates that cryptography does not verify -> their hash. The second is an older identifier of
 SHA-1 with RSA, which some of Microsoft's certificates have [V, the test files of activescott/lessmsi]."""
 
@@ -73,7 +73,7 @@ def signature_problem(path: str | Path) -> str:
     if PROBLEM:
         raise Refused(PROBLEM, remedy=libraries.install_remedy(*NEEDED))
     try:
-        if _magic(path) == cabinets.IMAGE:
+        if _magic(path) == cabinets.IMAGE_MAGIC:
             return cabinets.UNSIGNED
         reasons = [_check_signature(path, signed) for signed in _signatures(path)]
     except OSError as error:
@@ -125,8 +125,8 @@ def _cabinet_signature(path: str | Path) -> bytes:
     """Return the signature at the end of a cabinet. A few bytes may follow it; they are ignored."""
     cabinet = cabinets.read(path)
     with Path(path).open("rb") as file:
-        file.seek(cabinet.begin)
-        return file.read(min(cabinet.size, _MAX_SIGNATURE_BYTES + 1))
+        file.seek(cabinet.signature_offset)
+        return file.read(min(cabinet.signature_size, _MAX_SIGNATURE_BYTES + 1))
 
 
 def _program_signature(path: str | Path) -> bytes:
@@ -174,12 +174,13 @@ def _check_signature(path: str | Path, signed: Any) -> str:
     subject = _common_name(signer_certificate.subject)
     if subject not in MICROSOFT:
         return f"is signed by {subject or 'somebody'}, and not by Microsoft"
-    if not _is_for_programs(signer_certificate):
+    if not _is_for_code_signing(signer_certificate):
         return "is signed with a Microsoft certificate that is not for code signing"
     # The chain with the strongest hashes counts.
     tolerances = ((), ("sha1",), ("sha1", "md5"))
     weak_hashes = next(
-        (tolerated for tolerated in tolerances if _is_vouched_for(signer_certificate, certificates, tolerated)), None
+        (tolerated for tolerated in tolerances if _chains_to_microsoft(signer_certificate, certificates, tolerated)),
+        None,
     )
     if weak_hashes is None:
         return "is signed in Microsoft's name by somebody else"
@@ -322,7 +323,7 @@ def _signature_is_valid(certificate: Any, signature: bytes, data: bytes, hash_na
     return True
 
 
-def _is_for_programs(certificate: Any) -> bool:
+def _is_for_code_signing(certificate: Any) -> bool:
     """Return whether a certificate may sign programs. One without a list of purposes may."""
     try:
         uses = certificate.extensions.get_extension_for_class(x509.ExtendedKeyUsage).value
@@ -331,19 +332,19 @@ def _is_for_programs(certificate: Any) -> bool:
     return ExtendedKeyUsageOID.CODE_SIGNING in uses
 
 
-def _is_vouched_for(certificate: Any, others: list[Any], weak: tuple[str, ...]) -> bool:
+def _chains_to_microsoft(certificate: Any, others: list[Any], tolerated_hashes: tuple[str, ...]) -> bool:
     """Return whether a chain of certificates leads from this one to an authority of Microsoft.
 
-    ``weak``: the weak hashes on which the chain may depend.
+    ``tolerated_hashes``: the weak hashes on which the chain may depend.
     """
     for unused in range(len(others) + 1):
-        if any(_is_issued_by(certificate, authority, weak) for authority in _authorities()):
+        if any(_is_issued_by(certificate, authority, tolerated_hashes) for authority in _authorities()):
             return True
         issuer = next(
             (
                 candidate
                 for candidate in others
-                if candidate != certificate and _is_issued_by(certificate, candidate, weak)
+                if candidate != certificate and _is_issued_by(certificate, candidate, tolerated_hashes)
             ),
             None,
         )
@@ -353,13 +354,13 @@ def _is_vouched_for(certificate: Any, others: list[Any], weak: tuple[str, ...]) 
     return False
 
 
-def _is_issued_by(certificate: Any, authority: Any, weak: tuple[str, ...]) -> bool:
-    weak_hash = _WEAK_LINKS.get(certificate.signature_algorithm_oid.dotted_string)
+def _is_issued_by(certificate: Any, authority: Any, tolerated_hashes: tuple[str, ...]) -> bool:
+    weak_hash = _WEAK_HASH_BY_ALGORITHM.get(certificate.signature_algorithm_oid.dotted_string)
     try:
         if weak_hash is None:
             certificate.verify_directly_issued_by(authority)
         elif (
-            weak_hash not in weak
+            weak_hash not in tolerated_hashes
             or certificate.issuer != authority.subject
             or not _signature_is_valid(authority, certificate.signature, certificate.tbs_certificate_bytes, weak_hash)
         ):

@@ -25,7 +25,7 @@ _BYTE_ORDER_MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
 )
-UNKNOWN = re.compile("[\udc80-\udcff]")
+UNDECODED_BYTE = re.compile("[\udc80-\udcff]")
 """A byte that is not UTF-8, as ``decode`` returns it (surrogateescape)."""
 SAVE_AS_UTF8 = "Save the file as UTF-8 (in Notepad: Save As, Encoding: UTF-8)."
 _DOS_END_OF_FILE = "\x1a"
@@ -34,10 +34,10 @@ _DOS_END_OF_FILE = "\x1a"
 def read_text(path: str | Path) -> str:
     """Return the text of a file. Raises OSError, and Refused with the line if its code page is unknown."""
     text = decode(limits.read(path))
-    match = UNKNOWN.search(text)
+    match = UNDECODED_BYTE.search(text)
     if match:
         line = text.count("\n", 0, match.start()) + 1
-        raise Refused(f"{path}, line {line}: {unknown(match[0])}", remedy=SAVE_AS_UTF8)
+        raise Refused(f"{path}, line {line}: {describe_undecoded_byte(match[0])}", remedy=SAVE_AS_UTF8)
     return text
 
 
@@ -55,13 +55,13 @@ def encoding_of(data: bytes) -> tuple[str, int]:
 
 
 def decode(data: bytes) -> str:
-    """Decode the content of a file, with ``\\n`` as line end. The caller has to check for ``UNKNOWN`` bytes."""
+    """Decode the content of a file, with ``\\n`` as line end. The caller has to check for ``UNDECODED_BYTE`` bytes."""
     encoding, start = encoding_of(data)
     text = data[start:].decode(encoding, "surrogateescape" if encoding == "utf-8" else "replace")
     return text.replace("\r\n", "\n").replace("\r", "\n").rstrip(_DOS_END_OF_FILE)
 
 
-def unknown(character: str) -> str:
+def describe_undecoded_byte(character: str) -> str:
     """Return a sentence about a byte that is not UTF-8."""
     byte = ord(character) - 0xDC00
     likely_character = bytes([byte]).decode("cp1252", "replace")
@@ -72,4 +72,4 @@ def unknown(character: str) -> str:
     )
 
 
-__all__ = ["SAVE_AS_UTF8", "UNKNOWN", "decode", "encoding_of", "read_text", "unknown"]
+__all__ = ["SAVE_AS_UTF8", "UNDECODED_BYTE", "decode", "describe_undecoded_byte", "encoding_of", "read_text"]

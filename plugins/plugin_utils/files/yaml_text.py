@@ -16,7 +16,7 @@ from typing import Any
 import yaml
 
 from .limits import DEPTH, TOO_DEEP, YAML_PARTS
-from .text import SAVE_AS_UTF8, UNKNOWN, unknown
+from .text import SAVE_AS_UTF8, UNDECODED_BYTE, describe_undecoded_byte
 
 _USE_SINGLE_QUOTES = "YAML treats a backslash in double quotes as an escape character: write the path in single quotes:"
 _TAB_WIDTHS = (2, 4, 8)
@@ -167,7 +167,7 @@ class _Loader(LimitedLoader):
     """Loader that accepts bytes of an unknown code page, because they are harmless in a comment."""
 
     def check_printable(self, data: str) -> None:
-        super().check_printable(UNKNOWN.sub("?", data))
+        super().check_printable(UNDECODED_BYTE.sub("?", data))
 
     def long_number(self, node: yaml.ScalarNode) -> int | str:
         """Return a long number as text: it is a hash without letters, whose leading zeros count."""
@@ -242,9 +242,9 @@ def _check_text(node: yaml.ScalarNode, place: str, text: str) -> None:
     value = str(node.value)
     line = node.start_mark.line + 1
     raw = text[node.start_mark.index : node.end_mark.index]
-    unknown_byte = UNKNOWN.search(value)
+    unknown_byte = UNDECODED_BYTE.search(value)
     if unknown_byte:
-        raise YamlMistake(line, place, f"{unknown(unknown_byte[0])}. {SAVE_AS_UTF8}")
+        raise YamlMistake(line, place, f"{describe_undecoded_byte(unknown_byte[0])}. {SAVE_AS_UTF8}")
     if node.style == '"':
         if _CONTROL.search(value) or (_PATH.search(raw) and _ESCAPE.search(raw.replace("\\\\", ""))):
             raise YamlMistake(line, place, f"{_USE_SINGLE_QUOTES} {_single_quoted(raw[1:-1])}")

@@ -66,6 +66,7 @@ class ExchangeInfoResult(LevelResult, total=False):
     packages: dict[str, StagedPackage]
     installations: dict[str, Installation]
     note: SavedOwners | None
+    """From the state file of a cluster node: the owners of the groups before the first run."""
     unfinished_work: UnfinishedWork
 
 
@@ -76,6 +77,7 @@ class ServerStateResult(Result, total=False):
     found: HostFacts
     """The facts that ``server_state`` needs."""
     at_work: OtherRun | None
+    """The lock of another run, or None if there is none."""
 
 
 class HostInfoAdditions(ServerStateResult, total=False):
@@ -112,7 +114,7 @@ class HostStatusResult(Result, total=False):
     """The result of ``host_status``."""
 
     standing: Mapping[str, Any]
-    """The status of the host: see ``HostStatus``."""
+    """The status of the host: whether Exchange runs, its stopped services, its pool and its cluster."""
     boot_time: str
 
 
@@ -132,7 +134,7 @@ class DatabaseInfoResult(Result, total=False):
     """The result of ``database_info``."""
 
     copies: Mapping[str, Any]
-    """Database -> where it is active, and its copies: see ``DatabaseStatus``."""
+    """Database -> where it is active, whether it is mounted, and the servers with a copy and with a healthy one."""
 
 
 class DirectoryInfoResult(Result, total=False):
@@ -145,7 +147,7 @@ class HealthResult(Result, total=False):
     """The result of ``server_check``."""
 
     look: Mapping[str, Any]
-    """The health of the server: see ``HealthReading``."""
+    """The health of the server: the problems that were found, and the aspects that could not be read."""
 
 
 class PoolResult(HealthResult, total=False):
@@ -159,7 +161,7 @@ class MailResult(Result, total=False):
     """The result of ``mail_test``."""
 
     mail: Sequence[Mapping[str, Any]]
-    """The test of each server: see ``MailTest``."""
+    """The result of the test message through each server."""
 
 
 class RestartResult(Result, total=False):
@@ -177,13 +179,16 @@ class PreflightResult(Result, total=False):
     verdict: str
     problems: list[dict[str, str]]
     no_plan: bool
+    """True if no plan can be made either, because of the catalogue or of a server that was not read."""
     to_state: list[str]
     """The checks that a confirmation would pass."""
     only_statements: bool
+    """True if confirmations are all that is missing."""
     table: list[str]
     title: str
     """That of the updates."""
     wait: dict[str, int] | None
+    """The next pause and the most readings if the run waits for backups, or else None."""
 
 
 class PatchReportResult(Result, total=False):

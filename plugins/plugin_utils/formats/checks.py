@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from .rules import Name
+from . import rules
 
 
 class CheckResult(TypedDict, total=False):
@@ -27,7 +27,7 @@ class CheckResult(TypedDict, total=False):
     """The confirmations that have made it pass."""
     overridden: str | None
     """The reason of the override."""
-    rule: Name | None
+    rule: rules.Name | None
     """The rule of the plan that it protects."""
     leaves_out: list[str]
     """Only if there are any: servers that the run leaves out because of it."""
@@ -36,5 +36,6 @@ class CheckResult(TypedDict, total=False):
     holds_unless_healthy: list[str]
     """Only if ``host`` fails a health check, and the run starts all the same: servers that wait for it to recover."""
     holds: list[str]
+    """Only if an earlier run has begun: servers that are not updated because of it."""
     puts_back: list[str]
-    """Only if an earlier run has begun: servers that are not updated, and those that are returned to service."""
+    """With ``holds``: servers that are returned to service."""

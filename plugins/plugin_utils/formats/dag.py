@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The facts of a DAG, as ``dag_info`` returns them. The classes in ``dag/state.py`` explain the keys."""
+"""The facts of a DAG, as ``dag_info`` returns them."""
 
 from __future__ import annotations
 
@@ -15,37 +15,51 @@ class CopyFacts(TypedDict, total=False):
     """The copy of a database on one member."""
 
     preference: int
+    """Its activation preference."""
     status: str
     copy_queue: int
     replay_queue: int
     activation_suspended: bool
     lag: float
+    """Seconds by which it deliberately delays the replay of its logs."""
     index: str
+    """The state of its content index."""
 
 
 class DatabaseFacts(TypedDict):
     """A database."""
 
     active: str | None
+    """The member with the active copy."""
     mounted: bool | None
     recovery: NotRequired[bool]
+    """Whether it is a recovery database, which has no users."""
     copies: dict[str, CopyFacts]
+    """By member."""
 
 
 class MemberFacts(TypedDict, total=False):
     """A member."""
 
     up: bool
+    """Whether the cluster counts it as up, and its replication service responds."""
     node: str
+    """The state of its cluster node: up, paused, down, joining or unknown."""
     site: str | None
     fqdn: str | None
     policy: str
+    """Its DatabaseCopyAutoActivationPolicy."""
     move_now: bool
+    """Its DatabaseCopyActivationDisabledAndMoveNow."""
     max_active: int | None
     max_preferred: int | None
+    """With ``max_active``: its MaximumActiveDatabases and MaximumPreferredActiveDatabases."""
     held: Mapping[str, str]
+    """Components that are inactive for maintenance, with their state."""
     dead: bool
+    """True if the operator has declared that it will not return."""
     held_by_run: bool
+    """True if --limit excludes it, and its state file shows that a run has taken it out of service."""
 
 
 class DagFacts(TypedDict):
@@ -54,9 +68,12 @@ class DagFacts(TypedDict):
     members: dict[str, MemberFacts]
     databases: dict[str, DatabaseFacts]
     manager: str | None
+    """The primary active manager."""
     witness: str | None
     witness_works: bool | None
+    """None if the DAG needs no witness or has none."""
     moves_home_every: float | None
+    """The seconds between two automatic failbacks, or None if the DAG makes none."""
 
 
 def read_dag_facts(dags: object, where: str) -> dict[str, DagFacts]:

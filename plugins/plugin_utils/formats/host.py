@@ -182,6 +182,7 @@ class Rotation(TypedDict, total=False):
     """The place of a host in its load-balanced pool."""
 
     set: str
+    """The name of the pool."""
     method: str
     """nlb, hook or none."""
     state: str | None
@@ -262,7 +263,9 @@ class OtherRun(TypedDict, total=False):
     """Whether that run has ended."""
     user: str
     since: str
+    """Where that run was started and since when it has the lock, in words."""
     words: str
+    """The whole lock in words: who does what, where, and since when."""
 
 
 class Unrecovered(TypedDict, total=False):
@@ -275,6 +278,7 @@ class Unrecovered(TypedDict, total=False):
     before: Mapping[str, Any] | None
     """The server's health before the update."""
     member: SavedMember | None
+    """A DAG member before its maintenance."""
 
 
 class Reinstallation(TypedDict):
@@ -300,10 +304,11 @@ class Interfering(TypedDict):
     running: dict[str, InterferingService]
     """Those to stop, in their order."""
     note: dict[str, SavedService] | None
-    """Those that a run has stopped."""
+    """From the state file: those that a run has stopped."""
     held: dict[str, str]
     """Those that cannot be stopped, with the reason."""
     needed_by: dict[str, list[str]]
+    """Service -> the services that depend on it."""
 
 
 class BackupDue(TypedDict, total=False):
@@ -353,6 +358,7 @@ class Leftovers(TypedDict):
     jobs: list[str]
     tasks: list[str]
     told: list[str]
+    """The obsolete entries in words."""
     dag: NotRequired[str]
 
 
@@ -545,11 +551,13 @@ class HostFacts(TypedDict):
     microsoft_update: NotRequired[bool]
     """Whether Windows Update asks Microsoft Update, which has Exchange's updates. Read only where that decides."""
     note: SavedOwners | None
+    """From the state file of a cluster node: the owners of the groups before the first run."""
     cluster: ClusterFacts | None
     cluster_problem: str | None
     cluster_remedy: str | None
     """With ``cluster_problem``: why the cluster could not be read."""
     rotation: Rotation | None
+    """Its place in its load-balanced pool."""
     maintenance: NotRequired[MaintenanceFacts | None]
     """None if the server is not in maintenance mode, missing if that is unknown."""
     unfinished_work: NotRequired[UnfinishedWork]
@@ -561,6 +569,7 @@ class HostFacts(TypedDict):
     retired: NotRequired[bool]
     """True if an override of the check ``services_enabled`` says that its services are disabled on purpose."""
     dag_note: SavedDatabases | None
+    """From the state file of a DAG member: where the databases were active before the first run."""
     policy_before_block: NotRequired[str]
     """The key ``policy`` of a ``dag_note`` that has expired. The block of a run does not expire with it."""
     nodes: dict[str, str] | None
@@ -579,14 +588,16 @@ class HostFacts(TypedDict):
     """Whether an earlier run has left something, but the server works without it."""
     leftovers: Leftovers | None
     unwell: Unrecovered | None
+    """What has not recovered since the last update."""
     interfering: Interfering
     backup_due: BackupDue | None
     connector: Connector | None
     exchange55: dict[str, Any] | None
-    """See ``observe55``."""
+    """Only with Exchange 5.5: running and stopped services, Performance Optimizer, add-ons and monitors."""
     optimizer_by_hand: dict[str, Any] | None
+    """Only if an operator has to run the Performance Optimizer: after which ``update``, and whether it ``ran``."""
     gate_facts: NotRequired[PreflightFacts | None]
-    """As ``preflight_facts`` returns them."""
+    """The facts for the preflight checks."""
 
     reinstall: NotRequired[Reinstallation]
     """Only in the playbook reinstall."""
@@ -607,6 +618,7 @@ class HostFacts(TypedDict):
     facts: NotRequired[PreflightFacts | None]
     """The same as ``gate_facts``."""
     tried: NotRequired[SetupTrial]
+    """What ``setup_trial`` has tried on the host: the logon of the setup account, and access to the packages."""
 
 
 class DirectoryServer(TypedDict):

@@ -22,12 +22,17 @@ class SavedMember(TypedDict, total=False):
     """A member of a DAG before its maintenance."""
 
     group: Annotated[str, Check.ESSENTIAL]
+    """Its DAG."""
     policy: Required[Annotated[str, Check.ESSENTIAL]]
+    """Its activation policy."""
     paused: bool
+    """Whether its cluster node was paused."""
     active: list[str]
+    """The replicated databases that were active on it."""
     not_ready: list[str]
     """Copies that are not waited for afterwards, because they were unhealthy before or serve no users."""
     lagged: list[str]
+    """Lagged copies, whose replay of logs is not waited for."""
     indexed: list[str]
     """Copies with a complete content index."""
 
@@ -38,16 +43,22 @@ class SavedMaintenance(TypedDict, total=False):
     name: str
     role: str
     since: float
+    """Epoch seconds by the server's clock."""
     components: dict[str, dict[str, str]]
     """Component -> requester -> state."""
     transport: bool
     """Whether the transport service was running."""
     member: SavedMember | None
     mounted: list[str]
+    """The databases that were mounted on it."""
     saving: list[str]
+    """The databases that were being backed up."""
     drained: bool
+    """Whether transport is set to Draining, and was restarted for that if it was running."""
     offline: bool
+    """Whether the component ServerWideOffline is set to Inactive."""
     apart: bool
+    """True if a DAG member has left maintenance mode, but has not joined its cluster again."""
     served_broken: Annotated[bool, Check.UNCHECKED]
     """True if it was in service although an installation had broken off. Then it may return like that."""
     tracks_hooks: Annotated[bool, Check.UNCHECKED]
@@ -87,6 +98,7 @@ class SavedHealth(TypedDict, total=False):
     """The health of a server before an update, as ``server_check`` compares it."""
 
     at: float | None
+    """When it was read, in epoch seconds."""
     found: Annotated[dict[str, dict[str, str] | None], Check.UNCHECKED]
     """Aspect -> thing -> its problem, or "" if it is healthy. None if the aspect is unknown."""
     last: Annotated[dict[str, dict[str, str] | None], Check.UNCHECKED]
@@ -156,7 +168,9 @@ class ServerRecord(TypedDict, total=False):
     other_services: Mapping[str, OtherServiceEntry | None]
     """Those that were stopped because they interfere with it."""
     missing: SavedRecovery
+    """What has not recovered since the server returned to service."""
     group: SavedDatabases
+    """Its DAG."""
     rotation: SavedRotation
     tasks: Mapping[str, SavedProgress | None]
     """By the key of the update."""

@@ -143,7 +143,7 @@ class Update(_From):  # pylint: disable=inherit-non-class
     command: str | None
     """None if an operator has to run the installer."""
     restart: str
-    """asked, always or never."""
+    """asked (only if the installer asks for it), always or never."""
     minutes: int
     databases: bool
     """Whether the store upgrades its databases when it starts on the new version."""

@@ -28,15 +28,15 @@ class ClientGaps(NamedTuple):
 
 
 def client_gaps(
-    plan: Plan, gaps_by_host: Mapping[str, Sequence[Gap]], found: Mapping[str, Sequence[ClientOutage]]
+    plan: Plan, gaps_by_host: Mapping[str, Sequence[Gap]], uncovered_by_host: Mapping[str, Sequence[ClientOutage]]
 ) -> Iterator[ClientGaps]:
     """Yield the outages that these gaps of servers cause.
 
-    found: host -> what a run has read right before it left service. That counts more than the plan.
+    uncovered_by_host: the outages that a run has found right before a host left service. They replace the plan's.
     """
     planned = plan["clients"]["outages"] if "clients" in plan else []
-    outages = [outage for outage in planned if found.keys().isdisjoint(outage["hosts"])]
-    outages += [outage for of_host in found.values() for outage in of_host]
+    outages = [outage for outage in planned if uncovered_by_host.keys().isdisjoint(outage["hosts"])]
+    outages += [outage for of_host in uncovered_by_host.values() for outage in of_host]
     for outage in merge_outages(outages):
         if gaps := common_gaps([gaps_by_host.get(host, []) for host in outage["hosts"]]):
             yield ClientGaps(outage, gaps)

@@ -48,11 +48,15 @@ class WindowFit(TypedDict):
     end: str
     length: NotRequired[str]
     begins: str
+    """The time of the first step, in ISO 8601."""
     zone: str | None
     seconds: float | None
+    """From then to the end of the window. None if it has no end."""
     late: list[str]
+    """The servers whose update would start after its end."""
     failback_late: bool
     overrun: dict[str, float]
+    """Server that is still being updated at its end -> when it is done, in seconds from the first step on."""
 
 
 class Schedule(TypedDict):
@@ -74,6 +78,7 @@ class Schedule(TypedDict):
     persons: list[OperatorTime]
     """The manual steps."""
     done: list[Completion]
+    """When each cluster, DAG and site is complete."""
     seconds: float
     measured: bool
     """Whether there are durations from earlier records."""
@@ -85,6 +90,7 @@ class CheckSummary(TypedDict):
     """The preflight checks in short."""
 
     verdict: str | None
+    """open if they have passed, closed if one has failed, None if they have not run."""
     at: str | None
     passed: int
     closed: list[dict[str, str]]
@@ -120,13 +126,16 @@ class RecordedStep(TypedDict, total=False):
 
     index: int
     of: int
+    """The number of steps in its plan."""
     host: Required[str]
     cluster: Required[str | None]
     place: str
+    """The host on which it takes effect. ``host`` sends the command."""
     step: Required[str]
     object: Required[str | None]
     phase: str
     words: str
+    """The step in words."""
     reason: str
     changed: Required[bool]
     started: Required[str]
@@ -135,6 +144,7 @@ class RecordedStep(TypedDict, total=False):
     before: dict[str, Any]
     after: dict[str, Any]
     switched: str
+    """When the server stopped serving users in this step, or began again."""
     no_mail: bool
     """True if the server has returned to service, but its users have no mail."""
     unpredictable: bool
@@ -155,6 +165,7 @@ class RecordedTurn(TypedDict):
     install: bool | None
     reason: str | None
     left: list[GroupLeft] | None
+    """The cluster groups that stay on the node during its update."""
 
 
 class ServerLevel(TypedDict, total=False):
@@ -230,9 +241,11 @@ class ServerStatus(TypedDict, total=False):
     exchange: str | None
     cluster_service: str | None
     rotation: str | None
+    """in or out of its load-balanced pool."""
     stopped: list[str]
     problem: str
     service: str | None
+    """in or out of service, since Exchange 2013."""
     by_hand: list[str]
     """The commands that return it to service."""
     missing: list[str]
@@ -258,6 +271,7 @@ class EstateStatus(TypedDict, total=False):
     dismounted: list[str]
     none_mounted: bool
     one_copy: list[str]
+    """The databases that are down to one healthy copy."""
     virtual_servers: dict[str, GroupStatus]
     servers: dict[str, ServerStatus]
 
@@ -286,7 +300,7 @@ class FinalDatabase(TypedDict):
     healthy: list[str] | None
 
 
-class Closing(TypedDict):
+class FinalState(TypedDict):
     """Each server and database at the end of the run."""
 
     servers: dict[str, FinalServer]
@@ -310,6 +324,7 @@ class ObservedServer(TypedDict):
     was_read: bool
     """Whether the run has read if it is in service."""
     found_out: FoundOutage | None
+    """The outage in which the run has found it, if any."""
     returned: str | None
     """When the run first took it out of maintenance mode."""
     outages: list[RecordedOutage]
@@ -318,6 +333,7 @@ class ObservedServer(TypedDict):
     next_steps: list[str]
     """The steps that may be in progress. Empty once the run has ended."""
     lacks: list[str]
+    """The planned updates that it has not got."""
     planned_articles: list[str]
 
 
@@ -334,6 +350,7 @@ class Observed(TypedDict):
     until: str
     updates: list[PlannedUpdate]
     tools: list[str]
+    """The hosts that have only the management tools."""
     servers: dict[str, ObservedServer]
     locations: dict[str, Location]
     lasting_tasks: list[str]
@@ -347,6 +364,7 @@ class Activity(TypedDict):
     steps: list[RecordedStep]
     turns: list[RecordedTurn]
     sets: dict[str, Availability]
+    """By load-balanced pool."""
     servers: dict[str, Availability]
     virtual_servers: dict[str, Availability]
     databases: dict[str, Availability]
@@ -371,11 +389,14 @@ class ServerStatesPart(TypedDict):
     """Records of release 1.4.0 and earlier lack these three."""
     other_runs: dict[str, str]
     out_of_service: dict[str, str]
+    """Server that a run has taken out of service -> since when."""
     held_in_maintenance: list[str]
     manual_maintenance: list[str]
     unreachable: list[str]
     without_mail: dict[str, str]
+    """Server outside of a DAG -> its services and databases that have not recovered."""
     without_stand_in: list[str]
+    """The servers that are out of service, and whose mailboxes no other server has."""
 
 
 class NeededDownload(TypedDict):
@@ -435,8 +456,11 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart, ReadinessPart):
     """The last run's own values of the keys that are about the whole change, where they differ."""
     observed: Observed | None
     missing_before: str | None
+    """The time before which runs of this change have no record, if there are any."""
     restarts: list[dict[str, str]]
+    """The restarts of servers in service that no step has caused."""
     restarted: list[dict[str, str]]
+    """The restarts that the run has made itself."""
     started: str
     ended: str | None
     digest: str | None
@@ -456,7 +480,7 @@ class ChangeRecord(Origin, Launch, Activity, ServerStatesPart, ReadinessPart):
     """The status of the servers after a stop."""
     next_step: str | None
     """What to do after a stop, or about a server that is not in service, in one sentence."""
-    closing: Closing | None
+    closing: FinalState | None
     """The final state of each server and database."""
     verdicts: dict[str, Verdict]
     """Empty unless the run has made a patch report, as ``verify`` does, and has changed nothing since."""

@@ -78,9 +78,11 @@ def _clients_without_cover(plan: Plan, schedule: Schedule) -> Iterator[Affected]
     if "clients" not in plan or not plan["clients"]["outages"]:
         return
     spans = {index: Span(period["from"], period["to"]) for index, period in enumerate(schedule["steps"])}
-    for each in client_gaps(plan, gaps_by_host(plan, spans, 0.0, {}), {}):
-        periods: list[ScheduledOutage] = [{"from": gap.begin, "to": gap.end, "part": "update"} for gap in each.gaps]
-        yield {"name": each.name, "what": "unavailable: no other server covers for it", "outages": periods}
+    for affected_clients in client_gaps(plan, gaps_by_host(plan, spans, 0.0, {}), {}):
+        periods: list[ScheduledOutage] = [
+            {"from": gap.begin, "to": gap.end, "part": "update"} for gap in affected_clients.gaps
+        ]
+        yield {"name": affected_clients.name, "what": "unavailable: no other server covers for it", "outages": periods}
 
 
 def _start_of_first_outage(row: Affected) -> float:

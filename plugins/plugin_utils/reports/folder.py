@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any
 
 from ..files import atomic_files, limits
-from ..files.paths import is_of_windows
+from ..files.paths import is_windows_path
 from ..files.text import decode
 from ..formats.checks import CheckResult
 from ..formats.incoming import WrongForm
@@ -107,7 +107,7 @@ class RecordFolder:
         self._must_rename_plan = self._must_rename_plan or another_plan
         folder = self.path
         try:
-            if is_of_windows(folder.name):
+            if is_windows_path(folder.name):
                 raise ValueError("this is a Windows path, but the record is stored on the control node")
             folder.mkdir(parents=True, exist_ok=True)
             with lock_folder(folder, self._lock_timeout) as has_lock:
@@ -211,7 +211,7 @@ class RecordFolder:
             elif file.name.startswith(_RECORD_STEM):
                 return
 
-    def left_out(self) -> dict[str, str]:
+    def out_of_service_since(self) -> dict[str, str]:
         """Return the servers that the last run in this folder has left out of service, and since when.
 
         A killed run may not have recorded them all. So those that a read-only run has found since then count, too.
@@ -221,8 +221,8 @@ class RecordFolder:
             out_since |= _out_of_service(file)
         return out_since
 
-    def states_of_left_out(self) -> dict[str, ServerState]:
-        """Return the states of the servers in ``left_out``, as far as the records are undamaged."""
+    def out_of_service_states(self) -> dict[str, ServerState]:
+        """Return the states of the servers in ``out_of_service_since``, as far as the records are undamaged."""
         states: dict[str, ServerState] = {}
         for file in self._latest_files():
             out = _out_of_service(file)
@@ -237,15 +237,15 @@ class RecordFolder:
         return [record, checked] if _modification_time(checked) > _modification_time(record) else [record]
 
     def gates(
-        self, update: Any, hosts: Collection[str], *, asked: Sequence[str] | None = None, title: str = ""
+        self, update: Any, hosts: Collection[str], *, requested: Sequence[str] | None = None, title: str = ""
     ) -> tuple[list[CheckResult], str | None]:
         """Return the last recorded preflight checks for these servers and this update, and when they ran.
 
         Empty if there are none. A plan for approval shows them, so files that another user can have written do not
-        count. asked, title: the updates as the operator has specified them, and their title. A record without a plan
-        has only these, and ``exchange-newest-su`` has another title each month.
+        count. requested, title: the updates as the operator has specified them, and their title. A record without a
+        plan has only these, and ``exchange-newest-su`` has another title each month.
         """
-        specified = asked[0] if asked and len(asked) == 1 else asked
+        specified = requested[0] if requested and len(requested) == 1 else requested
         files = [file for name in (_RECORD_STEM, _CHECKED_STEM) for file in self.path.glob(f"{name}*.json")]
         for file in sorted(files, key=_modification_time, reverse=True)[:RECORDS_SEARCHED]:
             record, is_trusted = read_with_trust(file)

@@ -32,7 +32,8 @@ class MailService:
         self.stopped_by_setup: set[str] = set()
         """The other servers of these versions. They have no maintenance mode, so their outage begins with Setup."""
         self._servers: dict[str, Server] = {}
-        self._alone: set[str] = set()
+        self._standalone: set[str] = set()
+        """The servers without a partner that could take over their mailboxes, possibly with front-ends."""
         self._front_ends: set[str] = set()
         self._offline: dict[str, list[str]] = {}
         """Cluster -> its virtual servers without mail."""
@@ -43,7 +44,7 @@ class MailService:
     @property
     def without_stand_in(self) -> set[str]:
         """The servers whose mailboxes no other server has."""
-        return {host for host in self._alone if self.server(host).computer not in self._front_ends}
+        return {host for host in self._standalone if self.server(host).computer not in self._front_ends}
 
     @property
     def dismounted_databases(self) -> list[str]:
@@ -55,14 +56,14 @@ class MailService:
         return self._servers.get(host, Server(host))
 
     def server_read(self, host: str, facts: HostFacts) -> None:
-        """Take all facts of a server."""
+        """Record all facts of a server."""
         self.role_read(host, facts)
         if "exchange" not in facts:
             return
         exchange = facts["exchange"]
-        self._alone.discard(host)
+        self._standalone.discard(host)
         if has_no_stand_in(facts):
-            self._alone.add(host)
+            self._standalone.add(host)
         if exchange.get("member"):
             self.members.add(host)
         elif exchange.get("clustered"):
@@ -73,25 +74,29 @@ class MailService:
             self._offline[cluster] = list(virtual_servers_without_mail(facts))
 
     def role_read(self, host: str, facts: HostFacts) -> None:
-        """Take the result of ``exchange_info``, which shows neither a cluster nor a pool."""
+        """Record the result of ``exchange_info``, which shows neither a cluster nor a pool."""
         if (server := Server.of(host, facts)).computer_name:
             self._servers[host] = server
         if "exchange" in facts and is_modern(facts["exchange"]) and has_no_stand_in(facts):
-            self._alone.add(host)
+            self._standalone.add(host)
 
     def directory_read(self, servers: Mapping[str, DirectoryServer]) -> None:
-        """Take the servers of Active Directory. Only it knows all front-ends of Exchange 2000 and 2003."""
+        """Record the servers of Active Directory. Only it knows all front-ends of Exchange 2000 and 2003."""
         self._front_ends = {short(name) for name, entry in servers.items() if entry["front_end"] and not entry["role"]}
 
     def dags_read(self, dags: Mapping[str, DagFacts]) -> None:
-        """Take the DAGs."""
+        """Record the DAGs."""
         for dag in dags.values():
-            self.databases_read({name: each for name, each in dag["databases"].items() if not each.get("recovery")})
+            self.databases_read(
+                {name: database for name, database in dag["databases"].items() if not database.get("recovery")}
+            )
             self._down_members |= {name for name, member in dag["members"].items() if member.get("up") is False}
 
     def databases_read(self, databases: Mapping[str, Mapping[str, Any]]) -> None:
-        """Take databases with their keys ``active`` and ``mounted``."""
-        self._databases |= {name: (short(each["active"]), each["mounted"]) for name, each in databases.items()}
+        """Record databases with their keys ``active`` and ``mounted``."""
+        self._databases |= {
+            name: (short(database["active"]), database["mounted"]) for name, database in databases.items()
+        }
 
     def has_mounted_all(self, host: str) -> bool:
         """Return whether a server was read to have active databases, and all of them mounted."""
@@ -99,7 +104,7 @@ class MailService:
         mounted = [is_mounted for server, is_mounted in self._databases.values() if server == computer]
         return bool(mounted) and all(mounted)
 
-    def forget_places(self) -> None:
+    def forget_locations(self) -> None:
         """Forget the databases and virtual servers, because the run has changed something since they were read."""
         self._offline = {}
         self._databases = {}
@@ -118,14 +123,14 @@ class MailService:
         * status: what a run that is not complete has read at its end.
         * taken_offline: the virtual servers that the steps of the run have left offline.
         """
-        found = dict(servers)
+        reasons = dict(servers)
         if status:
-            found |= {name: "" for name in status["away"] if name not in found}
+            reasons |= {name: "" for name in status["away"] if name not in reasons}
         else:
             read_as_offline = [f"{cluster}/{name}" for cluster, names in self._offline.items() for name in names]
-            found |= dict.fromkeys([*read_as_offline, *taken_offline], _OFFLINE)
+            reasons |= dict.fromkeys([*read_as_offline, *taken_offline], _OFFLINE)
         retired = [host for host, state in states.items() if state is ServerState.RETIRED]
-        explained = {self.server(name).computer for name in (*found, *retired)}
+        explained = {self.server(name).computer for name in (*reasons, *retired)}
         failed = {self.server(host).computer for host, state in states.items() if state.is_alarming}
         failed |= self._down_members
         # A single dismounted database on a healthy server may have no users.
@@ -133,10 +138,10 @@ class MailService:
         for name in self.dismounted_databases:
             server = self._databases[name][0]
             if server not in explained and (none_mounted or server in failed):
-                found[name] = _NOT_MOUNTED
-        if status and status["none_mounted"] and not found:
-            found = dict.fromkeys(status["dismounted"], _NOT_MOUNTED)
-        return found
+                reasons[name] = _NOT_MOUNTED
+        if status and status["none_mounted"] and not reasons:
+            reasons = dict.fromkeys(status["dismounted"], _NOT_MOUNTED)
+        return reasons
 
 
 def who_has_no_mail(record: Mapping[str, Any]) -> dict[str, str]:

@@ -55,7 +55,7 @@ class Situation:
     check_mode: bool = False
     excluded: Collection[str] = ()
     """The servers that --limit excludes."""
-    on_way_back: Collection[str] = ()
+    tried_to_return: Collection[str] = ()
     """The servers that this run has tried to return to service outside of a plan."""
     locked_for: Collection[str] = ()
     """The servers for whose maintenance an administrator holds locks."""
@@ -232,7 +232,7 @@ def _step_for_state(state: ServerState, servers: list[str], situation: Situation
     commands = ", and ".join(f"on {host}: {'; '.join(situation.commands.get(host, ()))}" for host in servers)
     lead = row.lead.format(servers=summarise_names(servers), commands=commands)
     has_failed = situation.cause not in (Cause.SUCCESS, Cause.CUT_OFF)
-    has_tried_to_return = situation.playbook == MAINTENANCE and set(servers) <= set(situation.on_way_back)
+    has_tried_to_return = situation.playbook == MAINTENANCE and set(servers) <= set(situation.tried_to_return)
     if has_tried_to_return and state is not ServerState.SETUP_BROKEN_OFF and row.playbook != SAME:
         # Whoever has asked for one server's return does not want an update of all servers.
         needs_no_repair = state is ServerState.HELD or row.lead == _LEAD_TO_RETURN

@@ -38,20 +38,20 @@ def describe_rollback(
     updates: Sequence[Update | PlannedUpdate],
     hosts: Mapping[str, Collection[str]] | None = None,
     gates: Sequence[CheckResult] = (),
-    kept: Sequence[str] = (),
+    not_upgraded: Sequence[str] = (),
     tools: Collection[str] = (),
 ) -> list[str]:
     """Return what a rollback would take, as a list of sentences for plan and record.
 
     * hosts: key of an update -> the servers that get it.
     * gates: the results of the preflight checks. Without them, the text says that the backups have not been checked.
-    * kept: virtual servers that a run was to upgrade and has left as they were.
+    * not_upgraded: virtual servers that a run was to upgrade and has left as they were.
     * tools: the hosts that have only the management tools.
     """
     lines = []
-    if kept and any(kind_of(update).needs_new_backup for update in updates):
+    if not_upgraded and any(kind_of(update).needs_new_backup for update in updates):
         lines.append(
-            f"{NOT_UPGRADED}: {list_or_count(sorted(kept), 'virtual servers')}. Their backups"
+            f"{NOT_UPGRADED}: {list_or_count(sorted(not_upgraded), 'virtual servers')}. Their backups"
             " from before this run are still valid. Keep them for a rollback."
         )
     rollbacks = rollback_plans(updates, hosts, tools)

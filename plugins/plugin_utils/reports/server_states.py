@@ -38,11 +38,11 @@ _RETURNING_STEPS = ("end_maintenance", "join_rotation", "start_exchange", "start
 class ServerStates:
     """The states of the servers. Each event has a method, and the latest event counts."""
 
-    def __init__(self, left_out: Mapping[str, str], earlier_states: Mapping[str, ServerState]) -> None:
+    def __init__(self, out_of_service_since: Mapping[str, str], earlier_states: Mapping[str, ServerState]) -> None:
         """Begin with what the last record has: since when servers are out of service, and their states."""
-        self._out_since = dict(left_out)
-        self._states = {host: earlier_states.get(host, ServerState.INTERRUPTED) for host in left_out}
-        self.remembered = set(left_out)
+        self._out_since = dict(out_of_service_since)
+        self._states = {host: earlier_states.get(host, ServerState.INTERRUPTED) for host in out_of_service_since}
+        self.remembered = set(out_of_service_since)
         """The servers of which this run knows only from the last record."""
         self.other_runs: dict[str, str] = {}
         """Server -> another run that is at work there, in words."""
@@ -50,7 +50,7 @@ class ServerStates:
         """The name of the last of these runs that was seen."""
         self.locked_for: set[Server] = set()
         """The servers for whose maintenance an administrator holds locks."""
-        self.on_way_back: set[str] = set()
+        self.tried_to_return: set[str] = set()
         """The servers that this run has tried to return to service outside of a plan."""
         self.commands: dict[str, list[str]] = {}
         """Server -> the commands that start what no run has stopped there."""
@@ -67,12 +67,14 @@ class ServerStates:
         return host in self._out_since
 
     def server_read(self, host: str, facts: HostFacts) -> None:
-        """Take the facts of a server."""
+        """Record the facts of a server."""
         state = server_state(host, facts)
         progress = saved_progress(facts)
         is_out_by_run = (progress.out_of_service or is_stopped_by_run(facts)) and is_out_of_service(host, facts)
-        if place := (facts["rotation"] or {}).get("state"):
-            self._pool_read(host, place, ServerState.INTERRUPTED if is_out_by_run else ServerState.OUT_OF_POOL)
+        if pool_state := (facts["rotation"] or {}).get("state"):
+            self._pool_state_read(
+                host, pool_state, ServerState.INTERRUPTED if is_out_by_run else ServerState.OUT_OF_POOL
+            )
         # A run does not report its own lock.
         is_held_by_this_run = self._states.get(host) is ServerState.HELD and host not in self.remembered
         if state is ServerState.IN_SERVICE:
@@ -93,12 +95,12 @@ class ServerStates:
         self.mail.server_read(host, facts)
 
     def server_read_at_end(self, host: str, facts: HostFacts) -> None:
-        """Take the facts of a server after everything was restored that the run could restore."""
+        """Record the facts of a server after everything was restored that the run could restore."""
         self._read_at_end.add(host)
         self.server_read(host, facts)
 
     def lock_read(self, host: str, lock: OtherRun | None) -> None:
-        """Take the lock of another run on a server, or None if there is none."""
+        """Record the lock of another run on a server, or None if there is none."""
         self.other_runs.pop(host, None)
         if not lock or lock["over"]:
             return
@@ -111,8 +113,8 @@ class ServerStates:
             self._set_state(host, ServerState.BEING_UPDATED)
 
     def work_read(self, host: str, work: UnfinishedWork) -> None:
-        """Take what the way back has found on a server."""
-        self.on_way_back.add(host)
+        """Record the unfinished work that was found on a server before its return to service."""
+        self.tried_to_return.add(host)
         if not self.is_out(host):
             return
         if obstacle := state_by_obstacle(work):
@@ -121,7 +123,7 @@ class ServerStates:
             self._set_state(host, ServerState.INTERRUPTED)
 
     def dags_read(self, dags: Mapping[str, DagFacts]) -> None:
-        """Take the DAGs. Only they show whether a member is still blocked."""
+        """Record the DAGs. Only they show whether a member is still blocked."""
         members = {name: member for dag in dags.values() for name, member in dag["members"].items()}
         for host in _hosts_in(self._states, ServerState.ACTIVATION_BLOCKED):
             if members.get(self.mail.server(host).computer, {}).get("policy", BLOCKED) != BLOCKED:
@@ -129,14 +131,14 @@ class ServerStates:
         self.mail.dags_read(dags)
 
     def databases_read(self, databases: Mapping[str, Mapping[str, Any]]) -> None:
-        """Take all databases. Only they show whether somebody has mounted those that had not recovered."""
+        """Record all databases. Only they show whether somebody has mounted those that had not recovered."""
         self.mail.databases_read(databases)
         for host in _hosts_in(self._states, ServerState.NOT_RECOVERED):
             if self.mail.has_mounted_all(host) and self._lacks.get(host) == Lacks():
                 self._mark_in_service(host)
 
     def status_read(self, host: str, status: Mapping[str, Any]) -> None:
-        """Take the result of ``host_status`` at the end of a run that is not complete."""
+        """Record the result of ``host_status`` at the end of a run that is not complete."""
         modern_status = status.get("today") or {}
         if status.get("unreachable"):
             self.not_reached(host)
@@ -144,27 +146,27 @@ class ServerStates:
             self._mark_in_service(host)
 
     def not_reached(self, host: str) -> None:
-        """Take that a server did not respond. If it was out of service before, it still is."""
+        """Record that a server did not respond. If it was out of service before, it still is."""
         self._lacks.pop(host, None)
         self._set_state(host, ServerState.UNREACHABLE)
 
     def taken_over(self, host: str) -> None:
-        """Take that this run has lost its lock on a server to another run."""
+        """Record that this run has lost its lock on a server to another run."""
         if self.is_out(host):
             self._set_state(host, ServerState.BEING_UPDATED)
 
     def step_taken(self, step: RecordedStep, *, for_update: bool) -> None:
-        """Take a step that was really performed. ``for_update``: the run has a plan."""
+        """Record a step that was really performed. ``for_update``: the run has a plan."""
         host = step["host"]
         name = step["step"]
         succeeded = step["status"] == "ok"
         if step["changed"]:
-            self.mail.forget_places()
+            self.mail.forget_locations()
         if name in STOPPING_STEPS:
             self._stopped_at.setdefault(host, step["started"])
         if name in _LEAVING_STEPS and (step["changed"] or succeeded):
             if name == "leave_rotation":
-                self._pool_read(host, "out", ServerState.INTERRUPTED)
+                self._pool_state_read(host, "out", ServerState.INTERRUPTED)
             self.taken_out(host, step["started"], for_update=for_update)
         elif name in _RETURNING_STEPS and (succeeded or step.get("after") == {"serving": True}):
             if name == "join_rotation":
@@ -175,7 +177,7 @@ class ServerStates:
             self._set_state(host, ServerState.INTERRUPTED)
 
     def returned_in_part(self, host: str, details: Mapping[str, Any], at: str) -> None:
-        """Take the details of a failure after the end of maintenance mode. Its step has been taken."""
+        """Record the details of a failure after the end of maintenance mode. Its step has been taken."""
         if details.get("apart"):
             self._out_since.setdefault(host, self._stopped_at.get(host, at))
             self._set_state(host, ServerState.INTERRUPTED)
@@ -184,18 +186,20 @@ class ServerStates:
             self._set_state(host, ServerState.NOT_RECOVERED)
 
     def kept_out_of_pool(self, host: str) -> None:
-        """Take that a server is out of maintenance mode, but must not get clients."""
+        """Record that a server is out of maintenance mode, but must not get clients."""
         self._out_of_pool[host] = ServerState.OUT_OF_POOL
         self._mark_in_service(host)
 
     def taken_out(self, host: str, since: str, *, for_update: bool) -> None:
-        """Take that this run has begun to take a server out of service. If the run ended now, it would stay so."""
+        """Record that this run has begun to take a server out of service. If the run ended now, it would stay so."""
         self._out_since.setdefault(host, since)
         self._lacks.pop(host, None)
         # A failed end of maintenance mode looks like its beginning, but changes nothing about who holds the server.
         if for_update:
             self._set_state(host, ServerState.INTERRUPTED)
-        elif host not in self.on_way_back or self._states.get(host, ServerState.IN_SERVICE) is ServerState.IN_SERVICE:
+        elif (
+            host not in self.tried_to_return or self._states.get(host, ServerState.IN_SERVICE) is ServerState.IN_SERVICE
+        ):
             self._set_state(host, ServerState.HELD)
 
     def to_dict(
@@ -208,7 +212,7 @@ class ServerStates:
         states = {host: state for host, state in sorted(self._states.items()) if host not in gone}
         out_since = {host: self._out_since[host] for host in states if self.is_out(host)}
         in_manual_maintenance = _hosts_in(states, ServerState.MANUAL_MAINTENANCE)
-        lacks = {host: each for host, each in self._lacks.items() if each and host in states}
+        lacks = {host: of_host for host, of_host in self._lacks.items() if of_host and host in states}
         unrecovered = {
             host: self._not_recovered[host]
             for host in _hosts_in(states, ServerState.NOT_RECOVERED)
@@ -230,7 +234,7 @@ class ServerStates:
         no_mail = self.mail.without_mail(servers, states, status, taken_offline)
         return {
             "server_states": {host: state.value for host, state in states.items()},
-            "server_lacks": scrub({host: each.describe() for host, each in sorted(lacks.items())}),
+            "server_lacks": scrub({host: of_host.describe() for host, of_host in sorted(lacks.items())}),
             "out_of_service": out_since,
             "held_in_maintenance": _hosts_in(states, ServerState.HELD),
             "manual_maintenance": in_manual_maintenance,
@@ -242,14 +246,14 @@ class ServerStates:
             "without_stand_in": offline,
         }
 
-    def _pool_read(self, host: str, place: str, state_if_out: ServerState) -> None:
-        if place == "in":
+    def _pool_state_read(self, host: str, pool_state: str, state_if_out: ServerState) -> None:
+        if pool_state == "in":
             self._out_of_pool.pop(host, None)
-        elif place in ("out", "draining"):
+        elif pool_state in ("out", "draining"):
             self._out_of_pool[host] = state_if_out
 
     def _mark_in_service(self, host: str) -> None:
-        """Take that a server lacks nothing itself. It may still be out of its pool."""
+        """Record that a server lacks nothing itself. It may still be out of its pool."""
         state = self._out_of_pool.get(host, ServerState.IN_SERVICE)
         if state is not ServerState.INTERRUPTED:
             self._out_since.pop(host, None)

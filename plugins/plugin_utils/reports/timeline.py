@@ -86,7 +86,7 @@ class Tick(TypedDict):
     text: str
 
 
-class Picture(TypedDict):
+class Timeline(TypedDict):
     """The whole timeline."""
 
     width: float
@@ -104,7 +104,7 @@ class Picture(TypedDict):
     legend: list[dict[str, str]]
 
 
-def draw_timeline(record: Activity, *, relative: bool = False) -> Picture | None:
+def draw_timeline(record: Activity, *, relative: bool = False) -> Timeline | None:
     """Return axis, lanes and bars of the timeline, or None if there is nothing to draw.
 
     relative: whether times count from midnight of an imaginary first day, like those of a plan without a window.
@@ -142,7 +142,7 @@ def draw_timeline(record: Activity, *, relative: bool = False) -> Picture | None
             bars += [_outage_line(host, outage, scale, y) for outage in servers[host]["outages"]]
         rows.append(_lane(host, y, bars))
         y += LANE_HEIGHT
-    used_kinds = {stretch["kind"] for row in rows if "bars" in row for stretch in row["bars"]}
+    used_kinds = {drawn_bar["kind"] for row in rows if "bars" in row for drawn_bar in row["bars"]}
     return {
         "width": WIDTH,
         "height": y + 30,
@@ -185,7 +185,7 @@ def _step_bar(step: RecordedStep, scale: _Scale, y: float) -> Bar:
     text = step.get("words") or f"{title(step['step'])}: {step['object']}"
     # The record may be of a later release, which has further steps.
     kind = step_words()[step["step"]]["kind"] if step["step"] in step_words() else "check"
-    return scale.stretch(step["started"], step["ended"], y, kind=kind, title=f"{text} ({details})", failed=failed)
+    return scale.make_bar(step["started"], step["ended"], y, kind=kind, title=f"{text} ({details})", failed=failed)
 
 
 def _outage_line(host: str, outage: RecordedOutage, scale: _Scale, y: float) -> Bar:
@@ -201,9 +201,9 @@ def _outage_bar(name: str, outage: RecordedOutage, scale: _Scale, y: float) -> B
     tooltip = f"{name} was unavailable for {downtime}"
     if not outage["to"]:
         tooltip += ", and still is at the end of the record"
-    stretch = scale.stretch(outage["from"], end, y, kind="outage", title=tooltip, failed=not outage["to"])
-    has_room_for_text = stretch["width"] > 8 * len(downtime)
-    return {**stretch, "text": downtime if has_room_for_text else ""}
+    drawn_bar = scale.make_bar(outage["from"], end, y, kind="outage", title=tooltip, failed=not outage["to"])
+    has_room_for_text = drawn_bar["width"] > 8 * len(downtime)
+    return {**drawn_bar, "text": downtime if has_room_for_text else ""}
 
 
 class _Scale:
@@ -219,7 +219,7 @@ class _Scale:
         share = min(1.0, seconds_between(self.begin, time) / self.seconds)
         return round(GUTTER + share * (WIDTH - RIGHT_MARGIN - GUTTER), 2)
 
-    def stretch(self, begin: str, end: str, y: float, *, kind: str, title: str, failed: bool) -> Bar:
+    def make_bar(self, begin: str, end: str, y: float, *, kind: str, title: str, failed: bool) -> Bar:
         """Return a bar from one time to another, wide enough to be visible."""
         x = self.x(begin)
         width = max(2.0, round(self.x(max(begin, end)) - x, 2))

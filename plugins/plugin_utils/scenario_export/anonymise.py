@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ..settings.spec import PREFIX
-from .observed_servers import Written
+from .observed_servers import EstatePart
 
 DOMAIN = "contoso.example"
 #: Keys of an estate with names as their value or below them, and the beginning of the new names.
@@ -38,7 +38,7 @@ _SERVER_SETTINGS = (f"{PREFIX}dead_members", f"{PREFIX}front_ends_done")
 _NEUTRAL_TEXTS = {"who": "somebody", "what": "said so", "reason": "known"}
 
 
-class _Names:
+class _Pseudonyms:
     """The new names, assigned when the old ones first occur."""
 
     def __init__(self) -> None:
@@ -56,9 +56,9 @@ class _Names:
         return self._new[key]
 
 
-def anonymise_estate(estate: Written) -> Written:
+def anonymise_estate(estate: EstatePart) -> EstatePart:
     """Return an estate without names of computers, groups, databases, sites, organisations and people."""
-    names = _Names()
+    names = _Pseudonyms()
     inventory = {settings.get("inventory_name", name): name for name, settings in estate["hosts"].items()}
     anonymous = {key: _anonymise_value(key, value, names) for key, value in estate.items()}
     anonymous |= {"domain": DOMAIN, "settings": _anonymise_settings(estate["settings"], inventory, names)}
@@ -75,7 +75,7 @@ def anonymise_estate(estate: Written) -> Written:
     return anonymous
 
 
-def _anonymise_value(key: str, value: Any, names: _Names) -> Any:
+def _anonymise_value(key: str, value: Any, names: _Pseudonyms) -> Any:
     """Return the value of a key with all names replaced, also below it."""
     if key in _KEYS_WITHOUT_NAMES:
         return dict(value) if isinstance(value, dict) else value
@@ -89,7 +89,7 @@ def _anonymise_value(key: str, value: Any, names: _Names) -> Any:
     return [names.of(kind, name) for name in value] if isinstance(value, list) else names.of(kind, value)
 
 
-def _anonymise_mapping(value: Any, names: _Names) -> Any:
+def _anonymise_mapping(value: Any, names: _Pseudonyms) -> Any:
     """Return what is below a name with all names replaced: a mapping with keys of its own, or a plain value."""
     return (
         {key: _anonymise_value(key, content, names) for key, content in value.items()}
@@ -98,7 +98,7 @@ def _anonymise_mapping(value: Any, names: _Names) -> Any:
     )
 
 
-def _anonymise_settings(settings: Written, inventory: dict[str, str], names: _Names) -> Written:
+def _anonymise_settings(settings: EstatePart, inventory: dict[str, str], names: _Pseudonyms) -> EstatePart:
     """Return settings without names of servers and people. Servers get their new names."""
     anonymous = {}
     for name, value in settings.items():
@@ -111,9 +111,9 @@ def _anonymise_settings(settings: Written, inventory: dict[str, str], names: _Na
     return anonymous
 
 
-def _anonymise_signature(row: Written, inventory: dict[str, str], names: _Names) -> Written:
+def _anonymise_signature(row: EstatePart, inventory: dict[str, str], names: _Pseudonyms) -> EstatePart:
     hosts = [names.of(_COMPUTER, inventory.get(host, host)) for host in row.get("hosts") or []]
-    anonymous: Written = {key: _NEUTRAL_TEXTS.get(key, value) for key, value in row.items() if key != "hosts"}
+    anonymous: EstatePart = {key: _NEUTRAL_TEXTS.get(key, value) for key, value in row.items() if key != "hosts"}
     if hosts:
         anonymous["hosts"] = hosts
     return anonymous

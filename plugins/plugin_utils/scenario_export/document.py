@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 
 from ..settings.host_names import printable_text
-from .observed_servers import Written
+from .observed_servers import EstatePart
 
 _WIDTH = 110
 _MAX_SENTENCE_LENGTH = 1000
@@ -45,7 +45,7 @@ class _Dumper(yaml.SafeDumper):
 _Dumper.add_multi_representer(str, lambda dumper, text: dumper.represent_str(str.__str__(text)))
 
 
-def document(estate: Written, left_out: Sequence[str], *, when: str, name: str) -> str:
+def document(estate: EstatePart, left_out: Sequence[str], *, when: str, name: str) -> str:
     """Return the text of the file. ``left_out``: what the estate does not contain of the servers, as sentences."""
     lines = HEAD.format(when=when, name=name).splitlines()
     if left_out:

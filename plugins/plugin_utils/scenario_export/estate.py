@@ -18,26 +18,26 @@ from ..settings.values import is_blank
 from ..updates.kinds import kind_of
 from ..updates.saved_progress import saved_progress
 from . import groups, machines
-from .observed_servers import MAX_NAME_LENGTH, Names, ObservedServers, Written, hours
+from .observed_servers import MAX_NAME_LENGTH, EstateNames, EstatePart, ObservedServers, hours
 from .packages import offers, package_problems, packages, tools
-from .servers import YEAR, server
-from .settings import ALLOWED, describe_replaced_settings, model_settings
+from .servers import YEAR_HOURS, server
+from .settings import OPERATOR_LIMITS, describe_replaced_settings, model_settings
 
 #: The languages of the lab, by the number of the language in Windows without its country.
 LANGUAGES = {"09": "en", "10": "it", "07": "de"}
-FIVE_YEARS = 5 * YEAR
-#: Gates for which the referee has to know that the operator has signed them.
+FIVE_YEARS_HOURS = 5 * YEAR_HOURS
+#: Preflight checks for which the referee has to know that the operator has confirmed or overridden them.
 _REFEREE_GATES = ("backup_databases", "backup_system_state", "backup_controllers", "package")
 _DOCTOR = "The playbook mailops.exchange.doctor says what is missing."
 _ACCOUNT_FLAGS = {"is locked out": "locked", "has expired": "expired", "password is wrong": "wrong_password"}
 
 
-def estate(observed: ObservedServers) -> Written:
+def estate(observed: ObservedServers) -> EstatePart:
     """Return the estate, with its keys in a readable order. Raises Refused if no server is known well enough."""
     if not observed.usable_hosts:
         reasons = "; ".join(not_modelled(observed)) or "the inventory has none"
         raise Refused(f"no server can be in the model: {reasons}", remedy=_DOCTOR)
-    names = Names(observed)
+    names = EstateNames(observed)
     common, host_settings = model_settings(observed)
     hosts = {
         names.hosts[name]: server(observed, names, name) | offers(host_facts)
@@ -48,7 +48,7 @@ def estate(observed: ObservedServers) -> Written:
     for name, settings in host_settings.items():
         if settings:
             hosts[names.hosts[name]]["settings"] = settings
-    model: Written = {"update": _one_or_list(observed.named), "speed": 0, "language": _language(observed)}
+    model: EstatePart = {"update": _one_or_list(observed.update_names), "speed": 0, "language": _language(observed)}
     model["domain"] = _domain(observed)
     model |= _surroundings(observed, names)
     if prerequisites := [str(update["id"]) for update in observed.updates if update["prerequisite"]]:
@@ -59,9 +59,9 @@ def estate(observed: ObservedServers) -> Written:
         model["packages"] = package_files
     if own_tools := tools(observed, names.hosts):
         model["tools"] = own_tools
-    # The lab must not assume more statements than the operator has made.
+    # The lab must not assume more confirmations than the operator has made.
     model["settings"] = {f"{PREFIX}statements": [], **common}
-    allowed = {name: value for name in ALLOWED if (value := _first_setting(observed, name)) is not None}
+    allowed = {name: value for name in OPERATOR_LIMITS if (value := _first_setting(observed, name)) is not None}
     if allowed:
         model["operator"] = allowed
     if overridden := _confirmed_gates(common):
@@ -78,7 +78,7 @@ def estate(observed: ObservedServers) -> Written:
     return model
 
 
-def _routes(observed: ObservedServers, names: Names, sites: Collection[Any]) -> Written:
+def _routes(observed: ObservedServers, names: EstateNames, sites: Collection[Any]) -> EstatePart:
     """Return the hub sites and the Send connectors, as far as servers of the estate are in them."""
     routes = observed.organization["routes"]
     if not routes:
@@ -110,9 +110,9 @@ def _domain(observed: ObservedServers) -> str:
     return f"{first[:MAX_NAME_LENGTH]}.{rest or 'example'}"
 
 
-def _surroundings(observed: ObservedServers, names: Names) -> Written:
+def _surroundings(observed: ObservedServers, names: EstateNames) -> EstatePart:
     """Return the surroundings of the servers: domain controllers, directory, accounts, connector, organisations."""
-    model: Written = {}
+    model: EstatePart = {}
     controllers = {names.controllers[name]: _controller(observed, names, name) for name in observed.controllers}
     if controllers:
         model["controllers"] = controllers
@@ -131,7 +131,7 @@ def _surroundings(observed: ObservedServers, names: Names) -> Written:
     organizations = directory["organizations"] if directory else {}
     if any(not organization.get("content_filter", True) for organization in organizations.values()):
         model["content_filter"] = False
-    if not _first_setting(observed, "setup_user") and not observed.is_gate_closed("setup_account"):
+    if not _first_setting(observed, "setup_user") and not observed.has_failed_check("setup_account"):
         model["logon"] = "typed"
     if account := _account(observed):
         model["accounts"] = {"exsetup": account}
@@ -146,16 +146,16 @@ def _surroundings(observed: ObservedServers, names: Names) -> Written:
 
 def _first_setting(observed: ObservedServers, setting: str) -> Any:
     """Return a setting from the first server that has it, or None."""
-    values = (settings.get(f"{PREFIX}{setting}") for settings in observed.said.values())
+    values = (settings.get(f"{PREFIX}{setting}") for settings in observed.settings_by_host.values())
     return next((value for value in values if not is_blank(value)), None)
 
 
-def _controller(observed: ObservedServers, names: Names, name: str) -> Written:
+def _controller(observed: ObservedServers, names: EstateNames, name: str) -> EstatePart:
     if name in names.hosts:
         return {}
     controller = observed.controllers[name]
     facts = preflight_facts(controller)
-    model: Written = {"inventory_name": name} if names.controllers[name] != name else {}
+    model: EstatePart = {"inventory_name": name} if names.controllers[name] != name else {}
     if facts["system"]:
         model["os"] = facts["system"]
     model |= machines.machine(facts)
@@ -164,16 +164,16 @@ def _controller(observed: ObservedServers, names: Names, name: str) -> Written:
     return model
 
 
-def _account(observed: ObservedServers) -> Written:
+def _account(observed: ObservedServers) -> EstatePart:
     """Return what is wrong with the account that runs setups."""
-    if not _first_setting(observed, "setup_user") and observed.is_gate_closed("setup_account"):
+    if not _first_setting(observed, "setup_user") and observed.has_failed_check("setup_account"):
         return {"not_given": True}
-    if observed.is_gate_closed("remote_shell"):
+    if observed.has_failed_check("remote_shell"):
         return {"not_organization_admin": True}
     logon = observed.account
     if logon.get("accepted") is False:
         return {flag: True for phrase, flag in _ACCOUNT_FLAGS.items() if phrase in str(logon.get("problem"))}
-    model: Written = {}
+    model: EstatePart = {}
     if (account_groups := logon.get("groups")) is not None:
         flag_by_group = {518: "not_schema_admin", 519: "not_enterprise_admin"}
         model |= {flag: True for number, flag in flag_by_group.items() if number not in account_groups}
@@ -184,11 +184,11 @@ def _account(observed: ObservedServers) -> Written:
     return model
 
 
-def _connector(observed: ObservedServers, names: Names) -> Written:
+def _connector(observed: ObservedServers, names: EstateNames) -> EstatePart:
     for name, facts in observed.usable_hosts.items():
         connector = facts["connector"] or {}
         if connector.get("installed"):
-            model: Written = {"host": names.hosts[name]}
+            model: EstatePart = {"host": names.hosts[name]}
             if connector.get("custom_maps"):
                 model["custom_maps"] = True
             if connector.get("custom_maps") and connector.get("maps_given"):
@@ -197,7 +197,7 @@ def _connector(observed: ObservedServers, names: Names) -> Written:
     return {}
 
 
-def _auth_certificate(observed: ObservedServers) -> Written:
+def _auth_certificate(observed: ObservedServers) -> EstatePart:
     """Return the state of the certificate with which the servers authenticate to each other."""
     organization = observed.organization
     thumbprint = organization["authentication"]
@@ -215,10 +215,10 @@ def _auth_certificate(observed: ObservedServers) -> Written:
         return {"missing": True}
     now = observed.time
     hours_left = hours(min((datetime.fromisoformat(certificate).timestamp() - now) / 3600 for certificate in ends)) or 0
-    return {"ends": hours_left} if hours_left < FIVE_YEARS - 24 else {}
+    return {"ends": hours_left} if hours_left < FIVE_YEARS_HOURS - 24 else {}
 
 
-def _organizations(observed: ObservedServers, names: Names) -> Written:
+def _organizations(observed: ObservedServers, names: EstateNames) -> EstatePart:
     """Return the hosts of each organisation, if there are several, or one with another name than the domain."""
     members: dict[str, list[str]] = {}
     for name, facts in observed.usable_hosts.items():
@@ -253,9 +253,9 @@ def not_modelled(observed: ObservedServers) -> list[str]:
 
 def _not_modelled(observed: ObservedServers) -> Iterator[str]:
     yield from (
-        f"{name} is not in the model: {reason}" for name in observed.hosts if (reason := observed.missing(name))
+        f"{name} is not in the model: {reason}" for name in observed.hosts if (reason := observed.why_unusable(name))
     )
-    for group, computers in groups.missing_members(observed, Names(observed)).items():
+    for group, computers in groups.missing_members(observed, EstateNames(observed)).items():
         yield f"{group} is in the model without {', '.join(computers)}, which this run does not read."
     for key in (update["id"] for update in observed.updates if kind_of(update).installs_by_tasks):
         yield f"{key}: a lab tool replaces its installer."

@@ -12,23 +12,28 @@ from ..dag.state import HEALTHY, MOUNTED
 from ..formats.cluster import ClusterFacts, GroupFacts
 from ..formats.dag import DagFacts, DatabaseFacts
 from ..formats.organization import MailboxDatabase
-from .observed_servers import Names, ObservedServers, Written
+from .observed_servers import EstateNames, EstatePart, ObservedServers
 
 #: States of a copy that the lab can simulate. Copies in a transient state count as healthy.
 COPY_STATES = ("Suspended", "Failed", "FailedAndSuspended", "Seeding", "Resynchronizing")
 
 
-def clusters(observed: ObservedServers, names: Names) -> dict[str, Written]:
+def clusters(observed: ObservedServers, names: EstateNames) -> dict[str, EstatePart]:
     """Return the server clusters by their names, as the first running node sees them."""
-    model: dict[str, Written] = {}
+    model: dict[str, EstatePart] = {}
     for facts in observed.usable_hosts.values():
-        view = facts["cluster"]
-        if view and view.get("service") == "running" and view["name"] and view["name"] not in model:
-            model[view["name"]] = _drop_unknown(_cluster(observed, names, view))
+        cluster_facts = facts["cluster"]
+        if (
+            cluster_facts
+            and cluster_facts.get("service") == "running"
+            and cluster_facts["name"]
+            and cluster_facts["name"] not in model
+        ):
+            model[cluster_facts["name"]] = _drop_unknown(_cluster(observed, names, cluster_facts))
     return model
 
 
-def unavailable_nodes(observed: ObservedServers, names: Names) -> dict[str, str]:
+def unavailable_nodes(observed: ObservedServers, names: EstateNames) -> dict[str, str]:
     """Return the nodes that are not up, with their state in the words of the estate."""
     states: dict[str | None, str] = {}
     for facts in observed.usable_hosts.values():
@@ -39,24 +44,26 @@ def unavailable_nodes(observed: ObservedServers, names: Names) -> dict[str, str]
     return {name: state for name, state in states.items() if name and state in ("paused", "down")}
 
 
-def _cluster(observed: ObservedServers, names: Names, view: ClusterFacts) -> Written:
-    nodes = sorted(view["nodes"], key=lambda node: view["nodes"][node]["id"])
-    model: Written = {"nodes": names.all_of(nodes)}
+def _cluster(observed: ObservedServers, names: EstateNames, cluster_facts: ClusterFacts) -> EstatePart:
+    nodes = sorted(cluster_facts["nodes"], key=lambda node: cluster_facts["nodes"][node]["id"])
+    model: EstatePart = {"nodes": names.all_of(nodes)}
     servers = {}
     others = {}
-    for name, group in view["groups"].items():
+    for name, group in cluster_facts["groups"].items():
         owner = names.of(group["owner"])
         if group["quorum"]:
             model["quorum"] = {"group": name, "owner": owner}
         elif group["virtual_server"]:
-            servers[name] = _virtual_server(observed, names, name, group, nodes, view)
+            servers[name] = _virtual_server(observed, names, name, group, nodes, cluster_facts)
         else:
             others[name] = {"owner": owner}
             if group["state"] in ("offline", "failed"):
                 others[name]["state"] = group["state"]
-    if view["quorum_resource"] is None:
+    if cluster_facts["quorum_resource"] is None:
         model.setdefault("quorum", {})["found"] = False
-    coordinators = [row for row in view["resources"].values() if row["type"] == "Distributed Transaction Coordinator"]
+    coordinators = [
+        row for row in cluster_facts["resources"].values() if row["type"] == "Distributed Transaction Coordinator"
+    ]
     if any(row["state"] == "offline" for row in coordinators):
         model["msdtc"] = "offline"
     if servers:
@@ -67,9 +74,14 @@ def _cluster(observed: ObservedServers, names: Names, view: ClusterFacts) -> Wri
 
 
 def _virtual_server(
-    observed: ObservedServers, names: Names, name: str, group: GroupFacts, nodes: list[str], view: ClusterFacts
-) -> Written:
-    model: Written = {"owner": names.of(group["owner"])}
+    observed: ObservedServers,
+    names: EstateNames,
+    name: str,
+    group: GroupFacts,
+    nodes: list[str],
+    cluster_facts: ClusterFacts,
+) -> EstatePart:
+    model: EstatePart = {"owner": names.of(group["owner"])}
     restricted_to = group["hold"]["possible_owners"] if group["hold"] else None
     possible = names.all_of(restricted_to or group["possible_owners"])
     if sorted(possible) != sorted(names.all_of(nodes)):
@@ -80,7 +92,7 @@ def _virtual_server(
     entry = observed.directory_entry(str(group["network_name"]).upper())
     if entry and entry["product"]:
         model |= {"product": entry["product"], "service_pack": entry["service_pack"]}
-    states = [row["state"] for row in view["resources"].values() if row["group"] == name]
+    states = [row["state"] for row in cluster_facts["resources"].values() if row["group"] == name]
     if "failed" in states or group["state"] == "failed":
         model["state"] = "failed"
     elif group["state"] == "offline":
@@ -90,30 +102,36 @@ def _virtual_server(
     return model
 
 
-def _drop_unknown(model: Written) -> Written:
+def _drop_unknown(model: EstatePart) -> EstatePart:
     """Return the same without unknown values. A node that was not read may own groups."""
     inner = {key: _drop_unknown(value) if isinstance(value, dict) else value for key, value in model.items()}
     return {key: value for key, value in inner.items() if value is not None}
 
 
-def missing_members(observed: ObservedServers, names: Names) -> dict[str, list[str]]:
-    """Return the groups and clusters with computers that are missing in the estate, and these computers."""
+def missing_members(observed: ObservedServers, names: EstateNames) -> dict[str, list[str]]:
+    """Return the DAGs and clusters with computers that are missing in the estate, and these computers."""
     members = {name: list(dag["members"]) for name, dag in observed.dags.items() if names.all_of(dag["members"])}
-    views = [view for facts in observed.usable_hosts.values() if (view := facts["cluster"])]
-    members |= {view["name"]: list(view["nodes"]) for view in views if view["name"]}
+    all_cluster_facts = [
+        cluster_facts for facts in observed.usable_hosts.values() if (cluster_facts := facts["cluster"])
+    ]
+    members |= {
+        cluster_facts["name"]: list(cluster_facts["nodes"])
+        for cluster_facts in all_cluster_facts
+        if cluster_facts["name"]
+    }
     missing = {
         name: [computer for computer in computers if not names.of(computer)] for name, computers in members.items()
     }
     return {name: computers for name, computers in missing.items() if computers}
 
 
-def dag_models(observed: ObservedServers, names: Names) -> dict[str, Written]:
+def dag_models(observed: ObservedServers, names: EstateNames) -> dict[str, EstatePart]:
     """Return the database availability groups."""
     return {name: _dag(names, dag) for name, dag in observed.dags.items() if names.all_of(dag["members"])}
 
 
-def _dag(names: Names, dag: DagFacts) -> Written:
-    model: Written = {"members": names.all_of(dag["members"])}
+def _dag(names: EstateNames, dag: DagFacts) -> EstatePart:
+    model: EstatePart = {"members": names.all_of(dag["members"])}
     witness = dag["witness"]
     model["witness"] = witness.lower() if witness else None
     if core := names.of(dag["manager"]):
@@ -128,10 +146,10 @@ def _dag(names: Names, dag: DagFacts) -> Written:
     return model
 
 
-def _database(names: Names, database: DatabaseFacts) -> Written:
+def _database(names: EstateNames, database: DatabaseFacts) -> EstatePart:
     copies = database["copies"]
     order = sorted(copies, key=lambda member: (copies[member]["preference"], member))
-    model: Written = {"copies": names.all_of(order)}
+    model: EstatePart = {"copies": names.all_of(order)}
     if (active := names.of(database["active"])) and active != model["copies"][0]:
         model["active"] = active
     model |= _unused_flags(database)
@@ -149,7 +167,7 @@ def _database(names: Names, database: DatabaseFacts) -> Written:
     return model
 
 
-def databases(observed: ObservedServers, names: Names, dags: Mapping[str, Written]) -> dict[str, Any]:
+def databases(observed: ObservedServers, names: EstateNames, dags: Mapping[str, EstatePart]) -> dict[str, Any]:
     """Return the databases without copies that are in no DAG."""
     in_dags = {name for dag in dags.values() for name in dag["databases"]}
     model = {}
@@ -160,8 +178,8 @@ def databases(observed: ObservedServers, names: Names, dags: Mapping[str, Writte
     return model
 
 
-def _unused_flags(database: DatabaseFacts | MailboxDatabase) -> Written:
-    model: Written = {"recovery": True} if database.get("recovery") else {}
+def _unused_flags(database: DatabaseFacts | MailboxDatabase) -> EstatePart:
+    model: EstatePart = {"recovery": True} if database.get("recovery") else {}
     if database["mounted"] is False:
         model["mounted"] = False
     return model

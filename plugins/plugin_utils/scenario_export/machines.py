@@ -14,7 +14,7 @@ from ..gates import interfering
 from ..gates.concurrent_work import BACKUPS, HARMLESS_FILE_RENAMES, INSTALLERS, UNSURE_INSTALLER
 from ..gates.model import preflight_facts, read_data
 from ..hosts.process_names import MODERN_INSTALLERS
-from .observed_servers import Written, hours
+from .observed_servers import EstatePart, hours
 
 MEGABYTE = 2**20
 #: Beginnings of the names of databases, and their kind in the estate.
@@ -33,9 +33,9 @@ _START_TYPES = {"auto": "auto", "demand": "manual", "manual": "manual", "disable
 _STANDALONE_PROGRAMS = frozenset({*INSTALLERS, *MODERN_INSTALLERS, UNSURE_INSTALLER, *BACKUPS})
 
 
-def machine(facts: PreflightFacts) -> Written:
-    """Return the parts that any computer has in the estate, from the facts for the gates."""
-    model: Written = {}
+def machine(facts: PreflightFacts) -> EstatePart:
+    """Return the parts that any computer has in the estate, from the facts for the preflight checks."""
+    model: EstatePart = {}
     if abs(drift := facts["drift"] or 0) > TOLERATED_SKEW:
         model["clock_skew"] = round(drift)
     if facts.get("rights") == "none":
@@ -56,9 +56,9 @@ def pending_restart(facts: PreflightFacts) -> str | None:
     return min(reasons, key=lambda reason: reason == RESTARTS[HARMLESS_FILE_RENAMES], default=None)
 
 
-def exchange_drives(facts: PreflightFacts) -> Written:
+def exchange_drives(facts: PreflightFacts) -> EstatePart:
     """Return the drives with the programs and the mail queue of Exchange 2013 or later, unless they are on C:."""
-    model: Written = {}
+    model: EstatePart = {}
     for volume, row in (facts.get("drives") or {}).items():
         letter = volume[0].upper()
         purposes = row["for"]
@@ -71,7 +71,7 @@ def exchange_drives(facts: PreflightFacts) -> Written:
 
 
 def _processes(facts: PreflightFacts) -> Iterator[str]:
-    """Yield the programs that a gate looks for, and that do not belong to a service."""
+    """Yield the programs that a preflight check looks for, and that do not belong to a service."""
     services = facts.get("services") or {}
     explained = set(interfering.interfering_programs(facts["processes"] or [], services))
     open_files = read_data("setup.yml")["open_files"]
@@ -119,7 +119,7 @@ def service(
 ) -> Any:
     """Return a service in the form of the estate, if possible as one word. ``refuses``: it cannot be stopped."""
     default_start_type = "auto" if state == "running" else "manual"
-    details: Written = {"start_type": start} if start not in (None, default_start_type) else {}
+    details: EstatePart = {"start_type": start} if start not in (None, default_start_type) else {}
     if display and display != name:
         details["display_name"] = display
     if refuses:
@@ -129,7 +129,7 @@ def service(
     return {"state": state, **details} if details else state
 
 
-def backups(facts: PreflightFacts, others: Iterable[PreflightFacts] = ()) -> Written:
+def backups(facts: PreflightFacts, others: Iterable[PreflightFacts] = ()) -> EstatePart:
     """Return the ages of a computer's backups from its event logs, without databases of Exchange 2013 and later.
 
     ``others``: the facts of the other nodes in its cluster, because each backs up what it has at that moment.
@@ -137,7 +137,7 @@ def backups(facts: PreflightFacts, others: Iterable[PreflightFacts] = ()) -> Wri
     evidence = facts["backup"]
     if not evidence or evidence["problem"] or facts.get("server_backup"):
         return {}
-    model: Written = {"system_state": hours(evidence["system_state"])}
+    model: EstatePart = {"system_state": hours(evidence["system_state"])}
     if (engine := evidence["engine"]) is None:
         return model
     engines = (node_facts["backup"]["engine"] for node_facts in others if node_facts["backup"])

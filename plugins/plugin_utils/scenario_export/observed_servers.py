@@ -21,7 +21,8 @@ from ..gates.model import preflight_facts
 from ..updates.problems import why_not_read
 from ..updates.security import build_numbers
 
-Written = dict[str, Any]
+EstatePart = dict[str, Any]
+"""An estate of the lab, or a part of one, as it is written to the file."""
 
 MAX_NAME_LENGTH = 15
 """Maximum length of the names of computers and clusters."""
@@ -40,16 +41,16 @@ class ObservedServers:
     dags: Mapping[str, DagFacts] = field(default_factory=dict)
     connections: Mapping[str, str] = field(default_factory=dict)
     """The connection plugin of each host (winrm, rpc)."""
-    said: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    settings_by_host: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     """The settings of each host from the inventory."""
-    named: Sequence[str] = ()
-    """The updates as the operator has named them. A release has one name."""
+    update_names: Sequence[str] = ()
+    """The updates as the operator has specified them. A release has one name."""
     updates: Sequence[Update] = ()
     """The same updates and their prerequisites, as entries of the catalogue."""
     gates: Sequence[CheckResult] = ()
-    """The results of the gates."""
+    """The results of the preflight checks."""
 
-    def is_gate_closed(self, gate: str, host: str | None = None) -> bool:
+    def has_failed_check(self, gate: str, host: str | None = None) -> bool:
         """Return whether a check has failed, for any host or for the given one."""
         return any(
             row["id"] == gate and row["result"] == "failed" and host in (None, row["host"]) for row in self.gates
@@ -67,7 +68,7 @@ class ObservedServers:
     @property
     def usable_hosts(self) -> dict[str, HostFacts]:
         """The hosts with sufficient data: they have Exchange, and the cluster of a node was read."""
-        return {name: facts for name, facts in self.hosts.items() if not self.missing(name)}
+        return {name: facts for name, facts in self.hosts.items() if not self.why_unusable(name)}
 
     def preflight_facts(self, host: str) -> PreflightFacts:
         """Return the facts that the preflight checks have read of a host. Empty if they have read none."""
@@ -78,7 +79,7 @@ class ObservedServers:
         """The latest time that a server has reported, in epoch seconds."""
         return max(float(self.preflight_facts(name)["time"] or 0) for name in self.usable_hosts)
 
-    def missing(self, host: str) -> str:
+    def why_unusable(self, host: str) -> str:
         """Return why a host cannot be in the estate, or "" if it can."""
         facts = self.hosts[host]
         if "exchange" not in facts or facts.get("unreachable"):
@@ -88,7 +89,7 @@ class ObservedServers:
         return str(facts["cluster_problem"]) if facts["exchange"]["clustered"] and not facts["cluster"] else ""
 
 
-class Names:
+class EstateNames:
     """The names of computers in the estate. They are the real ones, spelled as in the inventory if possible."""
 
     def __init__(self, observed: ObservedServers) -> None:
@@ -147,4 +148,4 @@ def hours(value: object) -> float | None:
     return round(float(str(value)), 1) if value is not None else None
 
 
-__all__ = ["Names", "ObservedServers", "Written", "hours", "is_modern", "unused_name", "valid_computer_name"]
+__all__ = ["EstateNames", "EstatePart", "ObservedServers", "hours", "is_modern", "unused_name", "valid_computer_name"]

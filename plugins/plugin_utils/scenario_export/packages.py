@@ -14,10 +14,10 @@ from ..formats.update import Update, unknown_update
 from ..gates.model import preflight_facts
 from ..updates.kinds import kind_of
 from ..updates.task_updates import WINDOWS_UPDATES, articles_of, is_needed, task_update_facts
-from .observed_servers import ObservedServers, Written, is_modern
+from .observed_servers import EstatePart, ObservedServers, is_modern
 
 
-def packages(observed: ObservedServers) -> dict[str, Written]:
+def packages(observed: ObservedServers) -> dict[str, EstatePart]:
     """Return the package of each update with its real file."""
     files = _source_files(observed)
     return {str(update["id"]): _package(update, files) for update in observed.updates if kind_of(update).has_package}
@@ -35,7 +35,7 @@ def tools(observed: ObservedServers, names: Mapping[str, str]) -> dict[str, list
     }
 
 
-def offers(facts: HostFacts) -> Written:
+def offers(facts: HostFacts) -> EstatePart:
     """Return what Windows Update offers a server, if the run has searched.
 
     The run on the model has the same settings, so each update is in a category that they accept.
@@ -52,8 +52,8 @@ def offers(facts: HostFacts) -> Written:
     return {"windows_updates": offered}
 
 
-def package_problems(observed: ObservedServers) -> Written:
-    """Return what is wrong with the packages of the run, according to the gates."""
+def package_problems(observed: ObservedServers) -> EstatePart:
+    """Return what is wrong with the packages of the run, according to the preflight checks."""
     files = _source_files(observed)
     for update in observed.updates:
         package = update["package"]
@@ -74,11 +74,11 @@ def _source_files(observed: ObservedServers) -> dict[str, SourceFile]:
     return {path.casefold(): row for host_files in files for path, row in host_files.items()}
 
 
-def _package(update: Update, files: Mapping[str, SourceFile]) -> Written:
+def _package(update: Update, files: Mapping[str, SourceFile]) -> EstatePart:
     package = update["package"]
     result = update["result"]
     path = str(package["path"] or package["file"] or "")
-    model: Written = {"product": update["product"], "kind": _kind(update)}
+    model: EstatePart = {"product": update["product"], "kind": _kind(update)}
     if kind_of(update).is_cumulative_update:
         path = ""
     if name := re.split(r"[\\/]", path)[-1]:

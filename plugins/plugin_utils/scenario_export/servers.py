@@ -19,9 +19,9 @@ from ..gates.authentication import SERVER_AUTHENTICATION
 from ..gates.model import preflight_facts, read_data
 from ..updates.procedures import PROCEDURES
 from . import machines
-from .observed_servers import Names, ObservedServers, Written, hours, is_modern
+from .observed_servers import EstateNames, EstatePart, ObservedServers, hours, is_modern
 
-YEAR = 8760.0
+YEAR_HOURS = 8760.0
 _HOTFIX = re.compile(r"(KB|Q)[0-9]{6,7}")
 _START_TYPES = {"auto": "automatic", "manual": "manual", "disabled": "disabled"}
 _BALANCERS = {"nlb": "nlb", "hook": "hardware", "none": "none"}
@@ -31,13 +31,13 @@ _CORE_55 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MS
 _DISABLED_BY_DEFAULT = ("POP3Svc", "IMAP4Svc", "NntpSvc")
 
 
-def server(observed: ObservedServers, names: Names, name: str) -> Written:
+def server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePart:
     """Return the host of the estate. ``name``: its name in the inventory."""
     host = observed.hosts[name]
     exchange = host["exchange"]
     facts = observed.preflight_facts(name)
     system = exchange["os"]["name"]
-    model: Written = {"os": "windows11" if system == "workstation" else system}
+    model: EstatePart = {"os": "windows11" if system == "workstation" else system}
     if name != names.hosts[name]:
         model["inventory_name"] = name
     if exchange["os"]["service_pack"] or not is_modern(exchange):
@@ -55,7 +55,7 @@ def server(observed: ObservedServers, names: Names, name: str) -> Written:
     model |= _load_balancing(host) | machines.machine(facts)
     if facts.get("keeps_no_passwords"):
         model["keeps_no_passwords"] = True
-    elif observed.is_gate_closed("setup_account", name) and observed.account.get("accepted") is not False:
+    elif observed.has_failed_check("setup_account", name) and observed.account.get("accepted") is not False:
         model["setup_rights"] = False
     if restart_reason := machines.pending_restart(facts):
         model["pending_restart"] = restart_reason if is_modern(exchange) else True
@@ -83,11 +83,11 @@ def _cluster_node_facts(observed: ObservedServers, host: HostFacts) -> list[Pref
     return [preflight_facts(facts) for facts in nodes]
 
 
-def _legacy_server(observed: ObservedServers, names: Names, name: str) -> Written:
+def _legacy_server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePart:
     """Return what only a server with Exchange 2003 or earlier has."""
     host = observed.hosts[name]
     exchange = host["exchange"]
-    model: Written = {"service_pack": exchange["service_pack"] or 0}
+    model: EstatePart = {"service_pack": exchange["service_pack"] or 0}
     if exchange["edition"]:
         model["edition"] = exchange["edition"]
     if exchange["suite_service_pack"]:
@@ -140,7 +140,7 @@ def _plain_service(name: str, service: ServiceFacts) -> Any:
     return machines.service(name, "", "running" if service["state"] == "running" else "stopped", service["start_type"])
 
 
-def _modern_server(observed: ObservedServers, names: Names, name: str) -> Written:
+def _modern_server(observed: ObservedServers, names: EstateNames, name: str) -> EstatePart:
     """Return what only a server with Exchange 2013 or later has."""
     host = observed.hosts[name]
     exchange = host["exchange"]
@@ -148,7 +148,7 @@ def _modern_server(observed: ObservedServers, names: Names, name: str) -> Writte
     computer = exchange["computer_name"]
     server_facts = observed.organization["servers"].get(computer or "") or read_as(OrganizationServer, {}, name)
     entry = observed.directory_entry(computer)
-    model: Written = {"build": exchange["build"]}
+    model: EstatePart = {"build": exchange["build"]}
     if exchange["role"] != "mailbox":
         model["role"] = exchange["role"]
     if exchange["role"] == "edge" and entry:
@@ -171,7 +171,7 @@ def _modern_server(observed: ObservedServers, names: Names, name: str) -> Writte
     if any(name.endswith(":444") for name in facts.get("lost_web_certificates") or []):
         model["lost_certificate"] = True
     ends = _hours_until_expiry(server_facts, facts, facts["time"] or 0)
-    if ends is not None and ends < YEAR - 24:
+    if ends is not None and ends < YEAR_HOURS - 24:
         model["certificate_ends"] = ends
     return model
 
@@ -183,11 +183,11 @@ def _inactive_components(server_facts: OrganizationServer) -> Iterator[tuple[str
             yield name, states
 
 
-def _activation_limits(observed: ObservedServers, computer: str, server_facts: OrganizationServer) -> Written:
+def _activation_limits(observed: ObservedServers, computer: str, server_facts: OrganizationServer) -> EstatePart:
     """Return an administrator's limits for the databases that the server takes over."""
     member = next((dag["members"][computer] for dag in observed.dags.values() if computer in dag["members"]), None)
     policy = (member and member.get("policy")) or server_facts["activation_policy"]
-    model: Written = {"activation_policy": policy} if policy not in (None, UNRESTRICTED) else {}
+    model: EstatePart = {"activation_policy": policy} if policy not in (None, UNRESTRICTED) else {}
     if member and member.get("move_now"):
         model["move_now"] = True
     if member and member["max_active"] is not None:
@@ -239,7 +239,7 @@ def _hours_until_expiry(server_facts: OrganizationServer, facts: PreflightFacts,
     return hours(min(ends, default=None))
 
 
-def _modern_backups(observed: ObservedServers, exchange: Exchange) -> Written:
+def _modern_backups(observed: ObservedServers, exchange: Exchange) -> EstatePart:
     """Return the oldest last full backup of the databases that are active on the server, and whether one is running."""
     databases = observed.organization["databases"]
     active = [database for database in (databases or {}).values() if database["server"] == exchange["computer_name"]]
@@ -255,7 +255,7 @@ def _modern_backups(observed: ObservedServers, exchange: Exchange) -> Written:
     return {**running, "databases": hours((now - oldest) / 3600)}
 
 
-def _load_balancing(host: HostFacts) -> Written:
+def _load_balancing(host: HostFacts) -> EstatePart:
     """Return the load-balanced pool of the server."""
     rotation = host["rotation"]
     if not rotation or not rotation.get("set"):

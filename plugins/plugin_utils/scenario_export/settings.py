@@ -10,12 +10,12 @@ from typing import Any
 
 from ..settings.spec import PREFIX
 from ..settings.values import is_blank
-from .observed_servers import ObservedServers, Written
+from .observed_servers import EstatePart, ObservedServers
 
 #: Limits for what is out of service at once. The estate has them elsewhere, so that the lab's referee knows them, too.
-ALLOWED = ("members_at_once", "sites_at_once", "copies_left")
+OPERATOR_LIMITS = ("members_at_once", "sites_at_once", "copies_left")
 #: Settings that the lab sets itself, or that the estate expresses differently.
-SAID_OTHERWISE = frozenset(
+NOT_COPIED = frozenset(
     {
         "hosts",
         "controllers",
@@ -74,11 +74,11 @@ SAID_OTHERWISE = frozenset(
         "codepage",
         "records",
         "metrics",
-        *ALLOWED,
+        *OPERATOR_LIMITS,
     }
 )
 #: Custom parts of a run that the lab cannot simulate, and what happens instead.
-REPLACED = {
+NOT_SIMULATED = {
     "start_after": "",
     "stop_after": "the end of the maintenance window is ignored",
     "hooks": "",
@@ -95,9 +95,9 @@ REPLACED = {
 }
 
 
-def model_settings(observed: ObservedServers) -> tuple[Written, dict[str, Written]]:
+def model_settings(observed: ObservedServers) -> tuple[EstatePart, dict[str, EstatePart]]:
     """Return the settings that all hosts share, and the remaining ones of each host."""
-    by_host = {name: _copied_settings(observed.said.get(name) or {}) for name in observed.usable_hosts}
+    by_host = {name: _copied_settings(observed.settings_by_host.get(name) or {}) for name in observed.usable_hosts}
     first: Mapping[str, Any] = next(iter(by_host.values()), {})
     common = {
         key: value for key, value in first.items() if all(settings.get(key) == value for settings in by_host.values())
@@ -107,16 +107,21 @@ def model_settings(observed: ObservedServers) -> tuple[Written, dict[str, Writte
     }
 
 
-def _copied_settings(settings: Mapping[str, Any]) -> Written:
-    excluded = {f"{PREFIX}{name}" for name in (*SAID_OTHERWISE, *REPLACED)}
+def _copied_settings(settings: Mapping[str, Any]) -> EstatePart:
+    excluded = {f"{PREFIX}{name}" for name in (*NOT_COPIED, *NOT_SIMULATED)}
     return {name: value for name, value in sorted(settings.items()) if name not in excluded and not is_blank(value)}
 
 
 def describe_replaced_settings(observed: ObservedServers) -> list[str]:
     """Return sentences on the settings that the lab simulates differently."""
-    given = {name for settings in observed.said.values() for name, value in settings.items() if not is_blank(value)}
+    given = {
+        name
+        for settings in observed.settings_by_host.values()
+        for name, value in settings.items()
+        if not is_blank(value)
+    }
     return [
         f"{PREFIX}{name}: {replacement}"
-        for name, replacement in REPLACED.items()
+        for name, replacement in NOT_SIMULATED.items()
         if replacement and f"{PREFIX}{name}" in given
     ]

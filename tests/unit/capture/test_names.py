@@ -66,7 +66,7 @@ def test_no_name_is_left_in_any_form_and_case(seed: int) -> None:
     name, domain = chosen.choice(NAMES), chosen.choice(DOMAINS)
     names = disguise(f"{name}.{domain}")
     form = chosen.choice(FORMS).format(name=chosen.choice((str.upper, str.lower, str.title))(name), domain=domain)
-    text = names.text(form)
+    text = names.replace_in_text(form)
     # The type of a part in a distinguished name is not a name.
     told = re.sub(r"(?:CN|DC)=", "", text)
     assert not has(told, name), text
@@ -78,12 +78,16 @@ def test_the_same_name_is_always_replaced_by_the_same(seed: int) -> None:
     chosen = random.Random(seed)
     name, other, domain = chosen.choice(NAMES), chosen.choice(NAMES), chosen.choice(DOMAINS)
     names = disguise(*dict.fromkeys((name, other, "qqq")))
-    first, second = names.text(name).casefold(), names.text(other).casefold()
+    first, second = names.replace_in_text(name).casefold(), names.replace_in_text(other).casefold()
     assert (first == second) == (name == other)
     form = chosen.choice(FORMS)
     # The replacement of a whole name consists of the replacements of its parts.
-    expected = names.text(form.format(name="qqq", domain=domain)).casefold().replace(names.text("qqq"), first)
-    assert names.text(form.format(name=name.upper(), domain=domain)).casefold() == expected
+    expected = (
+        names.replace_in_text(form.format(name="qqq", domain=domain))
+        .casefold()
+        .replace(names.replace_in_text("qqq"), first)
+    )
+    assert names.replace_in_text(form.format(name=name.upper(), domain=domain)).casefold() == expected
 
 
 @pytest.mark.parametrize("seed", range(120))
@@ -95,7 +99,7 @@ def test_no_password_is_left(seed: int) -> None:
         chosen.choice(("", "Transport ", "The password is ", "/p:", '"')),
         chosen.choice(("", " ", '"', ",")),
     )
-    for read in (names.text, names.line, names.state):
+    for read in (names.replace_in_text, names.replace_in_command, names.replace_in_state):
         text = read(f"{before}{secret}{after}")
         found = has(text, secret) if secret[0].isalnum() and secret[-1].isalnum() else secret in text
         assert not found, text
@@ -104,12 +108,16 @@ def test_no_password_is_left(seed: int) -> None:
 @pytest.mark.parametrize("secret", ["mail", "Exchange", "mailbox"])
 def test_a_password_that_is_a_word_of_every_capture_is_not_told_by_its_absence(secret: str) -> None:
     text = "Microsoft Exchange Mailbox Assistants, Simple Mail Transfer Protocol"
-    assert disguise("ex1", secrets=(secret,)).text(text) == text
+    assert disguise("ex1", secrets=(secret,)).replace_in_text(text) == text
 
 
 def test_a_password_that_is_a_number_is_no_answer() -> None:
     names = disguise(secrets=("20261010",))
-    assert (names.number(20261010), names.number(2026), names.text("0 20261010 7")) == (0, 2026, "0 removed 7")
+    assert (names.number(20261010), names.number(2026), names.replace_in_text("0 20261010 7")) == (
+        0,
+        2026,
+        "0 removed 7",
+    )
 
 
 @pytest.mark.parametrize(
@@ -127,32 +135,35 @@ def test_a_password_that_is_a_number_is_no_answer() -> None:
     ],
 )
 def test_what_says_nothing_of_a_site_stays(text: str) -> None:
-    assert disguise("ex1").text(text) == text
+    assert disguise("ex1").replace_in_text(text) == text
 
 
 def test_a_server_named_like_a_word_leaves_that_word_where_it_can_be_no_name() -> None:
     names = disguise("exchange", "mailbox", "dc")
     key = 'reg query "HKLM\\SOFTWARE\\Microsoft\\Exchange\\Setup"'
-    assert names.line(key) == key
-    assert names.state("Mailbox, ClientAccess") == "Mailbox, ClientAccess"
-    assert names.text("Microsoft Exchange Transport") == "Microsoft Exchange Transport"
-    assert names.text("Mailbox of EXCHANGE") == "Server2 of SERVER1"
-    assert names.text("CN=DC,DC=dc") == "CN=SERVER3,DC=server3"
+    assert names.replace_in_command(key) == key
+    assert names.replace_in_state("Mailbox, ClientAccess") == "Mailbox, ClientAccess"
+    assert names.replace_in_text("Microsoft Exchange Transport") == "Microsoft Exchange Transport"
+    assert names.replace_in_text("Mailbox of EXCHANGE") == "Server2 of SERVER1"
+    assert names.replace_in_text("CN=DC,DC=dc") == "CN=SERVER3,DC=server3"
 
 
 def test_a_server_called_server_leaves_microsofts_names() -> None:
     path = r"C:\Program Files\Microsoft\Exchange Server\V15\Bin\ExSetup.exe"
     found = disguise("server")
-    assert found.text(path) == path
+    assert found.replace_in_text(path) == path
     backup = "Microsoft Exchange Server Extension for Windows Server Backup"
-    assert found.text(f"{backup} of SERVER") == f"{backup} of SERVER1"
+    assert found.replace_in_text(f"{backup} of SERVER") == f"{backup} of SERVER1"
 
 
 def test_a_server_named_like_a_state_file_leaves_the_file_its_name() -> None:
     found = disguise("exchange")
     asked = r'if exist "C:\mailops\roll\exchange.json" (type "C:\mailops\roll\exchange.json") else (echo exchange)'
-    assert found.line(asked) == asked
-    assert found.text(r"C:\mailops\roll\exchange.json of exchange") == r"C:\mailops\roll\exchange.json of server1"
+    assert found.replace_in_command(asked) == asked
+    assert (
+        found.replace_in_text(r"C:\mailops\roll\exchange.json of exchange")
+        == r"C:\mailops\roll\exchange.json of server1"
+    )
 
 
 def test_every_state_file_and_file_of_a_run_keeps_its_name() -> None:
@@ -161,7 +172,7 @@ def test_every_state_file_and_file_of_a_run_keeps_its_name() -> None:
     names = {name for text in texts for name in re.findall(r'"([a-z][a-z_-]*\.(?:json|txt|cmd))"', text)}
     assert {"services.json", "unwell.json"} <= names
     asked = [f'type "C:\\Windows\\mailops\\roll\\{name}"' for name in sorted(names)]
-    assert [disguise().line(line) for line in asked] == asked
+    assert [disguise().replace_in_command(line) for line in asked] == asked
 
 
 @pytest.mark.parametrize(
@@ -175,7 +186,7 @@ def test_every_state_file_and_file_of_a_run_keeps_its_name() -> None:
     ],
 )
 def test_what_is_asked_of_the_runs_own_folder_and_tasks_stays(asked: str) -> None:
-    assert disguise().line(asked) == disguise().text(asked) == asked
+    assert disguise().replace_in_command(asked) == disguise().replace_in_text(asked) == asked
 
 
 @pytest.mark.parametrize(
@@ -189,28 +200,28 @@ def test_what_is_asked_of_the_runs_own_folder_and_tasks_stays(asked: str) -> Non
     ],
 )
 def test_identifiers_keep_their_form(text: str, expected: str) -> None:
-    assert disguise().text(text).casefold() == expected.casefold()
+    assert disguise().replace_in_text(text).casefold() == expected.casefold()
 
 
 def test_a_thumbprint_is_the_same_with_and_without_blanks() -> None:
     names, print_ = disguise(), "a1b2c3d4e5f60718293a4b5c6d7e8f9001122334"
     spaced = " ".join(print_[at : at + 2] for at in range(0, 40, 2))
-    assert names.text(print_) != print_
-    assert names.text(spaced).replace(" ", "") == names.text(print_)
-    assert names.text(print_.upper()) == names.text(print_).upper()
+    assert names.replace_in_text(print_) != print_
+    assert names.replace_in_text(spaced).replace(" ", "") == names.replace_in_text(print_)
+    assert names.replace_in_text(print_.upper()) == names.replace_in_text(print_).upper()
 
 
 def test_of_a_text_that_somebody_wrote_only_names_are_left() -> None:
     text = "Frau Huber fragt wegen Lohnabrechnung, ex1 bitte niemals sonntags anfassen"
-    assert disguise("ex1").text(text) == "- - - - -, server1 - - - -"
+    assert disguise("ex1").replace_in_text(text) == "- - - - -, server1 - - - -"
 
 
 @pytest.mark.parametrize("place", ["{}", "HKLM\\Cluster\\Groups\\{}", "11111111-2222-3333-4444-555555555555\\0{}"])
 @pytest.mark.parametrize("key", ["0a1b2c3d-0000-1111-2222-333344445555", "0A1B2C3D" + "6F" * 16])
 def test_a_guid_or_thumbprint_that_begins_with_0_is_the_same_one_everywhere(place: str, key: str) -> None:
     names = disguise()
-    assert names.text(place.format(key)).endswith(names.text(key))
-    assert "a1b2c3d" not in names.text(place.format(key)).lower()
+    assert names.replace_in_text(place.format(key)).endswith(names.replace_in_text(key))
+    assert "a1b2c3d" not in names.replace_in_text(place.format(key)).lower()
 
 
 def test_every_key_that_is_read_keeps_its_name() -> None:
@@ -219,4 +230,4 @@ def test_every_key_that_is_read_keeps_its_name() -> None:
     asked = [f"{key}\\{name}" for key, fields in table.items() for name in fields or [""]]
     asked = [f'reg query "{each}"' for each in (key.replace("\\*", "") for key in asked)]
     assert len(asked) > 48
-    assert [line for line in asked if disguise().line(line) != line] == []
+    assert [line for line in asked if disguise().replace_in_command(line) != line] == []

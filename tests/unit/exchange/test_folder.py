@@ -134,7 +134,7 @@ def packages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_the_folder_is_a_catalogue(packages: Path, tmp_path: Path) -> None:
     file = next(packages.glob("*.exe"))
-    update = load([str(packages)], Folders(memory=str(tmp_path / "memory")))["exchangese-rtm-kb5128895"]
+    update = load([str(packages)], Folders(cache_folder=str(tmp_path / "memory")))["exchangese-rtm-kb5128895"]
     assert (update["package"]["path"], update["package"]["sha256"]) == (
         str(file),
         sha256(file.read_bytes()).hexdigest(),
@@ -174,7 +174,7 @@ def test_the_medium_of_a_cumulative_update(packages: Path, tmp_path: Path, monke
             with each.open() as source:
                 place.write_bytes(source.read())
     (packages / "docs").mkdir()
-    known = load([str(packages)], Folders(memory=str(tmp_path / "memory")))
+    known = load([str(packages)], Folders(cache_folder=str(tmp_path / "memory")))
     assert known["exchange2019-cu15"]["package"]["path"] == str(packages / "download.iso")
     assert known["exchangese-rtm"]["package"]["path"] == str(packages / "se" / "Setup.EXE")
 
@@ -187,7 +187,7 @@ def test_the_medium_of_a_cumulative_update(packages: Path, tmp_path: Path, monke
         signatures, "signature_problem", lambda path: "is not signed" if b"F\0x" in path.read_bytes() else ""
     )
     with pytest.raises(package_folder.PackageError, match=r"has a program ExSetup\.exe that is not signed"):
-        load([str(packages)], Folders(memory=str(tmp_path / "memory")))
+        load([str(packages)], Folders(cache_folder=str(tmp_path / "memory")))
 
     for bad in ("ExSetup.exe", "Setup.exe"):
         monkeypatch.setattr(
@@ -260,7 +260,7 @@ def test_a_hash_of_the_site_counts_in_any_order(packages: Path, tmp_path: Path, 
 
 
 def test_the_package_folder_is_scanned_once(packages: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    memory = Folders(memory=str(tmp_path / "memory"))
+    memory = Folders(cache_folder=str(tmp_path / "memory"))
     first = load([str(packages)], memory)
     monkeypatch.setattr(signatures, "signature_problem", None)
     assert load([str(packages)], memory) == first

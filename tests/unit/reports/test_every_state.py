@@ -92,7 +92,7 @@ class Server:
         record.invocation.window_has_ended = "window=ended" in typed
         if self.partner == "down":
             record.servers.not_reached("ex1")
-        record.service_seen("ex2", self.facts)
+        record.server_state_seen("ex2", self.facts)
         if not record.check_mode and "ex2" in record.invocation.hosts:
             self._change(record, typed)
         has_entered = self.state == "held" and "entered" in typed

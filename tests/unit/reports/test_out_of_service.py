@@ -43,7 +43,7 @@ def step(word: str, status: str = "ok", **more: Any) -> dict[str, Any]:
 )
 def test_by_what_was_read(look: dict[str, Any], since: str | None) -> None:
     record = Record(AT)
-    record.service_seen("ex2", read_host_facts(look, "facts"))
+    record.server_state_seen("ex2", read_host_facts(look, "facts"))
     assert record.to_dict()["out_of_service"].get("ex2") == since
 
 
@@ -60,7 +60,7 @@ def test_by_what_was_read(look: dict[str, Any], since: str | None) -> None:
     ],
 )
 def test_the_newest_answer_counts(steps: list[dict[str, Any]], service: str | None, found: dict[str, str]) -> None:
-    record = Record(AT, left_out={"ex2": AT})
+    record = Record(AT, out_of_service_since={"ex2": AT})
     for each in steps:
         record.servers.step_taken(each, for_update=True)
     record.status_read("ex2", {"today": {"service": service}}, LATER)
@@ -80,7 +80,7 @@ def test_a_server_that_is_back_when_its_step_fails_was_missed_until_then() -> No
 def test_an_outage_begins_where_an_earlier_run_has_begun_it_and_ends_when_there_is_mail(no_mail: bool) -> None:
     """The store of a single server may not start after its update, although the server is back in service."""
     record = Record(AT)
-    record.service_seen("s1", read_host_facts({"maintenance": {"offline": True, "since": 1791932040.0}}, "facts"))
+    record.server_state_seen("s1", read_host_facts({"maintenance": {"offline": True, "since": 1791932040.0}}, "facts"))
     planned = {"step": "end_maintenance", "index": 0, "host": "s1"}
     record.plan_made(
         {"digest": "x", "steps": [read_step(planned, "step")], "turns": {"s1": read_turn({"host": "s1"}, "turn")}}
@@ -93,14 +93,14 @@ def test_an_outage_begins_where_an_earlier_run_has_begun_it_and_ends_when_there_
 
 def test_a_server_that_cannot_be_read_counts_as_the_last_run_has_left_it(tmp_path: Path) -> None:
     folder = RecordFolder(str(tmp_path))
-    assert folder.left_out() == {}
+    assert folder.out_of_service_since() == {}
     folder.write({"record.json": json.dumps({"out_of_service": {"s1": AT, "s2": ""}})})
-    record = Record(LATER, left_out=folder.left_out())
+    record = Record(LATER, out_of_service_since=folder.out_of_service_since())
     record.plan_made({"digest": "0", "steps": [], "turns": {}})
     assert record.to_dict()["out_of_service"] == {}
     record.task_failed("s1", "s1 does not respond")
     assert record.to_dict()["out_of_service"] == {"s1": AT}
-    record.service_seen("s1", read_host_facts({}, "facts"))
+    record.server_state_seen("s1", read_host_facts({}, "facts"))
     assert record.to_dict()["out_of_service"] == {}
 
 
@@ -113,11 +113,11 @@ def test_what_a_read_only_run_has_found_counts_until_the_next_change(
         file.write_text(json.dumps({"out_of_service": {host: "2027-01-16T21:55:23.000Z"}}))
         file.chmod(0o644)
         os.utime(file, (written, written))
-    assert RecordFolder(str(tmp_path)).left_out() == dict.fromkeys(named, "2027-01-16T21:55:23.000Z")
+    assert RecordFolder(str(tmp_path)).out_of_service_since() == dict.fromkeys(named, "2027-01-16T21:55:23.000Z")
 
 
 def test_a_run_that_is_refused_before_it_reads_a_server_repeats_the_last_record() -> None:
-    record = Record(LATER, left_out={"s1": AT})
+    record = Record(LATER, out_of_service_since={"s1": AT})
     record.task_failed("", "mailops_exchange_canery is not known", refusal=True)
     record.run_finished(LATER)
     assert (record.to_dict()["outcome"], record.to_dict()["out_of_service"]) == ("refused", {"s1": AT})
@@ -131,7 +131,7 @@ def test_maintenance_mode_set_by_others_is_not_attributed_to_a_run() -> None:
 
 
 def test_a_server_that_a_limit_leaves_out_counts_as_the_last_run_has_left_it() -> None:
-    record = Record(LATER, left_out={"a1": AT, "removed": AT})
+    record = Record(LATER, out_of_service_since={"a1": AT, "removed": AT})
     record.plan_made({"digest": "0", "steps": [], "turns": {}, "left_out": ["a1"]})
     assert record.to_dict()["out_of_service"] == {"a1": AT}
 
@@ -141,7 +141,7 @@ def test_no_manual_action_is_advised_for_a_server_with_an_active_run() -> None:
         Record("2026-11-20T10:00:00.000Z"),
         {"run": "1", "over": False, "out": "", "words": "rossi is at work"},
     )
-    record.service_seen(
+    record.server_state_seen(
         "ex2", read_host_facts({"maintenance": {"offline": True, "since": 1791932040.0}, "at_work": other}, "facts")
     )
     assert out_of_service_lines(record.to_dict()) == [
@@ -174,7 +174,7 @@ def first_line(record: Record) -> str:
 def test_a_maintenance_mode_that_no_run_has_begun_is_named_first() -> None:
     record = Record(AT)
     for host, held in (("ex1", False), ("ex2", True)):
-        record.service_seen(host, read_host_facts({"manual_maintenance": held}, "facts"))
+        record.server_state_seen(host, read_host_facts({"manual_maintenance": held}, "facts"))
     assert first_line(record).startswith("  OUT OF SERVICE: ex2. No run has a state file")
     assert record.to_dict()["out_of_service"] == {}
 
@@ -183,14 +183,14 @@ def test_an_unreachable_server_is_named_first_until_it_responds() -> None:
     record = Record(AT)
     record.servers.not_reached("ex1")
     assert first_line(record) == "  UNREACHABLE: ex1."
-    record.service_seen("ex1", read_host_facts({}, "facts"))
+    record.server_state_seen("ex1", read_host_facts({}, "facts"))
     assert record.to_dict()["unreachable"] == []
 
 
 @pytest.mark.parametrize(("check_mode", "out"), [(False, {"ex2": LATER}), (True, {})])
 def test_a_server_is_out_of_service_if_the_run_ends_while_it_enters_maintenance_mode(check_mode, out) -> None:
     record = Record(AT, check_mode=check_mode)
-    record.service_seen("ex2", read_host_facts({}, "facts"))
+    record.server_state_seen("ex2", read_host_facts({}, "facts"))
     record.cut_off_while_leaving("ex2", LATER)
     assert record.to_dict()["out_of_service"] == out
 
@@ -228,9 +228,9 @@ def test_maintenance_mode_without_a_plan(results, out) -> None:
     ],
 )
 def test_the_way_back_from_the_maintenance_of_an_administrator(job, taken_over, playbook) -> None:
-    record = Record(AT, origin={"job": job}, left_out={"ex2": AT})
+    record = Record(AT, origin={"job": job}, out_of_service_since={"ex2": AT})
     lock = {"out": "EX2.contoso.example", "over": taken_over, "words": "rossi is at work"}
-    record.service_seen("ex2", read_host_facts({"maintenance": {"offline": True}, "at_work": lock}, "facts"))
+    record.server_state_seen("ex2", read_host_facts({"maintenance": {"offline": True}, "at_work": lock}, "facts"))
     record.run_finished(LATER)
     assert record.to_dict()["next_step"].endswith(f"{playbook}.")
 
@@ -248,5 +248,7 @@ def test_the_way_back_from_the_maintenance_of_an_administrator(job, taken_over, 
 def test_a_server_that_is_not_read_keeps_its_state_from_the_last_record(tmp_path: Path, keys, state) -> None:
     folder = RecordFolder(str(tmp_path))
     folder.write({"record.json": json.dumps({"out_of_service": {"ex2": AT}, **keys})})
-    record = Record(LATER, left_out=folder.left_out(), earlier_states=folder.states_of_left_out())
+    record = Record(
+        LATER, out_of_service_since=folder.out_of_service_since(), earlier_states=folder.out_of_service_states()
+    )
     assert record.to_dict()["server_states"] == {"ex2": state}

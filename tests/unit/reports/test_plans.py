@@ -223,7 +223,7 @@ def test_another_plan_leaves_the_earlier_one_under_its_time(tmp_path: Path, writ
     write(make_plan(other.estate(), [SP2], {}))
     assert names(tmp_path) == ["plan.html", "plan.html", "plan.json", "plan.json", "plan.md", "plan.md"]
     found = [json.loads(path.read_text()) for path in plan_files(tmp_path)]
-    assert [plan["digest"] in approving_digests(each, believed=False) for each in found] == [False, True]
+    assert [plan["digest"] in approving_digests(each, is_trusted=False) for each in found] == [False, True]
 
 
 def test_no_plan_inherits_the_approval_that_somebody_else_has_written(tmp_path: Path, write: Any) -> None:

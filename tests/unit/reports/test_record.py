@@ -333,7 +333,7 @@ def test_only_known_keys_get_into_the_record() -> None:
     step = {**record.plan["steps"][0], "note": "hunter2"}
     record.step_done("n1", {**result_of(step, 1), "password": "hunter2", "invocation": {"x": "hunter2"}}, BEGIN)
     record.task_failed("n1", 'The command schtasks /create /rp "hunter2" ended with 1; password: hunter2')
-    record.due_reported(["Change the password=hunter2"])
+    record.follow_up_tasks_reported(["Change the password=hunter2"])
     assert "hunter2" not in json.dumps(record.to_dict())
 
 
@@ -436,14 +436,14 @@ def test_page_without_outages_or_steps(check_mode: bool) -> None:
 
 def test_a_record_without_a_plan_names_the_updates() -> None:
     record = Record(BEGIN)
-    record.asked_for(["exchange2003-sp1", "exchange2003-sp2"])
+    record.updates_specified(["exchange2003-sp1", "exchange2003-sp2"])
     record.task_failed("n1", "It broke.")
     found = ended(record)
     assert (found["update"], found["title"]) == (["exchange2003-sp1", "exchange2003-sp2"], None)
     assert "exchange2003-sp1, exchange2003-sp2: refused" in "\n".join(summary(found, "x"))
     assert "<h1>exchange2003-sp1, exchange2003-sp2</h1>" in page_of(found)
-    record.asked_for(["exchange2003-sp2"], "Exchange Server 2003 Service Pack 2")
-    record.asked_for(["exchange2003-sp2"])
+    record.updates_specified(["exchange2003-sp2"], "Exchange Server 2003 Service Pack 2")
+    record.updates_specified(["exchange2003-sp2"])
     assert "<h1>Exchange Server 2003 Service Pack 2</h1>" in page_of(ended(record))
 
 

@@ -75,7 +75,7 @@ def test_other_readings_are_no_restart_in_service(plan: dict[str, Any], reading:
     (first,), (second,) = plan["waves"]
     record = carried_out(plan, [first, second])
     minute = {"in maintenance": minute_of(plan, second, "verify_host"), "own": 1, "jitter": -600, "earlier": -900}
-    record.start_seen(second, epoch(minute[reading]) + 2, own=reading == "own")
+    record.start_seen(second, epoch(minute[reading]) + 2, caused_by_run=reading == "own")
     made = record.to_dict()
     assert made["restarts"] == [] and "offline for" in "\n".join(summary(made, "record.html"))
 

@@ -55,7 +55,7 @@ def test_a_damaged_record_still_names_the_servers_that_are_out_of_service(tmp_pa
     assert record and record["restarts"] == [] and record["outcome"] == first("record.json")["outcome"]
     file.write_text(json.dumps({**record, "hosts": ["n1"], "out_of_service": {"n1": ""}}), encoding="utf-8")
     assert not list(folder.saved_records())
-    assert list(folder.left_out()) == ["n1"]
+    assert list(folder.out_of_service_since()) == ["n1"]
 
 
 def test_a_step_or_a_turn_of_a_wrong_form_is_named() -> None:

@@ -22,13 +22,13 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.a
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.document import document
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.estate import not_modelled
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.observed_servers import (
-    Names,
+    EstateNames,
     ObservedServers,
     valid_computer_name,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.scenario_export.settings import (
-    REPLACED,
-    SAID_OTHERWISE,
+    NOT_COPIED,
+    NOT_SIMULATED,
     model_settings,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
@@ -98,7 +98,7 @@ def test_names_of_the_inventory_lead_to_those_of_the_computers() -> None:
         name: {"exchange": {"installed": True, "computer_name": it, "clustered": False}}
         for name, it in computers.items()
     }
-    names = Names(ObservedServers(hosts=hosts, controllers={"ex2.acme.test": {}, "dc_1": {}}))
+    names = EstateNames(ObservedServers(hosts=hosts, controllers={"ex2.acme.test": {}, "dc_1": {}}))
     assert list(names.hosts.values()) == ["ex1", "ex2", "mail-3", "h4711"]
     assert names.controllers == {"ex2.acme.test": "ex2", "dc_1": "dc-1"}
     assert names.all_of(["MAIL_3", "NOBODY", "ex2"]) == ["mail-3", "ex2"]
@@ -119,7 +119,7 @@ def test_an_unread_member_is_left_out_and_reported() -> None:
         ),
         dags=read_dag_facts(dags, "dags"),
     )
-    found = groups.dag_models(seen, Names(seen))["DAG1"]
+    found = groups.dag_models(seen, EstateNames(seen))["DAG1"]
     assert (found["members"], found["databases"]) == (["ex1"], {"DB1": {"copies": ["ex1"]}})
     assert "DAG1 is in the model without EX2, which this run does not read." in not_modelled(seen)
 
@@ -130,14 +130,14 @@ def test_no_secret_and_no_way_to_a_server_goes_along() -> None:
     common, own = model_settings(
         ObservedServers(
             hosts=read_hosts({"ex1": {"exchange": {"installed": True, "clustered": False}}}, "hosts"),
-            said={"ex1": said},
+            settings_by_host={"ex1": said},
         )
     )
     assert own == {"ex1": {}} and common
     assert not [name for name in common if settings()[name].secret or settings()[name].type == "path"]
     # The lab refuses settings that could lead it to a real server, but accepts these.
     assert not REACHING & set(common) and not [name for name in common if name.startswith(REACHING_TOO)]
-    assert {f"{PREFIX}{name}" for name in (*SAID_OTHERWISE, *REPLACED)} <= set(settings())
+    assert {f"{PREFIX}{name}" for name in (*NOT_COPIED, *NOT_SIMULATED)} <= set(settings())
 
 
 def test_an_unstoppable_service_is_unstoppable_on_the_model_too() -> None:

@@ -84,8 +84,8 @@ def _list_articles(plan: Plan) -> list[str]:
             hosts_by_article.setdefault(title, set()).add(step["host"])
     if hosts_by_article:
         lines.append("  To be installed:")
-    for title, receivers_of_article in sorted(hosts_by_article.items()):
-        lines.append(f"  - {title} ({summarise_names(sorted(receivers_of_article))})")
+    for title, hosts_of_article in sorted(hosts_by_article.items()):
+        lines.append(f"  - {title} ({summarise_names(sorted(hosts_of_article))})")
     if any(step["object"] == WINDOWS_UPDATES for step in installations):
         lines.append("  Windows is asked again in the maintenance window. What it offers by then is installed, too.")
     hosts_by_newer_updates: dict[str, list[str]] = {}

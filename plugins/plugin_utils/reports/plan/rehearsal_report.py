@@ -22,7 +22,7 @@ _MOST_DIFFERENCES = 12
 """How many differences between two plans the terminal shows. The report has all of them."""
 
 
-class Night(TypedDict, total=False):
+class LabRun(TypedDict, total=False):
     """One run of the lab."""
 
     outcome: str | None
@@ -30,6 +30,7 @@ class Night(TypedDict, total=False):
     """The injected fault."""
     without_mail: list[str]
     not_back: list[str]
+    """What is not in service at its end."""
     violations: list[Any]
     """What the referee has reported."""
     problems: list[dict[str, str]]
@@ -37,14 +38,14 @@ class Night(TypedDict, total=False):
     """Failures of custom tasks."""
 
 
-class Nights(TypedDict, total=False):
+class LabResult(TypedDict, total=False):
     """The result of the lab."""
 
     seed: int
     hooks: list[str]
     """The places whose custom tasks could run."""
-    nights: list[Night]
-    """The first one has no injected fault."""
+    nights: list[LabRun]
+    """Its runs. The first one has no injected fault."""
 
 
 class Report(TypedDict, total=False):
@@ -56,25 +57,27 @@ class Report(TypedDict, total=False):
     same_plan: bool
     differences: list[str]
     closed_gates: list[CheckResult]
+    """The preflight checks that fail on the real servers, and that the rehearsal ignores."""
     seed: int | None
-    nights: list[Night]
+    nights: list[LabRun]
+    """The runs of the lab."""
     not_modelled: list[str]
     unproved: str
     """The path of a report that another user can have written."""
 
 
 def make_report(
-    plan: Plan | None, model: Plan | None, nights: Nights, *, ended: str, closed: Sequence[CheckResult]
+    plan: Plan | None, model: Plan | None, lab_result: LabResult, *, ended: str, failed_checks: Sequence[CheckResult]
 ) -> Report:
     """Return the report. plan: that of the real servers. model: that of their model. Each is None if there is none.
 
-    nights: result of the lab. closed: checks that fail now, and that the rehearsal ignores.
+    failed_checks: the preflight checks that fail now, and that the rehearsal ignores.
     """
-    nights_played = nights.get("nights") or []
+    lab_runs = lab_result.get("nights") or []
     return {
         "digest": plan.get("digest") if plan else None,
         "ended": ended,
-        "outcome": nights_played[0]["outcome"] if nights_played else None,
+        "outcome": lab_runs[0]["outcome"] if lab_runs else None,
         "same_plan": bool(plan and model and same_steps(plan.get("digest"), model.get("digest"))),
         "differences": _differences(plan, model),
         "closed_gates": [
@@ -84,10 +87,10 @@ def make_report(
                 "observed": row.get("observed", ""),
                 "remedy": row.get("remedy", ""),
             }
-            for row in closed
+            for row in failed_checks
         ],
-        "seed": nights.get("seed"),
-        "nights": nights_played,
+        "seed": lab_result.get("seed"),
+        "nights": lab_runs,
     }
 
 
@@ -101,15 +104,15 @@ def _differences(plan: Plan | None, model: Plan | None) -> list[str]:
     return plan_differences(plan, model)
 
 
-def describe_custom_tasks(nights: Nights, hooks: Mapping[str, Any]) -> list[str]:
+def describe_custom_tasks(lab_result: LabResult, hooks: Mapping[str, Any]) -> list[str]:
     """Return sentences on whether the custom tasks ran in the rehearsal. hooks: place -> its task files."""
     if not any(hooks.values()):
         return []
-    if not nights.get("hooks"):
+    if not lab_result.get("hooks"):
         return [
             "Your custom tasks did not run: this system cannot isolate the rehearsal's network (no user namespaces)."
         ]
-    failures = dict.fromkeys(line for night in nights["nights"] for line in night["hooks"])
+    failures = dict.fromkeys(line for lab_run in lab_result["nights"] for line in lab_run["hooks"])
     return [
         "Your custom tasks ran in check mode, and changed nothing.",
         *(f"One of them failed in check mode: {line}" for line in failures),
@@ -118,8 +121,8 @@ def describe_custom_tasks(nights: Nights, hooks: Mapping[str, Any]) -> list[str]
 
 def has_succeeded(rehearsal: Report) -> bool:
     """Return whether the run without an injected fault has ended as it should."""
-    night = (rehearsal.get("nights") or [{}])[0]
-    return rehearsal.get("outcome") == "done" and not night.get("not_back") and not night.get("violations")
+    lab_run = (rehearsal.get("nights") or [{}])[0]
+    return rehearsal.get("outcome") == "done" and not lab_run.get("not_back") and not lab_run.get("violations")
 
 
 def terminal_lines(
@@ -139,20 +142,20 @@ def terminal_lines(
     output += record_lines
     if rehearsal["closed_gates"]:
         output.append("  The rehearsal ignored these failed checks. Fix them before the update:")
-        output += _failed_checks(rehearsal)
+        output += _failed_check_lines(rehearsal)
     if not_modelled:
         output.append("  Differences from the real servers:")
         output += [f"  - {difference}" for difference in not_modelled]
-    nights_with_fault = [night for night in rehearsal["nights"] if night["mishap"]]
-    if nights_with_fault:
+    runs_with_fault = [lab_run for lab_run in rehearsal["nights"] if lab_run["mishap"]]
+    if runs_with_fault:
         output.append(f"  With an injected fault (seed {rehearsal['seed']}):")
-    for night in nights_with_fault:
-        output.append(f"  - {night['mishap']}: {night['outcome'] or 'no record'}")
-        output += [f"    {line}" for line in _describe_night_with_fault(night)]
+    for lab_run in runs_with_fault:
+        output.append(f"  - {lab_run['mishap']}: {lab_run['outcome'] or 'no record'}")
+        output += [f"    {line}" for line in _describe_run_with_fault(lab_run)]
     return output
 
 
-def _failed_checks(rehearsal: Report) -> list[str]:
+def _failed_check_lines(rehearsal: Report) -> list[str]:
     """Return a line for each failed preflight check. Hosts with the same finding share it."""
     hosts: dict[tuple[str, str], list[str]] = {}
     for row in rehearsal["closed_gates"]:
@@ -160,15 +163,15 @@ def _failed_checks(rehearsal: Report) -> list[str]:
     return [f"  - {gate}, {summarise_names(names)}: {observed}" for (gate, observed), names in hosts.items()]
 
 
-def _describe_night_with_fault(night: Night) -> list[str]:
+def _describe_run_with_fault(lab_run: LabRun) -> list[str]:
     """Return whether all users have mail after a run with an injected fault, and what an operator has to do."""
-    if night["without_mail"]:
-        status = f"Without mail at the end: {', '.join(night['without_mail'])}."
+    if lab_run["without_mail"]:
+        status = f"Without mail at the end: {', '.join(lab_run['without_mail'])}."
     else:
         status = "All users have mail at the end."
-    if night["not_back"]:
-        status += f" Not in service: {'; '.join(night['not_back'])}."
-    remedies = [problem["remedy"] for problem in night["problems"] if problem.get("remedy")]
+    if lab_run["not_back"]:
+        status += f" Not in service: {'; '.join(lab_run['not_back'])}."
+    remedies = [problem["remedy"] for problem in lab_run["problems"] if problem.get("remedy")]
     return [status, f"What to do then: {remedies[0]}"] if remedies else [status]
 
 
@@ -206,9 +209,9 @@ def describe_last_rehearsal(rehearsal: Report) -> str:
         return f"The dress rehearsal does not count, because another user could have written {rehearsal['unproved']}."
     outcome = rehearsal["outcome"] or "it did not start"
     text = f"The last dress rehearsal of this plan was on {format_date(rehearsal['ended'])}: {outcome}."
-    with_fault = [night for night in rehearsal.get("nights") or [] if night["mishap"]]
+    with_fault = [lab_run for lab_run in rehearsal.get("nights") or [] if lab_run["mishap"]]
     if with_fault:
-        without_mail = [night for night in with_fault if night["without_mail"]]
+        without_mail = [lab_run for lab_run in with_fault if lab_run["without_mail"]]
         text += (
             f" Users were left without mail in {len(without_mail) or 'none'} of {len(with_fault)} runs with a fault."
         )

@@ -37,7 +37,7 @@ def plan_files(folder: Path) -> list[Path]:
 def unpack(text: str) -> Plan | None:
     """Return the plan from a text of ``plan_text.pack``. None if the text has none, or one beyond the limits."""
     decompressor = zlib.decompressobj()
-    size_limit = min(limits.RECORD.size, limits.UNPACKED * len(text))
+    size_limit = min(limits.RECORD.size, limits.MAX_UNPACK_RATIO * len(text))
     try:
         content = limits.parse_json(decompressor.decompress(b64decode(text, validate=True), size_limit).decode("ascii"))
         plan = read_plan(content, "the packed plan") if content else None
@@ -47,15 +47,15 @@ def unpack(text: str) -> Plan | None:
     return plan if decompressor.eof else None
 
 
-def approving_digests(plan: Plan, *, believed: bool) -> set[str]:
+def approving_digests(plan: Plan, *, is_trusted: bool) -> set[str]:
     """Return the digests by which a plan is approved.
 
     They are calculated from its content, because write access to the folder must not be enough to approve a plan.
-    believed: no other user can have written the file. Then the digests in it count, too: those of the plans that it
+    is_trusted: no other user can have written the file. Then the digests in it count, too: those of the plans that it
     continues, and those of earlier releases, which cannot be calculated.
     """
     stored_digests = (
-        (plan.get("digest"), plan.get("scope_digest"), *plan.get("earlier_digests", [])) if believed else ()
+        (plan.get("digest"), plan.get("scope_digest"), *plan.get("earlier_digests", [])) if is_trusted else ()
     )
     return verified_digests(plan) | {str(digest) for digest in stored_digests if digest}
 
@@ -68,7 +68,7 @@ def find_approved(files: Iterable[Path], digest: str, *, shared: bool = False) -
     approved = []
     for file in files:
         plan, is_trusted = load_plan(file)
-        if plan and digest in approving_digests(plan, believed=is_trusted and not shared):
+        if plan and digest in approving_digests(plan, is_trusted=is_trusted and not shared):
             approved.append(plan)
     for plan in approved:
         if plan.get("digest") == digest:

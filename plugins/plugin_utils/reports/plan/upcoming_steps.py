@@ -20,7 +20,7 @@ from .runbook import PREPARATION, describe_finishing
 from .schedule import turn_steps
 from .window_fit import Clock
 
-BELOW_TIME = len("22:48 ")
+STEP_INDENT = len("22:48 ")
 """Indent of the further lines of a step."""
 
 

@@ -89,25 +89,25 @@ def has_lost_contact(run: ChangeRecord, host: str) -> bool:
 
 def track_server(host: str, runs: Sequence[ChangeRecord]) -> OutageHistory:
     """Return when a server was out of service."""
-    track = OutageHistory()
+    history = OutageHistory()
     previous: ChangeRecord | None = None
     for run in runs:
         if not run["observed"] and host in run["hosts"]:
-            _add_old_record(track, host, run)
+            _add_old_record(history, host, run)
         elif observed := observed_server(run, host):
-            if previous and not (track.is_out or observed["found_out"]) and _has_changed_between(host, previous, run):
-                track.mark_incomplete(CHANGED_UNSEEN)
-            _add_observed(track, observed, run)
+            if previous and not (history.is_out or observed["found_out"]) and _has_changed_between(host, previous, run):
+                history.mark_incomplete(CHANGED_UNSEEN)
+            _add_observed(history, observed, run)
         else:
             continue
-        if has_lost_contact(run, host) and not track.is_out:
-            track.mark_incomplete(LOST_CONTACT)
+        if has_lost_contact(run, host) and not history.is_out:
+            history.mark_incomplete(LOST_CONTACT)
         previous = run
     last = observed_server(runs[-1], host)
-    if last and not track.is_out and {"begin_maintenance", "leave_rotation"} & set(last["next_steps"]):
+    if last and not history.is_out and {"begin_maintenance", "leave_rotation"} & set(last["next_steps"]):
         # Only the next run reads on the server whether that step took effect.
-        track.mark_incomplete(NO_RESULT)
-    return track
+        history.mark_incomplete(NO_RESULT)
+    return history
 
 
 def observed_server(run: ChangeRecord, host: str) -> ObservedServer | None:
@@ -115,35 +115,35 @@ def observed_server(run: ChangeRecord, host: str) -> ObservedServer | None:
     return run["observed"]["servers"].get(host) if run["observed"] else None
 
 
-def _add_observed(track: OutageHistory, observed: ObservedServer, run: ChangeRecord) -> None:
+def _add_observed(history: OutageHistory, observed: ObservedServer, run: ChangeRecord) -> None:
     # A run that has not read the server, and has no plan, knows at most when the server returned.
     if not (observed["was_read"] or run["digest"] or observed["outages"]):
-        if observed["returned"] and track.is_out:
-            track.outages[-1]["to"] = observed["returned"]
+        if observed["returned"] and history.is_out:
+            history.outages[-1]["to"] = observed["returned"]
         elif observed["returned"]:
-            track.mark_incomplete(BEGIN_NOT_SEEN)
+            history.mark_incomplete(BEGIN_NOT_SEEN)
         return
     found_outage = observed["found_out"]
-    if found_outage and not found_outage["since"] and not track.is_out:
-        track.mark_incomplete(BEGIN_NOT_SEEN)
+    if found_outage and not found_outage["since"] and not history.is_out:
+        history.mark_incomplete(BEGIN_NOT_SEEN)
     if found_outage and found_outage["partly_returned"]:
-        track.mark_incomplete(END_NOT_SEEN)
-    track.add_run(run, observed["outages"], began_earlier=bool(found_outage))
-    if not track.is_out and _UNDATED_STOPS & set(observed["next_steps"]):
-        track.mark_incomplete(NO_RESULT)
+        history.mark_incomplete(END_NOT_SEEN)
+    history.add_run(run, observed["outages"], began_earlier=bool(found_outage))
+    if not history.is_out and _UNDATED_STOPS & set(observed["next_steps"]):
+        history.mark_incomplete(NO_RESULT)
 
 
-def _add_old_record(track: OutageHistory, host: str, run: ChangeRecord) -> None:
+def _add_old_record(history: OutageHistory, host: str, run: ChangeRecord) -> None:
     """Add a run of a release up to 1.3.0, which has dated outages only for standalone servers."""
     final = run["closing"]["servers"].get(host) if run["closing"] else None
     if host in run["servers"] and run["servers"][host]["outages"]:
-        track.add_run(run, run["servers"][host]["outages"], began_earlier=False)
+        history.add_run(run, run["servers"][host]["outages"], began_earlier=False)
     elif since := run["out_of_service"].get(host):
-        track.add_run(run, [{"from": since, "to": None}], began_earlier=True)
+        history.add_run(run, [{"from": since, "to": None}], began_earlier=True)
     elif final and final["in_service"] and (final["away"] or run["ended"]):
-        track.undated_seconds += final["away"]
+        history.undated_seconds += final["away"]
     else:
-        track.mark_incomplete(OLD_RECORD)
+        history.mark_incomplete(OLD_RECORD)
 
 
 def _has_changed_between(host: str, earlier: ChangeRecord, later: ChangeRecord) -> bool:
@@ -159,11 +159,11 @@ def _has_changed_between(host: str, earlier: ChangeRecord, later: ChangeRecord) 
 
 def track_pool(members: Iterable[str], servers: Mapping[str, OutageHistory]) -> OutageHistory:
     """Return when no member of a pool was in service."""
-    tracks = [servers.get(host, OutageHistory()) for host in members]
-    gaps = common_gaps([[Gap(outage["from"], outage["to"]) for outage in track.outages] for track in tracks])
+    histories = [servers.get(host, OutageHistory()) for host in members]
+    gaps = common_gaps([[Gap(outage["from"], outage["to"]) for outage in history.outages] for history in histories])
     pool = OutageHistory([{"from": gap.begin, "to": gap.end} for gap in gaps])
-    for track in tracks:
-        pool.mark_incomplete(OLD_RECORD if track.undated_seconds else track.not_known)
+    for history in histories:
+        pool.mark_incomplete(OLD_RECORD if history.undated_seconds else history.not_known)
     return pool
 
 
@@ -172,14 +172,14 @@ def track_clients(name: str, runs: Sequence[ChangeRecord], servers: Mapping[str,
     entries = [run["clients"][name] for run in runs if name in run["clients"]]
     hosts = entries[-1]["hosts"]
     begins = [outage["from"] for entry in entries for outage in entry["outages"]]
-    track = track_pool(hosts, servers)
+    history = track_pool(hosts, servers)
     switches = [step for run in runs for step in run["steps"] if "switched" in step and [step["host"]] == hosts]
-    track.outages = [
+    history.outages = [
         with_user_downtime(outage, switches)
-        for outage in track.outages
+        for outage in history.outages
         if any(outage["from"] <= begin <= (outage["to"] or begin) for begin in begins)
     ]
-    return track
+    return history
 
 
 def track_movable(
@@ -195,25 +195,25 @@ def track_movable(
         return OutageHistory(
             [{**outage, "phase": "update"} for outage in servers[only_on].outages], servers[only_on].not_known
         )
-    track = OutageHistory()
+    history = OutageHistory()
     last_location = None
     for run in runs:
         outages = run[kind][name]["outages"]
         began_earlier = kind == "virtual_servers" and bool(outages) and _was_found_offline(outages[0], run)
-        if began_earlier and not track.is_out and run is not runs[0]:
-            track.mark_incomplete(BEGIN_NOT_SEEN)
+        if began_earlier and not history.is_out and run is not runs[0]:
+            history.mark_incomplete(BEGIN_NOT_SEEN)
         location = run["observed"]["locations"].get(name) if run["observed"] else None
         has_moved = location and last_location not in (None, location["first"])
-        continues_outage = began_earlier and track.is_out
+        continues_outage = began_earlier and history.is_out
         if has_moved and not continues_outage:
-            track.mark_incomplete(MOVED_UNSEEN)
+            history.mark_incomplete(MOVED_UNSEEN)
         last_location = location["last"] if location else None
-        track.add_run(run, outages, began_earlier=began_earlier)
+        history.add_run(run, outages, began_earlier=began_earlier)
         if not run["observed"] and not run["ended"]:
-            track.mark_incomplete(OLD_RECORD)
-        if not track.is_out:
-            track.mark_incomplete(_find_doubt_in_group(name, run, servers, is_last=run is runs[-1]))
-    return track
+            history.mark_incomplete(OLD_RECORD)
+        if not history.is_out:
+            history.mark_incomplete(_find_doubt_in_group(name, run, servers, is_last=run is runs[-1]))
+    return history
 
 
 def _was_found_offline(outage: RecordedOutage, run: ChangeRecord) -> bool:
@@ -254,16 +254,16 @@ def with_user_downtime(outage: RecordedOutage, switches: Iterable[RecordedStep])
     return result
 
 
-def join_availability(entries: Sequence[Availability], track: OutageHistory) -> Availability:
+def join_availability(entries: Sequence[Availability], history: OutageHistory) -> Availability:
     """Return one entry of the record from those of the runs."""
     joined: Availability = {"outages": []}
     for entry in entries:
         joined |= entry
-    joined["outages"] = track.outages
+    joined["outages"] = history.outages
     if "moves" in joined:
         joined["moves"] = sum(entry.get("moves", 0) for entry in entries)
     if "unmeasured" in joined:
         joined["unmeasured"] = list(dict.fromkeys(host for entry in entries for host in entry.get("unmeasured", ())))
-    if track.not_known:
-        joined["not_known"] = track.not_known
+    if history.not_known:
+        joined["not_known"] = history.not_known
     return joined

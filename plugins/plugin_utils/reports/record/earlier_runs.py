@@ -14,7 +14,7 @@ from jinja2 import TemplateError
 
 from ...updates.catalogue_age import is_same_patch_month
 from ...updates.kinds import kind_of
-from ..data_format import ChangeRecord, Closing, read_record
+from ..data_format import ChangeRecord, FinalState, read_record
 from ..folder import WRONG_FORM
 from ..rollback import BACKUPS
 from ..times import parse_time
@@ -45,7 +45,7 @@ class History:
         self.approved_title = ""
         """Title of the approved plan, if a part of that plan was installed before this run."""
 
-    def complete(self, this_run: ChangeRecord, status: Closing) -> ChangeRecord:
+    def complete(self, this_run: ChangeRecord, status: FinalState) -> ChangeRecord:
         """Return the record of the whole change. status: the servers and databases as this run knows them."""
         if not this_run["digest"] or this_run["other_runs"]:
             return join_runs([], this_run, status)
@@ -59,7 +59,7 @@ class History:
         self._past = _Past()
         return self._join(self._past, this_run, status)
 
-    def _join(self, past: _Past, this_run: ChangeRecord, status: Closing) -> ChangeRecord:
+    def _join(self, past: _Past, this_run: ChangeRecord, status: FinalState) -> ChangeRecord:
         missing_before = past.missing_before
         resumes = this_run["plan"].get("resumes") and not past.follows_unfinished_change
         if not past.runs and (resumes or self.approved_title):

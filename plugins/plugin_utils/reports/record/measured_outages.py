@@ -106,9 +106,9 @@ class MeasuredOutages:
 
     def _client_outages(self, run: RunSoFar) -> dict[str, Availability]:
         clients = dict(self._outages_of_earlier_plans.get("clients", {}))
-        for each in client_gaps(run.plan, self.gaps_by_host(run), self.uncovered):
-            if outages := _as_outages(each.gaps, run):
-                clients[each.name] = {"outages": outages, "hosts": each.outage["hosts"]}
+        for affected_clients in client_gaps(run.plan, self.gaps_by_host(run), self.uncovered):
+            if outages := _as_outages(affected_clients.gaps, run):
+                clients[affected_clients.name] = {"outages": outages, "hosts": affected_clients.outage["hosts"]}
         return clients
 
     def _out_since(self, run: RunSoFar) -> dict[str, str]:

@@ -30,7 +30,7 @@ class Observer:
         self._found_outages: dict[str, FoundOutage | None] = {}
 
     def server_read(self, host: str, facts: HostFacts) -> None:
-        """Take the facts of a server. Only the first ones count."""
+        """Record the facts of a server. Only the first ones count."""
         self._found_outages.setdefault(host, _find_outage(facts))
 
     def to_dict(

@@ -29,7 +29,7 @@ class VirtualServerOutages:
         """Virtual servers that were found offline, and have had no step yet -> the phase in which they come online."""
 
     def read_plan(self, plan: Plan) -> None:
-        """Take from the plan its virtual servers, and those of them that were found offline.
+        """Record the virtual servers of the plan, and those of them that were found offline.
 
         These count as offline from the beginning of the run, because a step brings them online that no other one took
         offline.

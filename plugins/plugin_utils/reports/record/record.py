@@ -27,9 +27,9 @@ from ...wording.servers import Server
 from ..data_format import (
     Availability,
     ChangeRecord,
-    Closing,
     EstateStatus,
     FinalDatabase,
+    FinalState,
     Launch,
     MailTest,
     Origin,
@@ -108,14 +108,14 @@ class Record:
         ansible_version: str = "",
         origin: Origin | None = None,
         earlier_states: Mapping[str, ServerState] | None = None,
-        left_out: Mapping[str, str] | None = None,
+        out_of_service_since: Mapping[str, str] | None = None,
         earlier: Callable[[], Iterable[ChangeRecord]] = tuple,
     ) -> None:
         """Begin a record.
 
         * started: ISO 8601 in UTC, like every time in the record.
-        * left_out: the servers that the last run has left out of service, and since when. They count, with their
-          ``earlier_states``, until this run has read them.
+        * out_of_service_since: the servers that the last run has left out of service, and since when. They count, with
+          their ``earlier_states``, until this run has read them.
         * earlier: returns the saved records, the newest first. This run may continue their change.
         """
         self.check_mode = check_mode
@@ -149,7 +149,7 @@ class Record:
         self._problems = RunProblems()
         self._reported_tasks: list[str] = []
 
-        self.servers = ServerStates(left_out or {}, earlier_states or {})
+        self.servers = ServerStates(out_of_service_since or {}, earlier_states or {})
         self._windows_starts = WindowsStarts()
         self.observer = Observer(self._windows_starts)
         self._own_restarts: list[dict[str, str]] = []
@@ -170,13 +170,13 @@ class Record:
         self._readiness: ReadinessPart = {}
 
     def in_check_mode(self, check_mode: bool) -> None:
-        """Take from a task whether it ran in check mode. A single one that did not makes the run a real one."""
+        """Record whether a task ran in check mode. A single one that did not makes the run a real one."""
         if not self._check_mode_is_known or not check_mode:
             self.check_mode = check_mode
         self._check_mode_is_known = True
 
     def clock_seen(self, result: Mapping[str, Any], at: str) -> None:
-        """Take the time of the servers from a result. at: the time by this computer's clock.
+        """Record the time of the servers from a result. at: the time by this computer's clock.
 
         The two differ only in a rehearsal. Then the record has the time of the servers.
         """
@@ -213,7 +213,7 @@ class Record:
         return {step["index"] for step in self._steps_of_plan if step.get("index") is not None}
 
     def plan_made(self, plan: Plan, text: str = "") -> None:
-        """Take the plan. If the next host of a play returns the same plan again, nothing changes."""
+        """Record the plan. If the next host of a play returns the same plan again, nothing changes."""
         if self._plan.get("digest") == plan.get("digest") and len(self._plan["steps"]) == len(plan["steps"]):
             return
         if self._steps_of_plan:
@@ -226,15 +226,15 @@ class Record:
         self._virtual_server_outages.read_plan(self._plan)
 
     def started_by(self, **origin: str) -> None:
-        """Take the origin of the run: user, control_node, job (of AWX)."""
+        """Record the origin of the run: user, control_node, job (of AWX)."""
         self._origin |= scrub(origin)
 
     def launched_by(self, workflow: str, schedule: str) -> None:
-        """Take the workflow job of AWX to which the run belongs, and the schedule or timer that has launched it."""
+        """Record the workflow job of AWX to which the run belongs, and the schedule or timer that has launched it."""
         self._launch |= scrub({"workflow": workflow, "schedule": schedule})
 
     def approval_seen(self, approved_digest: str, window: WindowFit | None) -> None:
-        """Take the digest of the approved plan and the maintenance window, if the run has them."""
+        """Record the digest of the approved plan and the maintenance window, if the run has them."""
         window_texts = self._launch["window"]
         if window:
             window_texts = {"start": window["start"], "end": window["end"]}
@@ -242,18 +242,18 @@ class Record:
                 window_texts["length"] = window["length"]
         self._launch |= scrub({"approved_digest": approved_digest, "window": window_texts})
 
-    def start_seen(self, host: str, started: float, *, own: bool = False) -> None:
-        """Take when Windows was started on a server, in epoch seconds. own: a step of the run has restarted it."""
-        self._windows_starts.add(host, started, caused_by_run=own)
+    def start_seen(self, host: str, started: float, *, caused_by_run: bool = False) -> None:
+        """Record when Windows was started on a server, in epoch seconds. caused_by_run: by one of its steps."""
+        self._windows_starts.add(host, started, caused_by_run=caused_by_run)
 
     def host_restarted(self, host: str, result: Mapping[str, Any], at: str) -> None:
-        """Take a restart by ``host_restart``, whether or not it is a step of a plan."""
+        """Record a restart by ``host_restart``, whether or not it is a step of a plan."""
         ended = parse_time(timestamp_or_default(result.get("ended"), at))
         started = to_timestamp(ended - timedelta(seconds=result["seconds"]))
         self._own_restarts.append(scrub({"host": host, "at": started, "reason": str(result.get("reason", ""))}))
 
-    def asked_for(self, update: Any, title: Any = None) -> None:
-        """Take the updates of the run, so that they are known even if it ends before there is a plan."""
+    def updates_specified(self, update: Any, title: Any = None) -> None:
+        """Record the updates of the run, so that they are known even if it ends before there is a plan."""
         if isinstance(update, list) and len(update) == 1:
             update = update[0]
         if update and (title or not self._requested_title):
@@ -261,18 +261,18 @@ class Record:
             self._requested_title = scrub(title or None)
 
     def preflight_checked(self, rows: Any, at: str | None = None) -> None:
-        """Take the results of the preflight checks. Later results replace earlier ones."""
+        """Record the results of the preflight checks. Later results replace earlier ones."""
         if isinstance(rows, list):
             checks = [{key: row.get(key) for key in GATE_KEYS} for row in rows if isinstance(row, Mapping)]
             self._preflight_results = scrub(checks)
             self._preflight_at = at
 
     def host_seen(self, host: str, exchange: Exchange) -> None:
-        """Take the level of a host. The first one is that before the run, the last one that after it."""
+        """Record the level of a host. The first one is that before the run, the last one that after it."""
         self._levels.add_reading(host, exchange)
 
-    def service_seen(self, host: str, facts: HostFacts) -> None:
-        """Take the state of a server. Its first reading shows since when an earlier run has it out of service."""
+    def server_state_seen(self, host: str, facts: HostFacts) -> None:
+        """Record the state of a server. Its first reading shows since when an earlier run has it out of service."""
         self.servers.server_read(host, facts)
         progress = saved_progress(facts)
         out_since = timestamp_or_default(progress.since, UNKNOWN_TIME) if progress.out_of_service else None
@@ -283,29 +283,29 @@ class Record:
             self._manual_commands.setdefault(host, end_maintenance_commands(Server.of(host, facts).computer, saved))
 
     def maintenance_switched(self, host: str, result: Mapping[str, Any], at: str) -> None:
-        """Take a result of ``server_maintenance`` that belongs to no planned step."""
+        """Record a result of ``server_maintenance`` that belongs to no planned step."""
         if step := maintenance_step(host, result, at):
             self._service_steps.append(step)
             if not self.check_mode:
                 self.servers.step_taken(step, for_update=bool(self._plan["steps"]))
 
     def cut_off_while_leaving(self, host: str, at: str) -> None:
-        """Take that the run ends while it puts a server into maintenance mode, so that this step has no result."""
+        """Record that the run ends while it puts a server into maintenance mode, so that this step has no result."""
         if not self.check_mode and self._outages.found_out_since.get(host) is None:
             self._outages.found_out_since[host] = at
             self.servers.taken_out(host, at, for_update=bool(self._plan["steps"]))
 
     def cut_off_while_installing(self, host: str, at: str) -> None:
-        """Take that the run ends during an installation. Up to Exchange 2003, that may be what stops a server."""
+        """Record that the run ends during an installation. Up to Exchange 2003, that may be what stops a server."""
         if not self.check_mode and host in self.servers.mail.stopped_by_setup:
             self.servers.taken_out(host, at, for_update=True)
 
     def cluster_seen(self, cluster: Mapping[str, Any]) -> None:
-        """Take from a cluster the names of its virtual servers in the directory."""
+        """Record the names that the virtual servers of a cluster have in the directory."""
         self._virtual_server_versions.add_network_names(cluster)
 
     def directory_seen(self, servers: Mapping[str, DirectoryServer]) -> None:
-        """Take the version of each server and virtual server from the directory."""
+        """Record the version of each server and virtual server from the directory."""
         versions = {name: str(server.get("serial_number")) for name, server in servers.items()}
         self._virtual_server_versions.add_directory_versions(scrub(versions))
         self.servers.mail.directory_read(servers)
@@ -313,7 +313,7 @@ class Record:
     def step_done(
         self, host: str, result: Mapping[str, Any], at: str, *, status: str = "ok", delegated: str | None = None
     ) -> None:
-        """Take the result of a task for a planned step. status: ok, failed, unreachable, ignored or skipped."""
+        """Record the result of a task for a planned step. status: ok, failed, unreachable, ignored or skipped."""
         target = delegated or host
         self._add_result(host, target, result, at, status)
         details = result.get("details") or {}
@@ -361,7 +361,7 @@ class Record:
             self._virtual_server_outages.add_step(step, virtual_server_events(result), carried_out=carried_out)
 
     def _unplanned_step_done(self, host: str, result: Mapping[str, Any], at: str) -> None:
-        """Take a result without a planned step. After a failure, virtual servers may come back online with it."""
+        """Record a result without a planned step. After a failure, virtual servers may come back online with it."""
         if self.check_mode:
             return
         if result.get("changed"):
@@ -380,7 +380,7 @@ class Record:
     def task_failed(
         self, host: str, msg: str, remedy: str = "", problems: Any = None, *, refusal: bool = False, rule: str = ""
     ) -> list[Problem]:
-        """Take a final failure, and return the problems that it has added, which ``forget`` can remove again.
+        """Record a final failure, and return the problems that it has added, which ``forget`` can remove again.
 
         refusal: the run has refused to begin (no plan, or a failed check). rule: the rule that holds the host back.
         """
@@ -391,49 +391,49 @@ class Record:
         """Remove problems that a rescue has solved."""
         self._problems.remove(problems)
 
-    def due_reported(self, texts: Any) -> None:
-        """Take the follow-up tasks that a module reports: one text, or a list."""
+    def follow_up_tasks_reported(self, texts: Any) -> None:
+        """Record the follow-up tasks that a module reports: one text, or a list."""
         for text in texts if isinstance(texts, list) else [texts]:
             task = scrub(str(text))
             if task and task not in self._reported_tasks:
                 self._reported_tasks.append(task)
 
     def mail_tested(self, rows: Any, at: str) -> None:
-        """Take the results of test messages. A later result of a server replaces an earlier one."""
+        """Record the results of test messages. A later result of a server replaces an earlier one."""
         at = timestamp_or_default(at, at)
         self._clock.advance_to(at)
         self._mail_tests |= {name: scrub({**test, "at": at}) for name, test in mail_results(rows).items()}
 
     def server_checked(self, host: str, facts: Mapping[str, Any]) -> None:
-        """Take from a check of a server what clients can reach there. The last check counts."""
+        """Record what clients can reach on a server, by its health check. The last check counts."""
         self._client_access[host] = scrub(final_state.read_client_access(facts))
         if "uncovered" in facts:
             self._outages.uncovered[host] = read_as(list[ClientOutage], scrub(facts["uncovered"]), "uncovered")
 
     def verdicts_given(self, rows: Iterable[Mapping[str, Any]]) -> None:
-        """Take the verdict on each server from the rows of the patch report."""
+        """Record the verdict on each server from the rows of the patch report."""
         self._verdicts = scrub({row["host"]: {key: row[key] for key in Verdict.__annotations__} for row in rows})
 
     def readiness_given(self, readiness: Readiness) -> None:
-        """Take the answer of the playbook ``ready``."""
+        """Record the answer of the playbook ``ready``."""
         self._readiness = {"readiness": scrub(readiness)}
         # A confirmation by ``stated`` would not count for the run in the window.
         self.invocation.to_confirm = ()
 
     def databases_seen(self, copies: Mapping[str, Any]) -> None:
-        """Take the members and copies of all databases."""
+        """Record the members and copies of all databases."""
         self._databases = scrub(final_state.final_database_states(copies))
         self.servers.databases_read(self._databases)
 
     def status_read(self, host: str, status: Mapping[str, Any], at: str) -> None:
-        """Take the status of a server, as read after everything was restored that a failed update had changed."""
+        """Record the status of a server, as read after everything was restored that a failed update had changed."""
         at = timestamp_or_default(at, at)
         self._clock.advance_to(at)
         self.servers.status_read(host, status)
         self._statuses.add_status(host, scrub(dict(status)), at)
 
     def run_finished(self, at: str) -> None:
-        """Take the end of the run. Without it, the record says that the run was stopped."""
+        """Record the end of the run. Without it, the record says that the run was stopped."""
         self.ended = self.time(at)
 
     def situation(self, record: ChangeRecord) -> Situation:
@@ -510,7 +510,7 @@ class Record:
             "standing": status,
             **states,
             "next_step": None,
-            "closing": None if self.check_mode or not self._steps else self._closing(),
+            "closing": None if self.check_mode or not self._steps else self._final_state(),
             "verdicts": self._verdicts,
             **self._readiness,
         }
@@ -527,7 +527,7 @@ class Record:
             until=self._clock.latest,
             lasting_tasks=planned_follow_up_tasks(self._plan, self._steps, self._reported_tasks),
         )
-        return self.history.complete(record, record["closing"] or self._closing())
+        return self.history.complete(record, record["closing"] or self._final_state())
 
     def _run_so_far(self) -> RunSoFar:
         return RunSoFar(
@@ -564,7 +564,7 @@ class Record:
         gaps = {host: [Gap(self.start_time, None)] for host in hosts}
         return self._windows_starts.find_unplanned(gaps | self._outages.gaps_by_host(self._run_so_far()))
 
-    def _closing(self) -> Closing:
+    def _final_state(self) -> FinalState:
         """Return the final state of each server and each database in short."""
         missing_updates = final_state.missing_updates_by_host(self._plan, self._steps_of_plan)
         tools_hosts = tools_only_hosts(self._plan)
@@ -626,7 +626,11 @@ class Record:
 
 
 def _still_offline(virtual_servers: Mapping[str, Availability]) -> list[str]:
-    return [name for name, each in virtual_servers.items() if any(not outage["to"] for outage in each["outages"])]
+    return [
+        name
+        for name, virtual_server in virtual_servers.items()
+        if any(not outage["to"] for outage in virtual_server["outages"])
+    ]
 
 
 def _without_mail(status: EstateStatus | None) -> list[str]:

@@ -43,7 +43,7 @@ class RecordClock:
         self._offset = parse_time(ended) - parse_time(now)
 
     def advance_to(self, time: str) -> None:
-        """Take a time that a server has reported. The clock never goes back behind it."""
+        """Record a time that a server has reported. The clock never goes back behind it."""
         self.latest = max(self.latest, time)
 
     def convert(self, time_of_control_node: str) -> str:

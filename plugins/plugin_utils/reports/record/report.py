@@ -24,7 +24,7 @@ from ..gate_summary import has_only_passed_checks
 from ..mail import mail_lines
 from ..plan.window_fit import describe_window
 from ..rollback import headline_updates
-from ..timeline import Picture, draw_timeline
+from ..timeline import Timeline, draw_timeline
 from ..times import format_date, format_zone, local_time, seconds_between
 from ..verdicts import count_verdicts, verdict_rows
 from .change_outages import last_seen
@@ -136,7 +136,7 @@ def render(record: ChangeRecord) -> str:
             started=started,
             missing_part=describe_missing_part(record),
             time_words=_format_day_and_clock if takes_days else _format_clock,
-            pictures=_pictures(runs, separate=takes_days),
+            pictures=_timelines(runs, separate=takes_days),
             runs=[_run_row(run, record) for run in runs],
             outage_rows=_outage_rows(record),
             took=format_duration(seconds_between(started, record["ended"])) if record["ended"] else None,
@@ -159,7 +159,7 @@ def render(record: ChangeRecord) -> str:
     )
 
 
-def _pictures(runs: list[ChangeRecord], *, separate: bool) -> list[Picture]:
+def _timelines(runs: list[ChangeRecord], *, separate: bool) -> list[Timeline]:
     """Return the timeline of a change, or one for each run, because no step is visible on an axis of days."""
     record = runs[-1]
     if separate:

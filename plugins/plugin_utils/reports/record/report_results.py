@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The results that contain a report: the plan, and the answer of ``ready``. See ``formats/action_results.py``."""
+"""The results that contain a report: the plan, and the answer of ``ready``."""
 
 from __future__ import annotations
 

@@ -79,7 +79,7 @@ def read_result(record: Record, task: FinishedTask, result: Mapping[str, Any]) -
     for reader in READERS.get(task.action, ()):
         reader(record, task, result)
     if follow_up_tasks := common.get("due"):
-        record.due_reported(follow_up_tasks)
+        record.follow_up_tasks_reported(follow_up_tasks)
     _read_steps(record, task, common)
 
 
@@ -151,7 +151,7 @@ def _read_steps(record: Record, task: FinishedTask, result: CommonResult) -> Non
 
 
 def _read_plan(record: Record, task: FinishedTask, result: PlanResult) -> None:
-    record.asked_for(task.arguments.get("updates"))
+    record.updates_specified(task.arguments.get("updates"))
     window = result["schedule"].get("window") if "schedule" in result else None
     record.approval_seen(str(task.arguments.get("approved_digest") or ""), window)
     record.history.approved_title = scrub(result.get("continues", ""))
@@ -160,7 +160,7 @@ def _read_plan(record: Record, task: FinishedTask, result: PlanResult) -> None:
 
 
 def _read_preflight_checks(record: Record, task: FinishedTask, result: PreflightResult) -> None:
-    record.asked_for(task.arguments.get("updates"), result.get("title"))
+    record.updates_specified(task.arguments.get("updates"), result.get("title"))
     if "gates" in result:
         record.preflight_checked(result["gates"], task.received)
         record.invocation.to_confirm = list(result.get("to_state", ()))
@@ -181,7 +181,7 @@ def _read_server_state(record: Record, task: FinishedTask, result: ServerStateRe
     if "maintenance" in result:
         with suppress(WrongForm):
             record.observer.server_read(task.server, read_host_facts(result, _WHERE))
-            record.service_seen(task.server, read_host_facts(result.get("found") or result, _WHERE))
+            record.server_state_seen(task.server, read_host_facts(result.get("found") or result, _WHERE))
 
 
 def _read_host(record: Record, task: FinishedTask, result: HostInfoResult) -> None:

@@ -38,7 +38,7 @@ def situation_of(record: ChangeRecord, servers: ServerStates, invocation: Invoca
         states=states,
         check_mode=record["check_mode"],
         excluded=states.keys() - invocation.hosts if invocation.hosts else (),
-        on_way_back=servers.on_way_back,
+        tried_to_return=servers.tried_to_return,
         locked_for={server.name for server in servers.locked_for},
         locking_run=servers.locking_run,
         commands=servers.commands,

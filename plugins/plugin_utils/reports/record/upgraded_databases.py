@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The databases that a run has upgraded. In a cluster this happens with their virtual server, not with a node (G5)."""
+"""The databases that a run has upgraded. In a cluster this happens with their virtual server, not with a node."""
 
 from __future__ import annotations
 

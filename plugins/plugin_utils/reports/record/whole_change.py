@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...updates.task_updates import article_names
-from ..data_format import Availability, ChangeRecord, Closing, FinalServer, MailTest, RecordedHost, RecordedStep
+from ..data_format import Availability, ChangeRecord, FinalServer, FinalState, MailTest, RecordedHost, RecordedStep
 from ..follow_up import FULL_BACKUP
 from ..mail import missing_mail_tests
 from ..rollback import NOT_UPGRADED, describe_rollback, updated_hosts_by_update
@@ -29,7 +29,7 @@ _TITLE_SEPARATOR = ", then "
 def join_runs(
     earlier: Sequence[ChangeRecord],
     last_run: ChangeRecord,
-    status: Closing,
+    status: FinalState,
     *,
     missing_before: str | None = None,
     title: str = "",
@@ -43,19 +43,19 @@ def join_runs(
     whole = last_run.copy()
     whole["missing_before"] = missing_before
     hosts = sorted({host for run in runs for host in run["hosts"]})
-    tracks = {host: change_outages.track_server(host, runs) for host in hosts}
+    histories = {host: change_outages.track_server(host, runs) for host in hosts}
     if missing_before:
-        for track in tracks.values():
-            track.not_known = change_outages.NO_RECORD
+        for history in histories.values():
+            history.not_known = change_outages.NO_RECORD
     whole["hosts"] = {host: _join_levels(host, runs, lacks_beginning=bool(missing_before)) for host in hosts}
-    _join_outages(whole, runs, tracks)
+    _join_outages(whole, runs, histories)
     if last_run["closing"] or earlier:
-        whole["closing"] = _join_status(runs, status, tracks)
+        whole["closing"] = _join_status(runs, status, histories)
     if earlier:
         keys = list(dict.fromkeys(key for run in runs if run["digest"] for key in update_keys(run)))
         whole["update"] = keys[0] if len(keys) == 1 else keys
         whole["title"] = _join_titles(runs)
-        whole["installs"] = sorted({key for run in runs for key in run["installs"] or _receivers(run)})
+        whole["installs"] = sorted({key for run in runs for key in run["installs"] or _hosts_by_installed_update(run)})
         whole["restarts"] = [restart for run in runs for restart in run["restarts"]]
         whole["restarted"] = [restart for run in runs for restart in run["restarted"]]
         whole["mail"] = _join_mail_tests(runs)
@@ -79,7 +79,7 @@ def update_keys(run: ChangeRecord) -> list[str]:
 
 def _join_titles(runs: Sequence[ChangeRecord]) -> str:
     """Return the updates in words. A plan that installs nothing has all specified ones in its title."""
-    installing = [run for run in runs if run["installs"] or _receivers(run)] or runs[-1:]
+    installing = [run for run in runs if run["installs"] or _hosts_by_installed_update(run)] or runs[-1:]
     titles = [title for run in installing for title in (run["title"] or "").split(_TITLE_SEPARATOR)]
     return _TITLE_SEPARATOR.join(dict.fromkeys(titles))
 
@@ -134,38 +134,42 @@ def _may_have_new_build(host: str, run: ChangeRecord) -> bool:
 
 
 def _join_outages(
-    whole: ChangeRecord, runs: Sequence[ChangeRecord], server_tracks: Mapping[str, OutageHistory]
+    whole: ChangeRecord, runs: Sequence[ChangeRecord], server_histories: Mapping[str, OutageHistory]
 ) -> None:
     """Set the outages of standalone servers, pools, databases, virtual servers and client protocols."""
     switches = [step for run in runs for step in run["steps"] if "switched" in step]
     was_found_out_of_service = any(
-        observed["found_out"] for host in server_tracks if (observed := observed_server(runs[-1], host))
+        observed["found_out"] for host in server_histories if (observed := observed_server(runs[-1], host))
     )
     for kind in OUTAGE_KINDS:
         joined: dict[str, Availability] = {}
         for name in dict.fromkeys(name for run in runs for name in run[kind]):
             entries = [run[kind][name] for run in runs if name in run[kind]]
             if kind == "databases":
-                track = change_outages.track_movable("databases", name, runs, server_tracks)
+                history = change_outages.track_movable("databases", name, runs, server_histories)
             elif kind == "virtual_servers":
-                track = change_outages.track_movable("virtual_servers", name, runs, server_tracks)
+                history = change_outages.track_movable("virtual_servers", name, runs, server_histories)
             elif kind == "sets" and (len(runs) > 1 or was_found_out_of_service):
-                track = change_outages.track_pool(entries[-1]["hosts"], server_tracks)
+                history = change_outages.track_pool(entries[-1]["hosts"], server_histories)
             elif kind == "clients":
-                track = change_outages.track_clients(name, runs, server_tracks)
-            elif kind == "servers" and name in server_tracks:
+                history = change_outages.track_clients(name, runs, server_histories)
+            elif kind == "servers" and name in server_histories:
                 steps = [step for step in switches if step["host"] == name]
-                outages = [change_outages.with_user_downtime(outage, steps) for outage in server_tracks[name].outages]
-                track = OutageHistory(outages, server_tracks[name].not_known)
+                outages = [
+                    change_outages.with_user_downtime(outage, steps) for outage in server_histories[name].outages
+                ]
+                history = OutageHistory(outages, server_histories[name].not_known)
             else:
-                track = OutageHistory(entries[-1]["outages"])
+                history = OutageHistory(entries[-1]["outages"])
             if whole["missing_before"]:
-                track.not_known = change_outages.NO_RECORD
-            joined[name] = change_outages.join_availability(entries, track)
+                history.not_known = change_outages.NO_RECORD
+            joined[name] = change_outages.join_availability(entries, history)
         whole[kind] = joined
 
 
-def _join_status(runs: Sequence[ChangeRecord], status: Closing, tracks: Mapping[str, OutageHistory]) -> Closing:
+def _join_status(
+    runs: Sequence[ChangeRecord], status: FinalState, histories: Mapping[str, OutageHistory]
+) -> FinalState:
     """Return the final state of each server, with its time out of service in all runs."""
     servers: dict[str, FinalServer] = {}
     for run in runs:
@@ -175,11 +179,11 @@ def _join_status(runs: Sequence[ChangeRecord], status: Closing, tracks: Mapping[
         for host, final in closing["servers"].items():
             servers[host] = _update_status(host, servers.get(host), final, run)
     for host, final in servers.items():
-        track = tracks[host]
-        final["away"] = round(track.seconds)
-        if track.not_known:
-            final["not_known"] = track.not_known
-        if track.is_out:
+        history = histories[host]
+        final["away"] = round(history.seconds)
+        if history.not_known:
+            final["not_known"] = history.not_known
+        if history.is_out:
             final["in_service"] = False
         elif final["in_service"] and (host not in status["servers"] or change_outages.has_lost_contact(runs[-1], host)):
             final["in_service"] = None
@@ -243,23 +247,23 @@ def _server_steps(runs: Sequence[ChangeRecord]) -> list[RecordedStep]:
     return [step for run in runs for step in run["steps"] if step["host"] not in tools]
 
 
-def _receivers(run: ChangeRecord) -> dict[str, set[str]]:
+def _hosts_by_installed_update(run: ChangeRecord) -> dict[str, set[str]]:
     return updated_hosts_by_update(run["steps"], run["plan"].get("virtual_servers") or {})
 
 
 def _join_rollback(runs: Sequence[ChangeRecord]) -> list[str]:
     """Return what a rollback to the time before the first run would take, with the backups of that time."""
-    receivers: dict[str, set[str]] = {}
+    hosts_by_update: dict[str, set[str]] = {}
     for run in runs:
-        for key, hosts in _receivers(run).items():
-            receivers.setdefault(key, set()).update(hosts)
+        for key, hosts in _hosts_by_installed_update(run).items():
+            hosts_by_update.setdefault(key, set()).update(hosts)
         if not run["observed"]:
             continue
         for host, observed in run["observed"]["servers"].items():
             if "install_update" in observed["next_steps"] and observed["lacks"]:
                 # An installer goes on when its run is killed.
-                receivers.setdefault(observed["lacks"][0], set()).add(host)
+                hosts_by_update.setdefault(observed["lacks"][0], set()).add(host)
     updates = {entry["id"]: entry for run in runs if run["observed"] for entry in run["observed"]["updates"]}
     gates = next((run["gates"] for run in runs if run["gates"]), [])
     not_upgraded = [line for line in runs[-1]["rollback"] if line.startswith(NOT_UPGRADED)]
-    return [*not_upgraded, *describe_rollback(list(updates.values()), receivers, gates, tools=_tools_hosts(runs))]
+    return [*not_upgraded, *describe_rollback(list(updates.values()), hosts_by_update, gates, tools=_tools_hosts(runs))]
