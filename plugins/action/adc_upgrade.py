@@ -16,7 +16,7 @@ from ..plugin_utils.actions.operator_action import OperatorAction
 from ..plugin_utils.actions.results import failed_with
 from ..plugin_utils.actions.update_action import UpdateAction
 from ..plugin_utils.exchange.installer import package
-from ..plugin_utils.files.paths import is_of_windows
+from ..plugin_utils.files.paths import is_windows_path
 from ..plugin_utils.formats.host import Connector
 from ..plugin_utils.formats.results import ObjectState, Result, SetupResult
 from ..plugin_utils.formats.update import Update
@@ -59,7 +59,7 @@ class ActionModule(UpdateAction, OperatorAction):
     def perform(self, session: Session, options: dict[str, Any]) -> ConnectorResult:
         """Upgrade the connector or resume its upgrade, and check the result."""
         maps = {
-            kind: control_file(path, "mailops_exchange_connector_maps") if path and not is_of_windows(path) else path
+            kind: control_file(path, "mailops_exchange_connector_maps") if path and not is_windows_path(path) else path
             for kind, path in (options["maps"] or {}).items()
         }
         has_local_maps = any((path or "").startswith("/") for path in maps.values()) and options["state"] != "cleared"

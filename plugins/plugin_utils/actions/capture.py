@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import IO, Any
 
 from ..capture import answer_entries
-from ..capture.document import FIRST
+from ..capture.document import FIRST_LINE
 from ..capture.rpc_entries import calls
 from ..files import atomic_files
 from ..hosts import recording
@@ -115,7 +115,7 @@ def check(path: Path) -> None:
     try:
         if path.exists() and path.stat().st_size:
             with path.open("rb") as file:
-                if file.read(len(FIRST.encode())) != FIRST.encode():
+                if file.read(len(FIRST_LINE.encode())) != FIRST_LINE.encode():
                     raise Refused(f"{path} exists and is not a capture, so it is not overwritten", remedy=remedy)
     except OSError as error:
         raise Refused(f"{path} cannot be read: {error.strerror}", remedy=remedy) from None

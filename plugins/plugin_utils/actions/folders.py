@@ -113,7 +113,7 @@ def folders() -> Folders:
         Path(str(constants.config.get_config_value("ANSIBLE_HOME"))).expanduser() / "mailops.exchange" / "packages"
     )
     inventory_folders = tuple(dict.fromkeys(str(folder.absolute()) for folder in inventory))
-    return Folders(inventory_folders, _working_folders(), memory=str(hash_cache))
+    return Folders(inventory_folders, _working_folders(), cache_folder=str(hash_cache))
 
 
 def _working_folders() -> tuple[str, ...]:

@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple
 from ..exchange.installer.medium_hashes import digest_of_medium
 from ..exchange.installer.package import source_path
 from ..exchange.installer.package_sources import of_control_node
-from ..files.paths import is_of_windows
+from ..files.paths import is_windows_path
 from ..formats.host import HostFacts
 from ..formats.update import Update
 from ..reports.scrub import HIDDEN, scrub
@@ -146,7 +146,7 @@ def _hash_media(update: Update, catalogue_hash: str) -> str:
     if not (kind_of(update).is_cumulative_update and path.startswith("/")):
         return ""
     try:
-        return digest_of_medium(path, folders().memory)
+        return digest_of_medium(path, folders().cache_folder)
     except (OSError, ValueError):
         # No copy has this hash. The plan is still made, because it may have to restore a server.
         return sha256([catalogue_hash, "unreadable"])
@@ -178,7 +178,7 @@ def _hash_package(update: Update) -> str:
         if computed := next((file["sha256"] for file in of_control_node([update]).values()), None):
             return str(computed)
     # Nothing proves what is on a share, so its path counts.
-    known_facts = [path.casefold() if is_of_windows(path) else "", required_hash, package["size"]]
+    known_facts = [path.casefold() if is_windows_path(path) else "", required_hash, package["size"]]
     return sha256(known_facts) if path or required_hash else ""
 
 

@@ -16,7 +16,7 @@ from ansible.errors import AnsibleError
 
 from ..exchange.catalogue.load import CatalogueError
 from ..exchange.installer.package import WHOSE_PATH, missing_here
-from ..files.paths import is_of_windows
+from ..files.paths import is_windows_path
 from ..gates import interfering, signed_statements
 from ..hosts.errors import Refused, sentence
 from ..legacy_loader import legacy_for_setting
@@ -50,7 +50,7 @@ _VALUE_READERS: dict[str, Callable[[Any], object]] = {
     f"{PREFIX}directory": with_ca_file,
     f"{PREFIX}records": lambda value: [control_file(path, f"{PREFIX}records") for path in value],
     f"{PREFIX}connector_maps": lambda value: [
-        control_file(path, f"{PREFIX}connector_maps") for path in value.values() if not is_of_windows(path)
+        control_file(path, f"{PREFIX}connector_maps") for path in value.values() if not is_windows_path(path)
     ],
     f"{PREFIX}connector_shipped_maps": lambda value: legacy_for_setting().check_hashes(value),
     f"{PREFIX}interfering_services": interfering.check_extra,

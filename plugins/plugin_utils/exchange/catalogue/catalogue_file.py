@@ -19,7 +19,7 @@ from typing import Any, Literal
 
 from ...files import limits
 from ...files.hashes import read_hash
-from ...files.paths import Folders, exists, find, is_of_windows, normalise_path
+from ...files.paths import Folders, exists, find, is_windows_path, normalise_path
 from ...files.text import decode, read_text
 from ...files.yaml_text import Content, YamlMistake, parse, plain_name
 from ...formats.update import Update
@@ -316,7 +316,7 @@ def refers_to_missing_file(update: Update) -> bool:
 
 
 def _is_on_control_node(path: str) -> bool:
-    return not is_of_windows(path)
+    return not is_windows_path(path)
 
 
 def _is_hash_file(digest: str) -> bool:

@@ -11,7 +11,7 @@ import string
 from collections.abc import Mapping
 from typing import Any, Final, TypeGuard
 
-from ...files.paths import is_of_windows
+from ...files.paths import is_windows_path
 from ...formats.update import Update
 from ...updates.cumulative import CHOICES, DIRECTORY_PARTS
 from ...updates.kinds import KIND_NAMES, Kind, has_four_part_build, kind_of
@@ -277,7 +277,7 @@ def _check_cumulative(key: str, update: dict[str, Any]) -> None:
         raise Mistake(f"{key}.tenant_configuration", expected)
     path = str(update["package"].get("path") or "")
     # An image is allowed on the control node, which can read it and copies its files in any case.
-    allowed_ending = r"[\\/]setup\.exe$" if is_of_windows(path) else r"([\\/]setup\.exe|\.iso)$"
+    allowed_ending = r"[\\/]setup\.exe$" if is_windows_path(path) else r"([\\/]setup\.exe|\.iso)$"
     if is_cumulative and path and not re.search(allowed_ending, path, re.IGNORECASE):
         expected = (
             "the full path of Setup.exe in the extracted installation media is expected. The Windows command line "

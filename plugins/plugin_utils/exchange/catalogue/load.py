@@ -105,7 +105,7 @@ def _read_package_folder(
         earlier_entries |= {key: {**earlier_entries.get(key, {}), **entry} for key, entry in source.entries.items()}
     described_entries = {key: entry for key, entry in earlier_entries.items() if "result" in entry}
     find_hash = partial(_find_hash, all_paths, folders)
-    folder = read_folder(path, described_entries, find_hash, folders.memory, unusable)
+    folder = read_folder(path, described_entries, find_hash, folders.cache_folder, unusable)
     for key, entry in folder.entries.items():
         # These may come from the name of a file, so they only fill gaps.
         for name in {"title", "kb", "applies"} & entry.keys():

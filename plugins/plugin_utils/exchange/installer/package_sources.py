@@ -14,7 +14,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from ...files import limits
-from ...files.package_inspection import open_to_all
+from ...files.package_inspection import find_world_writable
 from ...formats.host import SourceFile
 from ...formats.update import Update
 from ...hosts.session import RegistryReading, Session
@@ -76,7 +76,7 @@ def of_control_node(updates: Iterable[Update]) -> Files:
             # Its version is proved after it was copied. A given size is that of its Setup.exe.
             if Path(origin).exists():
                 files[origin.casefold()]["size"] = update["package"]["size"] or Path(origin).stat().st_size
-                if writable_file := open_to_all(Path(origin)):
+                if writable_file := find_world_writable(Path(origin)):
                     files[origin.casefold()]["open"] = str(writable_file)
             continue
         try:
