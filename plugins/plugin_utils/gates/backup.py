@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on backups: every database, the servers' system state, the domain controllers (G1, G2)."""
+"""The preflight checks on backups: every database, the servers' system state, the domain controllers.
+
+Requirements: G1 and G2 in docs/development/kb328839.md.
+"""
 
 from __future__ import annotations
 
@@ -242,7 +245,7 @@ def _modern_databases(view: View, host: str) -> Iterator[Finding]:
             if age > view.limits.backup_age:
                 not_backed_up.append(f"{name} (last full backup {describe_hours(age)} ago)")
     if exempt:
-        yield Finding(host, INFORMATION, f"no backup is required for {join_names(exempt)}", certain=True)
+        yield Finding(host, INFORMATION, f"no backup is required for {join_names(exempt)}", cannot_be_confirmed=True)
     if not_backed_up:
         yield Finding(host, failure, "not backed up: " + join_names(not_backed_up, limit=4), _BACK_UP_DATABASES_MODERN)
     elif ages:
@@ -317,7 +320,7 @@ def _system_state(view: View, name: str, facts: PreflightFacts, *, only_warn: bo
 def _is_too_late(view: View, host: str) -> bool:
     """Return whether it is too late for a backup of a server. Since Exchange 2013, only once its installer has started.
 
-    Before that, a failed check returns the server to service without the update (``judge``).
+    Before that, a failed check returns the server to service without the update.
     """
     return view.progress(host).installer_started if view.is_modern(host) else view.was_begun_earlier(host)
 

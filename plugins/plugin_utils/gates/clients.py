@@ -20,7 +20,7 @@ def client_cover(view: View) -> Iterator[Finding]:
         server = by_host.get(host)
         if server is None or host in returning or not (partners := rules.find_partners(server, servers)):
             continue
-        unread = [each["name"] for each in (server, *partners) if each["inactive"] is None]
+        unread = [other["name"] for other in (server, *partners) if other["inactive"] is None]
         if faults := rules.find_faults(server, partners):
             observed = f"it is {rules.describe_faults(faults)}"
             remedy = f"The run does not take it out of service without cover. {rules.describe_remedy(faults)}"

@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on other work on a host: pending restarts, setups, backups, antivirus, agents (G9, G11)."""
+"""The preflight checks on other work on a host: pending restarts, setups, backups, antivirus, agents.
+
+Requirements: G9 and G11 in docs/development/kb328839.md.
+"""
 
 from __future__ import annotations
 
@@ -52,13 +55,16 @@ def other_runs(view: View) -> Iterator[Finding]:
         # turn.
         latest = min(locks.values(), key=lambda lock: (lock["over"], lock["quiet"]))
         observed = f"{latest['words']} ({join_names([host for host in locks if host in view.hosts_to_update])})"
-        if latest["over"]:
+        has_ended = latest["over"]
+        if has_ended:
             yield Finding("", INFORMATION, f"{observed}, and is no longer active: this run takes over")
             continue
-        if not latest["out"]:
-            observed += f"; last activity {describe_hours(latest['quiet'] / 3600)} ago"
-        if latest.get("silent"):
-            observed += f", next expected within {describe_hours(latest['silent'] / 3600)}"
+        server_in_maintenance = latest["out"]
+        if not server_in_maintenance:
+            seconds_since_heartbeat = latest["quiet"]
+            observed += f"; last activity {describe_hours(seconds_since_heartbeat / 3600)} ago"
+        if announced_pause_seconds := latest.get("silent"):
+            observed += f", next expected within {describe_hours(announced_pause_seconds / 3600)}"
             observed += ": it is copying files or running custom tasks"
         yield Finding("", FAILED if view.starts_run else WARNING, observed, lock_remedy(latest))
     if not relevant_runs:
@@ -173,6 +179,7 @@ def _windows_installer_finding(view: View, host: str, installer: RunningInstalle
     """Return the finding on an installation by Windows Installer. It may be an agent's update, so a run waits."""
     names = join_names(installer["programs"])
     waits = "A run waits ten minutes for it, and then fails. The Application log names it (source MsiInstaller)."
+    # "mark": Windows Installer shows that it is busy, but no process shows with which package.
     if installer["sign"] == "mark":
         return Finding(host, WARNING, "Windows Installer (msiexec.exe) is installing something", waits)
     if installer["sign"] == "other_product":
@@ -261,6 +268,7 @@ def _interfering_service_finding(view: View, host: str, services: Mapping[str, S
         name: "kept by the operator" if name in kept_by_operator else "it cannot be stopped"
         for name in unstoppable_services
     }
+    # "held": further services that cannot be stopped, each with the reason.
     reasons_to_keep |= view.readable_hosts[host]["interfering"]["held"]
     stoppable = services_to_stop(services, view.interfering_services, view.keep_services)
     to_stop = [name for name in stoppable if name not in reasons_to_keep]

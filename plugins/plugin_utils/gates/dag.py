@@ -1,11 +1,13 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks of a DAG: its members, its quorum, the copies of its databases (D3, D12).
+"""The preflight checks of a DAG: its members, its quorum, the copies of its databases.
 
 Every member of the run will have its turn. So the checks cover each of them in advance, and fail before the
 first one is in maintenance mode. After an interrupted run, one member may be out of service and copies may be behind.
 The plan checks the same again for the state that it finds.
+
+Requirements: D3 and D12 in docs/development/exchange-today.md.
 """
 
 from __future__ import annotations
@@ -112,6 +114,7 @@ def dag_majority(view: View) -> Iterator[Finding]:
 
     def check(group: _DagInRun, member: str) -> list[Objection]:
         objections = no_majority(group.dag, member)
+        # "majority": whether the cluster itself reports that it keeps quorum without this host.
         if not objections and len(group.dag.members) > 1 and view.hosts[group.hosts[member]]["majority"] is False:
             what = f"The cluster of {group.dag.name} reports that it would lose quorum without {member}."
             objections = [Objection(what, VOTES, "quorum")]

@@ -128,8 +128,8 @@ def _gets_windows_updates(view: View, host: str) -> bool:
 def _package_bytes(view: View, host: str) -> int:
     """Return the bytes for packages that still have to be copied, twice each, as they are extracted on the same drive.
 
-    For a cumulative update, the whole medium is copied to an Edge Transport server, and elsewhere if the operator wants
-    it.
+    For a cumulative update, the whole installation media are copied to an Edge Transport server, and elsewhere if the
+    operator wants it.
     """
     total = 0
     for update in view.chain(host):

@@ -13,7 +13,7 @@ from .model import FAILED, INFORMATION, PASSED, WARNING, Finding, View
 
 TRANSPORT = "MSExchangeTransport"
 MEDIUM_BYTES = 6500 * 2**20
-"""Size of an unpacked medium in bytes: that of Exchange 2019 CU12 has 6,267,277,312 [V]."""
+"""Size of unpacked installation media in bytes: that of Exchange 2019 CU12 has 6,267,277,312 [V]."""
 GET_FULL_RIGHTS = (
     "Log on as the built-in local Administrator, or set LocalAccountTokenFilterPolicy to 1 (a DWORD under "
     "HKLM\\SOFTWARE\\Microsoft\\Windows\\CurrentVersion\\Policies\\System). Otherwise Windows removes administrator "
@@ -52,7 +52,7 @@ def certificates(view: View) -> Iterator[tuple[str, Certificates]]:
 def setup_account(view: View, host: str) -> Finding:
     """Evaluate the account for the setup on an Edge Transport server, where no domain account can log on.
 
-    See ``exchange/installer/edge_setup.py``.
+    SYSTEM installs what it can. The connection account runs the Setup of a cumulative update.
     """
     if all(kind_of(update).installs_as_system for update in view.chain(host)):
         return Finding(host, PASSED, "the SYSTEM account installs the update")

@@ -21,6 +21,7 @@ def harmful_updates(view: View) -> Iterator[Finding]:
         host_facts = view.readable_hosts[host]
         exchange = host_facts["exchange"]
         builds = [view.facts(host).get("windows_build"), exchange["build"]]
+        # The registry values that show a workaround for a harmful update.
         registry = view.facts(host).get("against_harm", {})
         articles = [
             article

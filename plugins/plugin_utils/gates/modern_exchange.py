@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on Exchange 2013 and later: cmdlets, maintenance mode, certificates, support (D6, D12)."""
+"""The preflight checks on Exchange 2013 and later: cmdlets, maintenance mode, certificates, support.
+
+Requirements: D6 and D12 in docs/development/exchange-today.md.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,7 @@ _START_TYPE_NAMES = {"auto": "automatic", "manual": "manual"}
 _PERFORMANCE_LOGS_SERVICE = "pla"
 """Exchange uses this service for its performance logs, and also works without it."""
 _FAIL_WITHIN_HOURS = 24.0
-"""Hours for which a certificate must remain valid: the night, and the morning on which it can be renewed."""
+"""Hours for which a certificate must remain valid: the run, and the next morning on which it can be renewed."""
 _WARN_WITHIN_HOURS = 30 * 24.0
 """Hours before its end from which the check warns that a certificate should be renewed."""
 _WEB_SITES = {"443": ("front end", "Default Web Site"), "444": ("back end", "Exchange Back End")}
@@ -167,7 +170,7 @@ def _component_finding(view: View, host: str, server: OrganizationServer) -> Fin
 
 
 def certificates(view: View) -> Iterator[Finding]:
-    """Check that no certificate used by a service of Exchange expires during the night or was deleted.
+    """Check that no certificate used by a service of Exchange expires during the run or was deleted.
 
     An expired one stops the Setup of a cumulative update halfway [V, practical365.com, "Expired Certificates Cause
     Exchange Cumulative Updates to Fail"], and has made a service crash after a security update [V, CSS-Exchange,

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from ..settings import server_names
-from ..updates.duplicate_hosts import REMEDY, same_computers
+from ..updates.duplicate_hosts import DUPLICATE_HOSTS_REMEDY, same_computers
 from ..wording.servers import short
 from .model import FAILED, PASSED, WARNING, Finding, View
 
@@ -18,13 +18,15 @@ def computer_names(view: View) -> Iterator[Finding]:
     """Check that no computer has two names, and that no name belongs to a virtual server, which can move elsewhere."""
     duplicates = same_computers(view.readable_hosts)
     for names, sentence in duplicates:
-        yield Finding("", FAILED, sentence, REMEDY, tuple(names))
+        yield Finding("", FAILED, sentence, DUPLICATE_HOSTS_REMEDY, tuple(names))
     already_reported = {name for names, _sentence in duplicates for name in names}
     other_names = [name for name in view.readable_hosts if name not in already_reported]
     cluster_names = [name for name in other_names if _is_cluster_name(view, name)]
     for name in cluster_names:
         computer = view.readable_hosts[name]["exchange"]["computer_name"]
-        yield Finding(name, FAILED, f"this name belongs to a cluster; its node {computer} has it now", REMEDY)
+        yield Finding(
+            name, FAILED, f"this name belongs to a cluster; its node {computer} has it now", DUPLICATE_HOSTS_REMEDY
+        )
     contradictions = {name: reason for name in other_names if (reason := _contradiction(view, name))}
     for name, reason in contradictions.items():
         # A server in maintenance mode has to come back first. Meanwhile server_maintenance refuses a contradicted one.
@@ -44,7 +46,7 @@ def _contradiction(view: View, name: str) -> str:
     return server_names.contradiction(str(exchange["computer_name"]), exchange[server_names.KEY], servers)
 
 
-def named_once(view: View) -> View:
+def without_duplicate_hosts(view: View) -> View:
     """Return the view with only the first name of each computer."""
     further_names = {name for names, _sentence in same_computers(view.readable_hosts) for name in names[1:]}
     return replace(view, hosts={name: facts for name, facts in view.hosts.items() if name not in further_names})

@@ -12,7 +12,7 @@ from ..updates.catalogue_age import REFRESH_CATALOGUE, describe_outdated
 from ..updates.downloads import download_advice
 from ..updates.kinds import kind_of
 from ..updates.levels import has_package_path
-from ..updates.lost_fixes import find_loss
+from ..updates.lost_fixes import find_lost_fixes
 from ..updates.missing_releases import missing_updates
 from ..updates.offered import unknown_updates
 from ..updates.security import build_numbers
@@ -26,31 +26,31 @@ class MissingPackage(NamedTuple):
     host: str
     name: str
     """Its KB number, or else its title."""
-    what: str
-    how: str
+    observed: str
+    download_advice: str
 
 
 def newest_update(view: View) -> Iterator[Finding]:
     """Warn if a run that asks for the newest security update may not install it."""
-    question = view.question
-    if question is None or not question.asks_for_newest:
+    baseline = view.patch_baseline
+    if baseline is None or not baseline.asks_for_newest:
         return
     products = map(view.product, view.readable_hosts)
-    if outdated := describe_outdated(products, question.checked, question.today):
+    if outdated := describe_outdated(products, baseline.catalogue_date, baseline.today):
         yield Finding("", WARNING, outdated, REFRESH_CATALOGUE)
     servers = [facts["exchange"] for facts in view.readable_hosts.values()]
-    if unused := [entry for entry in unused_packages(question, servers) if entry["id"] in question.keys]:
+    if unused := [entry for entry in unused_packages(baseline, servers) if entry["id"] in baseline.specified_keys]:
         remedy = "Check that you have downloaded the packages for your servers' versions."
         yield Finding("", WARNING, f"no server of this run can use {describe_unused(unused)}", remedy)
     for missing in missing_newest_packages(view):
-        yield Finding(missing.host, WARNING, missing.what, missing.how)
+        yield Finding(missing.host, WARNING, missing.observed, missing.download_advice)
 
 
 def missing_newest_packages(view: View) -> Iterator[MissingPackage]:
     """Yield the security updates that a run for the newest one would leave out, because nobody has downloaded them."""
-    if view.question is None or not view.question.asks_for_newest:
+    if view.patch_baseline is None or not view.patch_baseline.asks_for_newest:
         return
-    catalogue = view.question.catalogue
+    catalogue = view.patch_baseline.catalogue
     for host in filter(view.is_modern, view.readable_hosts):
         facts = view.readable_hosts[host]
         build = facts["exchange"]["build"]
@@ -64,18 +64,20 @@ def missing_newest_packages(view: View) -> Iterator[MissingPackage]:
         # After a cumulative update, the server needs other packages than those that it is offered now.
         if build_numbers(build)[:3] == build_numbers(final_build)[:3]:
             for offer in unknown_updates(facts, missing_updates(catalogue, build)):
-                yield MissingPackage(host, offer.name, f"{offer.name} is not in the package folder", offer.to_get)
+                yield MissingPackage(
+                    host, offer.name, f"{offer.name} is not in the package folder", offer.download_advice
+                )
 
 
 def security_fixes(view: View) -> Iterator[Finding]:
     """Check that a cumulative update takes no security fixes away. A server whose update has begun is finished."""
-    if view.question is None:
+    if view.patch_baseline is None:
         return
     for host in view.hosts_to_update:
         if view.was_begun_earlier(host) or not any(kind_of(update).is_cumulative_update for update in view.chain(host)):
             continue
         installed_build = str(view.readable_hosts[host]["exchange"]["build"])
-        loss = find_loss(installed_build, _final_build(view, host), view.question)
+        loss = find_lost_fixes(installed_build, _final_build(view, host), view.patch_baseline)
         if loss is None:
             yield Finding(host, PASSED, "no security fix is known to be lost")
         elif loss.is_expected:

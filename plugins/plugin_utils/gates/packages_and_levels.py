@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on packages, version paths and Active Directory Connector (G6 to G8)."""
+"""The preflight checks on packages, version paths and Active Directory Connector.
+
+Requirements: G6 to G8 in docs/development/kb328839.md.
+"""
 
 from __future__ import annotations
 
@@ -88,7 +91,7 @@ def version_path(view: View) -> Iterator[Finding]:
             yield Finding(
                 host, PASSED, f"Exchange {' '.join(filter(None, version_parts))} with {level}, then {to_install}"
             )
-        elif unserved := view.unserved_hosts.get(host):
+        elif unserved := view.reasons_no_update_applies.get(host):
             yield Finding(host, FAILED, *unserved)
         elif why := view.why_left_behind(host):
             yield Finding(host, INFORMATION, why.rstrip("."))
@@ -138,7 +141,7 @@ def connector(view: View) -> Iterator[Finding]:
 
 
 def _connector_elsewhere(view: View) -> Iterator[Finding]:
-    """Yield each connector on a computer outside this run, as the computer or Active Directory reports it (G6)."""
+    """Yield each connector on a computer outside this run, as the computer or Active Directory reports it."""
     brings_connector = any(
         kind_of(update).brings_components and procedure_for(update).has_connector
         for host in view.hosts_to_update
@@ -203,12 +206,12 @@ def _wrong_source(view: View, host: str, staged: StagedPackage, update: Update) 
     if source.get("problem"):
         where = "on the control node" if path.startswith("/") else f"from {host}"
         return _Objection(f"{path} cannot be read {where}: {source['problem']}", str(source["remedy"]))
-    if source.get("open"):
+    if writable_file := source.get("open"):
         return _Objection(
-            f"any user on the control node can change {source['open']}, and Setup runs any file there",
+            f"any user on the control node can change {writable_file}, and Setup runs any file there",
             "If you are not sure that it is Microsoft's original file, download it again. If the drive has no Unix "
             "permissions (Windows drives), copy it to your own folder. Then remove write access for others: chmod -R "
-            f"o-w {quote(source['open'])}",
+            f"o-w {quote(writable_file)}",
         )
     copying = view.trial_result(host).get("copying") or {}
     if path.startswith("/") and copying.get("problem"):

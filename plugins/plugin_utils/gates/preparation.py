@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight check on the preparation of Active Directory for cumulative updates of Exchange 2013 and later (D8)."""
+"""The preflight check on the preparation of Active Directory for cumulative updates of Exchange 2013 and later.
+
+Requirement: D8 in docs/development/exchange-today.md.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +18,7 @@ from ..updates.directory_requirements import (
     hosts_able_to_prepare,
     lagging_controllers,
     most_demanding_update,
-    why_no_server,
+    why_no_host_can_prepare,
 )
 from ..updates.kinds import kind_of
 from ..updates.unreadable_directory import unknown_preparation_reason
@@ -72,7 +75,7 @@ def directory_prepared(view: View) -> Iterator[Finding]:
         return
     servers = {host: facts["exchange"] for host, facts in hosts.items()}
     suitable_hosts = hosts_able_to_prepare(due, servers, preparation.get("sites", {}))
-    yield _evaluate_preparation(view, due, suitable_hosts, why_no_server(due, servers, preparation))
+    yield _evaluate_preparation(view, due, suitable_hosts, why_no_host_can_prepare(due, servers, preparation))
     if due.master_at_risk:
         yield Finding(
             due.master_at_risk,

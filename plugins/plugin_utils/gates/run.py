@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on the whole run: release notes, rollback, the directory (G3, G4)."""
+"""The preflight checks on the whole run: release notes, rollback, the directory.
+
+Requirements: G3 and G4 in docs/development/kb328839.md.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +61,7 @@ def rollback(view: View) -> Iterator[Finding]:
     """Describe what a rollback would take, for each update that a server gets."""
     tools_hosts = [host for host in view.hosts_to_update if view.has_only_tools(host)]
     plans = rollback_plans(view.updates, _hosts_by_update(view), tools_hosts)
-    observed = " ".join(plan.short for plan in plans) or "no server gets an update, so there is nothing to roll back"
+    observed = " ".join(plan.summary for plan in plans) or "no server gets an update, so there is nothing to roll back"
     yield Finding("", INFORMATION, observed)
 
 
@@ -72,6 +75,7 @@ def _hosts_by_update(view: View) -> dict[str, set[str]]:
     for host, facts in view.readable_hosts.items():
         keys = [update["id"] for update in view.chain(host)]
         backup_due = facts["backup_due"] or {}
+        # Not "noted": the installation has begun, but its end is not saved yet.
         if backup_due and not backup_due.get("noted"):
             keys.append(backup_due["update"])
         for key in keys:

@@ -1,9 +1,11 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on prerequisites of updates for Exchange 2013 and later, without which setup fails (D12).
+"""The preflight checks on prerequisites of updates for Exchange 2013 and later, without which setup fails.
 
 The prerequisites are in data/setup.yml.
+
+Requirement: D12 in docs/development/exchange-today.md.
 """
 
 from __future__ import annotations
@@ -213,7 +215,7 @@ def unfit_windows(view: View) -> Iterator[Finding]:
                 "in-place upgrade of Windows. Remove this server from the run."
             )
         observed = f"{last['title']} does not run on Windows {windows}, only on {join_names(supported)}"
-        yield Finding(host, FAILED, observed, remedy, certain=True)
+        yield Finding(host, FAILED, observed, remedy, cannot_be_confirmed=True)
 
 
 def missing_role_group(view: View, host: str) -> Finding | None:
@@ -229,7 +231,7 @@ def missing_role_group(view: View, host: str) -> Finding | None:
         f"{view.tried_account} is not in the Organization Management role group, which Setup requires for a "
         "cumulative update",
         f"Add {view.tried_account} to Organization Management, at least during the update.",
-        certain=True,
+        cannot_be_confirmed=True,
     )
 
 

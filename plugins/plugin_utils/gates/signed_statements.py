@@ -13,7 +13,7 @@ from typing import Any
 from ..formats.update import Update
 from ..hosts.errors import Refused
 from ..settings import dates
-from ..settings.statement_text import DATED, WHAT, is_placeholder
+from ..settings.statement_text import CONFIRMED_AT_LAUNCH, EXPIRING_CHECKS, is_placeholder
 from ..settings.suggestions import nearest
 from ..settings.update_keys import is_name_of_update, is_newest
 from ..updates.kinds import kind_of
@@ -61,7 +61,7 @@ class Statement:
         entry = {"who": self.who, "when": self.when, "what": self.what}
         if not self.stored:
             return entry
-        if self.what == WHAT:
+        if self.what == CONFIRMED_AT_LAUNCH:
             # A stored ``stated`` has only the time of this run, at which nobody has confirmed anything.
             entry |= {"when": "", "what": ""}
         return {**entry, "stored": self.stored}
@@ -116,19 +116,19 @@ def read_statement(entry: Any, place: str) -> Statement:
         stored=_one_line(str(row.get("stored") or "")),
         open_ended=not updates or any(map(is_newest, updates)),
     )
-    if gate.id in DATED:
+    if gate.id in EXPIRING_CHECKS:
         latest_moment(statement.when, place)
     return statement
 
 
 def read_overrides(given: Any) -> list[Override]:
-    """Return the overrides. Raises Refused for the first one that names no gate or gives no reason."""
+    """Return the overrides. Raises Refused for the first one that names no check or gives no reason."""
     rows = _read_list(OVERRIDES, given, "gate and reason")
     return [read_override(entry, f"{OVERRIDES}[{index}]") for index, entry in enumerate(rows)]
 
 
 def read_override(entry: Any, place: str) -> Override:
-    """Return one override. Raises Refused if it names no gate or gives no reason."""
+    """Return one override. Raises Refused if it names no check or gives no reason."""
     row = _read_entry(place, entry, required={"gate", "reason"}, optional={"hosts"})
     reason = _read_own_words(place, row["reason"], "your reason")
     return Override(_read_gate(place, row["gate"]).id, reason, _read_names(place, "hosts", row.get("hosts")))
@@ -143,7 +143,7 @@ def covers_hosts(hosts: Sequence[str], finding: Finding) -> bool:
 
 
 def describe_other_hosts(kind: str, gate: Gate, entries: Sequence[Statement | Override]) -> str:
-    """Return a text with the hosts for which a gate was signed, if no entry covers a finding, or "" if there are none.
+    """Return a text with the hosts that the entries for a check name, if none covers a finding, or "" without any.
 
     This is the only place that shows a misspelt name, or one that no server has.
     """
@@ -172,7 +172,7 @@ def statement_for(
     valid = [statement for statement in given if not _is_in_future(statement.when, now)]
     if not valid:
         return [], f"the confirmation of {given[0].when} is dated in the future"
-    if gate.id in DATED:
+    if gate.id in EXPIRING_CHECKS:
         recent = [statement for statement in valid if _age_in_hours(statement.when, now) <= max_age_hours]
         if not recent:
             return [], f"the confirmation of {valid[0].when} is older than {max_age_hours:g} hours"
@@ -228,7 +228,7 @@ def _date_span(text: str, place: str = "") -> tuple[float, float, bool]:
 def signed_since(
     statements: Sequence[Statement], gate: str, names: Sequence[str], since: float, now: float
 ) -> Statement | None:
-    """Return a statement on a gate that covers one of these names, or all, and is certainly later than ``since``.
+    """Return a confirmation of a check that covers one of these names, or all, and is certainly later than ``since``.
 
     Without a time or a zone, the earliest possible moment counts. Statements with a future date are ignored.
     """

@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The preflight checks on what an update requires: KB831464 (A6), Windows, edition, a right in the organisation."""
+"""The preflight checks on what an update requires: KB831464, Windows, edition, a right in the organisation.
+
+Requirement: A6 in docs/development/kb328839.md.
+"""
 
 from __future__ import annotations
 
@@ -144,7 +147,7 @@ def organisation_right(view: View) -> Iterator[Finding]:
         yield Finding("", FAILED, text, f"{GRANT_ORGANIZATION_RIGHT} Then confirm it: {_HOW_TO_CONFIRM}.")
     elif refused:
         text = f"{explanation}, and {view.tried_account} lacks the permission for that in {join_names(refused)}"
-        yield Finding("", FAILED, text, GRANT_ORGANIZATION_RIGHT, certain=True)
+        yield Finding("", FAILED, text, GRANT_ORGANIZATION_RIGHT, cannot_be_confirmed=True)
     elif all(may_create.get(name) for name in without_filter):
         yield Finding("", PASSED, f"{explanation}, and {view.tried_account} has the permission for that")
     else:

@@ -19,7 +19,7 @@ _INSTALLER_SERVICES = {"wuauserv": "Windows Update", "trustedinstaller": "Window
 
 
 def automatic_updates(view: View) -> Iterator[Finding]:
-    """Check that no policy lets a server restart by itself, also one that only stands in for others in this run."""
+    """Check that no policy lets a server restart by itself, also one that only covers for others in this run."""
     for host in filter(view.is_modern, view.readable_hosts if view.hosts_to_update else ()):
         if view.facts(host).get("automatic_updates"):
             yield Finding(

@@ -14,7 +14,7 @@ from ..formats.incoming import read_as
 from ..formats.update import FinalLevel, LevelState, PlannedUpdate
 
 
-class InTurn(TypedDict, total=False):
+class CommonStepDetails(TypedDict, total=False):
     """The keys that any kind of step may have."""
 
     turn: str
@@ -27,7 +27,7 @@ class InTurn(TypedDict, total=False):
     """Whether it changes anything. Every step of a plan has this."""
 
 
-class StepDetails(InTurn, total=False):
+class StepDetails(CommonStepDetails, total=False):
     """The keys of a step that exist only where they make sense, or that the planner adds later."""
 
     of: int
@@ -47,6 +47,7 @@ class StepDetails(InTurn, total=False):
     nodes: list[str]
     """With ``resource``: the possible owners that limit_owners and restore_owners set."""
     by_hand: bool
+    """True if an operator does it, and the run only waits for that."""
     again: bool
     """True if install_update installs a security update that the server has."""
     rights: str
@@ -127,6 +128,7 @@ class Turn(TypedDict):
     after: list[Step]
     """The steps that follow those of the virtual servers."""
     left: list[GroupLeft]
+    """The groups that stay on its node during the update."""
     leads_to: NotRequired[dict[str, dict[str, str]]]
     """Of a canary: the groups of its cluster after the turn."""
     goes_on: NotRequired[bool]
@@ -184,7 +186,9 @@ class ExpectedOutage(OutageCount):
     """The outages of a virtual server: in all, during the update, and during the failback."""
 
     roll: OutageCount
+    """During the update."""
     finish: OutageCount
+    """During the failback."""
 
 
 class DatabaseMoves(TypedDict, total=False):
@@ -227,8 +231,10 @@ class Refusal(TypedDict, total=False):
 
     id: str
     holds: list[str]
+    """The servers that get no update."""
     holds_in_pool: list[str]
     puts_back: list[str]
+    """Those of ``holds`` that are only returned to service."""
     msg: str
 
 
@@ -240,6 +246,7 @@ class Order(TypedDict):
     front_waves: int
     """Number of waves with front-ends, which come first. Their hosts run each task in parallel."""
     sets: dict[str, Pool]
+    """The load-balanced pools whose members are updated together, by name."""
     turns: dict[str, Turn]
     prepare: dict[str, list[Step]]
     """Host -> its steps before the first wave."""
@@ -300,7 +307,7 @@ class Summary(TypedDict):
     kind: str
     title: str
     options: dict[str, Any]
-    """The options that matter for it: see ``options.shown_options``."""
+    """The options that can matter for it. Newer ones are left out while they have their defaults."""
     by_hand: ByHand
     virtual_servers: dict[str, str | None]
     """Cluster -> key of the update to whose level its virtual servers are upgraded, or None if they are not."""
@@ -341,7 +348,11 @@ class DagScope(TypedDict):
 
 
 class Scope(TypedDict):
-    """The content of ``scope_digest``. Each list is a row with fixed columns: see ``digest._make_scope``."""
+    """The content of ``scope_digest``. Each list is a row with fixed columns.
+
+    A host: its cluster or DAG, node, whether it is a front-end, and pool. A group: its final owner, whether it is a
+    virtual server, whether it has the quorum, its possible owners, and its preferred owners.
+    """
 
     updates: list[Any]
     options: dict[str, Any]
@@ -359,12 +370,12 @@ class Proof(TypedDict):
     """Host -> its level before the plan."""
 
 
-class Additions(TypedDict, total=False):
+class OptionalPlanKeys(TypedDict, total=False):
     """The keys of a plan for which missing and empty are not the same."""
 
-    # A saved plan without these cannot be verified, so nothing stands in for them.
+    # A saved plan without these cannot be verified, so they get no defaults.
     planner: int
-    """See ``plan.PLANNER_VERSION``."""
+    """Version of the way in which the planner chooses switchovers. A plan without it is of version 1."""
     digest: str
     """Of exactly this plan."""
     scope_digest: str
@@ -381,7 +392,7 @@ class Additions(TypedDict, total=False):
     steps_digest: str
     """The digest without ``content``."""
     refusal: Refusal
-    """Only if the content is refused, and the run merely restores servers: see ``refused_plan.py``."""
+    """Only if the content is refused, and the run merely restores servers."""
     set_aside: list[str]
     """Servers that the preflight checks leave out. Missing if there are none."""
     clients: PlannedClients
@@ -393,7 +404,7 @@ class Additions(TypedDict, total=False):
     """Only in a saved plan: the digests of the plans that it continues."""
 
 
-class Plan(Order, Summary, RoleInputs, Additions):
+class Plan(Order, Summary, RoleInputs, OptionalPlanKeys):
     """The plan. ``read_plan`` completes one that comes from a file or an earlier release."""
 
     load_balanced: dict[str, list[str]]

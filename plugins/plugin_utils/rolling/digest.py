@@ -4,8 +4,8 @@
 
 """The digests of a plan, which operators approve, and which show that a plan has changed.
 
-The planner signs the steps. ``cover`` then replaces the second half of each digest by the seal of what the steps run,
-so that a digest alone shows which of the two has changed. Releases before 1.2.0 had no seal.
+The planner signs the steps. ``cover_content`` then replaces the second half of each digest by the seal, a hash of what
+the steps run. So a digest alone shows which of the two has changed. Releases before 1.2.0 had no seal.
 """
 
 from __future__ import annotations
@@ -62,7 +62,7 @@ def sign(initial: Model, plan: Plan) -> None:
 
 
 def cover_content(plan: Plan, content: list[ContentRow]) -> None:
-    """Let the digests of a signed plan cover its content, too. ``content``: see ``content.content_rows``."""
+    """Let the digests of a signed plan cover its content, too. ``content``: what its steps run, with hashes."""
     plan |= {"content": content, "steps_digest": plan["digest"]}
     for key in ("digest", "scope_digest"):
         plan[key] = plan[key][:HALF_DIGEST] + seal(content)

@@ -6,8 +6,8 @@
 
 They depend on no other server, and no server depends on them [V, Microsoft's posts on updates: any time]. Servers of
 the same site are updated one after the other, so that one of them always takes incoming mail. If each site has only
-one, these stand in for each other, and are updated one after the other, too. Only a subscription shows the site. A
-server without one may stand in for any other.
+one, these cover for each other, and are updated one after the other, too. Only a subscription shows the site. A
+server without one may cover for any other.
 """
 
 from __future__ import annotations
@@ -90,7 +90,7 @@ def add_notices(draft: Draft, turns: Mapping[str, Turn], directory: Mapping[str,
         )
 
 
-def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[str]:
     """Return what an operator has to do after a cumulative update.
 
     The organisation shows the version that the server had when it was subscribed [V, Microsoft's support pages].

@@ -39,7 +39,10 @@ def is_front_end(facts: HostFacts, directory_entry: DirectoryServer | None, *, c
 
 
 def read_rotation(name: str, facts: HostFacts, front_end: bool, problems: Problems) -> tuple[str | None, str | None]:
-    """Return the load-balanced pool of a host, and its state there. Both may be None; see ``Host.rotation``."""
+    """Return the load-balanced pool of a host, and its state there: in, out, draining or unknown.
+
+    Both are None without a pool. The state is also None if the run does not control the pool.
+    """
     rotation = facts["rotation"] or {}
     if not rotation.get("set"):
         return None, None
@@ -138,8 +141,8 @@ def check_pools(
     """Refuse to update only a part of a load-balanced pool whose members are updated together (KB 328839: A3).
 
     Otherwise its users would meet two versions. Pools of different products are refused, too. If the run does not
-    control the set, they do so anyway, as its operator has chosen. ``exempt``: members outside of the run that have the
-    update or never come back, as the operator has confirmed.
+    control the pool, they do so anyway, as its operator has chosen. ``exempt``: members outside of the run that have
+    the update or never come back, as the operator has confirmed.
     """
     members_to_update: dict[str, list[Host]] = {}
     for name, names in pool_members_in_run(model.hosts.values()).items():

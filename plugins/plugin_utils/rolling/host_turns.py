@@ -75,7 +75,7 @@ def leftover_turn(draft: Draft, name: str) -> Turn:
 
 
 def make_turn(draft: Draft, name: str, install: bool, steps: list[Step], reason: str) -> Turn:
-    """Return a turn; see ``data_format`` for its keys."""
+    """Return a turn with these steps. It gets its wave later. ``install``: whether anything is installed."""
     host = draft.model.hosts[name]
     role = PROCEDURES[host.product].role(
         clustered=host.cluster is not None, front_end=host.front_end, member=host.dag is not None, edge=host.edge

@@ -74,9 +74,9 @@ def end_maintenance_steps(draft: Draft, name: str) -> list[Step]:
     return [*service_steps, draft.add_host_step("end_maintenance", name, "after", reason, before, after, turn=name)]
 
 
-def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
+def follow_up_tasks(draft: Draft, host: Host, units_with_work: Sequence[str]) -> list[str]:
     """Return what an operator has to do after a cumulative update."""
-    return [*edge.follow_up_tasks(draft, host, working), *management_tools.follow_up_tasks(draft, host)]
+    return [*edge.follow_up_tasks(draft, host, units_with_work), *management_tools.follow_up_tasks(draft, host)]
 
 
 def _simulate_begin_maintenance(model: Model, step: Step, updates: Updates) -> None:
@@ -85,6 +85,7 @@ def _simulate_begin_maintenance(model: Model, step: Step, updates: Updates) -> N
     member = model.dags[host.dag].members[str(host.node)] if host.dag else None
     members.begin_maintenance(model, step)
     if member and not state.unfinished:
+        # A member that was unavailable before the run is left like that.
         state = replace(state, original_member=member if member.away else None, policy=member.policy)
     model.change_host(host.name, product_state=replace(state, unfinished=True, offline=True))
 

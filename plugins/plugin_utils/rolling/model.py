@@ -67,7 +67,7 @@ class Host:
     unstaged_updates: frozenset[str] = frozenset()
     """Updates whose package still has to be copied to the host."""
     in_place_updates: frozenset[str] = frozenset()
-    """Updates whose setup runs directly from its medium, on a share or on a disk of the server."""
+    """Updates whose setup runs directly from its installation media, on a share or on a disk of the server."""
     state_file: Mapping[str, Any] | None = None
     """State file of the first run on the host. For a cluster node it has the original ``owners``, ``possible_owners``
     and ``offline`` resources, for a member of a DAG the original ``databases`` and
@@ -227,10 +227,12 @@ class Cluster:
         """Return the virtual servers that ``node`` owns."""
         return [group for group in self.virtual_servers if group.owner == node]
 
-    def count_virtual_servers(self, node: str, but: str = "") -> int:
-        """Return how many virtual servers ``node`` owns, not counting ``but``."""
+    def count_virtual_servers(self, node: str, except_group: str = "") -> int:
+        """Return how many virtual servers ``node`` owns, not counting ``except_group``."""
         return sum(
-            1 for group in self.groups.values() if group.virtual_server and group.owner == node and group.name != but
+            1
+            for group in self.groups.values()
+            if group.virtual_server and group.owner == node and group.name != except_group
         )
 
 
@@ -283,19 +285,19 @@ class Model:
         self.change_cluster(cluster, groups={**groups, name: replace(groups[name], **changes)})
 
 
-def can_move_without_upgrade(group: Group, source: Host, goal: Host) -> bool:
-    """Return whether a virtual server can move from ``source`` to ``goal`` without an upgrade.
+def can_move_without_upgrade(group: Group, source: Host, target: Host) -> bool:
+    """Return whether a virtual server can move from ``source`` to ``target`` without an upgrade.
 
     An upgraded virtual server comes online only on hosts with the update for it, any other only on hosts without it.
     Once it has been online on an updated host, a virtual server moves only to updated ones (KB 328839: A10). Its
     databases never move to a store that is older than the one that has opened them.
     """
-    goal_has_update = not goal.lacks_virtual_server_update
-    if group.upgraded != goal_has_update:
+    target_has_update = not target.lacks_virtual_server_update
+    if group.upgraded != target_has_update:
         return False
-    if group.version_known and goal.level.service_pack != group.service_pack:
+    if group.version_known and target.level.service_pack != group.service_pack:
         return False
-    if group.state == ONLINE and goal.has_older_store_than(source):
+    if group.state == ONLINE and target.has_older_store_than(source):
         return False
     was_online_on_updated_host = source.is_updated and group.upgraded and group.state == ONLINE
-    return goal.is_updated or not was_online_on_updated_host
+    return target.is_updated or not was_online_on_updated_host

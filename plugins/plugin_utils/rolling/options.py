@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from ..formats.update import Update
-from ..updates.directory_requirements import METHODS
+from ..updates.directory_requirements import PREPARATION_METHODS
 from ..updates.kinds import kind_of
 from ..updates.problems import Problems
 from ..updates.procedures import ADDONS
@@ -27,7 +27,7 @@ CHOICE_OPTIONS: dict[str, tuple[str, ...]] = {
     "addons": ("upgrade", "leave"),
     "passive_cluster_service": ("stopped", "running"),
     "databases_home": ("preference", "found"),
-    "directory_preparation": METHODS,
+    "directory_preparation": PREPARATION_METHODS,
 }
 """Options with a closed list of values. The first value is the default."""
 WINDOWS_UPDATE_OPTIONS = ("windows_categories", "windows_accept", "windows_reject")

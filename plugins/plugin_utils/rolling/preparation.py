@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The first step of a plan, if Active Directory has to be prepared for a cumulative update (D8)."""
+"""The first step of a plan, if Active Directory has to be prepared for a cumulative update.
+
+Requirement: D8 in docs/development/exchange-today.md.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from ..updates.directory_requirements import (
     find_pending_preparation,
     hosts_able_to_prepare,
     most_demanding_update,
-    why_no_server,
+    why_no_host_can_prepare,
 )
 from ..updates.kinds import kind_of
 from .data_format import Step
@@ -42,7 +45,7 @@ def prepare_directory(draft: Draft, estate: Estate) -> dict[str, list[Step]]:
     if not able_hosts and pending.parts and not by_operator:
         draft.notices.append(
             f"Active Directory is not prepared for {pending.update['title']}, and"
-            f" {why_no_server(pending, servers, preparation)}."
+            f" {why_no_host_can_prepare(pending, servers, preparation)}."
             f" That needs {pending.place}. Prepare it there first: {' and '.join(pending.commands())}, as a member of"
             f" {pending.rights}."
         )

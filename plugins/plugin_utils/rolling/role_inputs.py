@@ -18,7 +18,12 @@ from .planners import planner_of
 
 
 def complete_turns(plan: Order, entries: Sequence[PlannedUpdate], model: Model, hosts: Mapping[str, HostFacts]) -> None:
-    """Add ``mates``, ``updates`` and ``beside`` to all turns, ``hand_to`` and ``shells`` to some (see ``data_format``).
+    """Add the keys of each turn that depend on the other turns.
+
+    * ``mates``: the members of its pool that are updated together. ``updates``: the keys of those for its product.
+    * ``beside``: the other nodes of its cluster that are read again right before an installation.
+    * ``hand_to``: servers that can take over its queued messages. ``shells``: those whose remote shells go down in its
+      wave. These two exist since Exchange 2013.
 
     hosts: what was read from them.
     """

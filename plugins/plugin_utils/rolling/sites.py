@@ -5,7 +5,7 @@
 """The order of servers with Exchange 2013 and later, as far as it follows from their sites and load balancers.
 
 Client Access servers of Exchange 2013 come after the Mailbox servers of their site, to which they pass requests on [V,
-the vendor's partners]. Servers that stand in for each other are updated one at a time, so that the others serve. In
+the vendor's partners]. Servers that cover for each other are updated one at a time, so that the others serve. In
 each site one Mailbox server always serves, whatever the load balancer is. No operator has to define a pool for that.
 """
 
@@ -136,7 +136,7 @@ def split_client_access_units(model: Model, turns: Iterable[Turn]) -> tuple[list
     """Return the turns of other single servers, and the units of Client Access servers.
 
     A unit has the servers of a load-balanced pool, or else of a site. All servers that are the only one of their site
-    share a unit, because at best they stand in for each other. Among them, those of sites reached from the internet
+    share a unit, because at best they cover for each other. Among them, those of sites reached from the internet
     have their own.
     """
     other_turns = []

@@ -15,7 +15,7 @@ from ..updates.procedures import ADDONS
 from ..updates.task_updates import article_names
 from .data_format import Step
 from .model import Model
-from .steps import step_words
+from .steps import step_definitions
 
 
 def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
@@ -48,7 +48,7 @@ def add_step_text(step: Step, model: Model, titles: Mapping[str, str]) -> Step:
         "nodes": ", ".join(owners_after),
         "others": _added_or_removed_nodes(owners_before, owners_after),
     }
-    definition = step_words()[step["step"]]
+    definition = step_definitions()[step["step"]]
     template = definition["in_place"] if step.get("in_place") else definition["says"]
     if step.get("tasks"):
         template = definition.get("tasks", template)

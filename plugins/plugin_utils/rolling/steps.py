@@ -23,7 +23,7 @@ DATABASE_MOVES = frozenset({"move_database", "move_database_home"})
 """Steps that activate another copy of a mailbox database."""
 
 
-class StepWord(TypedDict):
+class StepDefinition(TypedDict):
     """An entry of ``data/steps.yml``, whose head explains the keys."""
 
     title: str
@@ -39,9 +39,9 @@ class StepWord(TypedDict):
 
 
 @cache
-def step_words() -> dict[str, StepWord]:
+def step_definitions() -> dict[str, StepDefinition]:
     """Return the closed list: name of a step -> its fields, which the head of the file explains."""
-    loaded: dict[str, StepWord] = yaml.load(
+    loaded: dict[str, StepDefinition] = yaml.load(
         (Path(__file__).parent / "data" / "steps.yml").read_text(encoding="utf-8"),
         Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader),
     )
@@ -50,17 +50,17 @@ def step_words() -> dict[str, StepWord]:
 
 def title(step_name: str) -> str:
     """Return the title of a step, or its name if it is unknown."""
-    return step_words()[step_name]["title"] if step_name in step_words() else step_name
+    return step_definitions()[step_name]["title"] if step_name in step_definitions() else step_name
 
 
 def task_of(step_name: str) -> str:
     """Return the name under which a role has the task for a step. Raises KeyError for an unknown step."""
-    return str(step_words()[step_name].get("task", step_name))
+    return str(step_definitions()[step_name].get("task", step_name))
 
 
 def seconds(step_name: str) -> int:
     """Return the typical duration of a step in seconds. Raises KeyError for an unknown step."""
-    return int(step_words()[step_name]["seconds"])
+    return int(step_definitions()[step_name]["seconds"])
 
 
 def duration(step: Step) -> int:
@@ -84,7 +84,7 @@ def make_step(
 
     Raises ValueError for a step or a phase that is not in the closed lists, which is a mistake in the planner.
     """
-    if step_name not in step_words() or phase not in PHASES:
+    if step_name not in step_definitions() or phase not in PHASES:
         raise ValueError(f"no such step or phase: {step_name}, {phase}")
     return {
         "index": -1,

@@ -32,6 +32,8 @@ def assign_waves(
 ) -> int:
     """Set ``wave``, ``canary`` and ``waits`` of each turn, and return how many waves have front-ends.
 
+    ``waits`` is the rule that allows no earlier wave, such as "one-away": servers that cover for each other take turns.
+
     * front_ends: turns of front-ends. Those outside of load-balanced pools come first, in parallel. Then each pool has
       a wave of its own (KB 328839: A3).
     * units: turns of each cluster and of each single server, in their order.

@@ -37,7 +37,7 @@ _EXPECTED_BY_TYPE_OR_NAME = {
 
 def find_mistakes(variables: Mapping[str, Any]) -> list[str]:
     """Return a sentence for each mistake in the variables. No value is shown, because some are secret."""
-    mistakes = [each for name, value in variables.items() for each in _mistakes_in(options_of(ROLE)[name], value)]
+    mistakes = [mistake for name, value in variables.items() for mistake in _mistakes_in(options_of(ROLE)[name], value)]
     is_delayed, _mistakes = read(options_of(ROLE)[_DELAY], variables.get(_DELAY))
     if is_delayed and str(variables.get(_SCHEDULE)).startswith("DTSTART"):
         mistakes.append(f"{_DELAY} cannot move a rule that begins with DTSTART; expected the later dates in that rule.")

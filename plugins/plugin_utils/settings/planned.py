@@ -18,7 +18,7 @@ from .scopes import RUN_SETTINGS, by_setting, value_of
 from .spec import PREFIX, Setting, settings
 from .values import is_blank
 
-READ_BEFORE = frozenset(
+READ_BEFORE_ROLE = frozenset(
     {
         "hosts",
         "controllers",
@@ -65,7 +65,7 @@ READ_BEFORE = frozenset(
     }
 )
 """Only the plays before the role read these. The role's play need not have them, but cannot change them."""
-READ_BY_BOTH = (RUN_SETTINGS - READ_BEFORE - {"metrics", "hooks.before_wave"}) | {
+READ_BY_ROLE_AND_OTHERS = (RUN_SETTINGS - READ_BEFORE_ROLE - {"metrics", "hooks.before_wave"}) | {
     "catalogue",
     "verify_package",
     "interfering_services",
@@ -81,7 +81,7 @@ _NOT_READ_BY_ROLE = ("metrics", "share", "rotation_state")
 _MAX_SHOWN_LENGTH = 60
 
 
-class Given(TypedDict):
+class SettingInPlay(TypedDict):
     """A setting as one play has it, without any secret."""
 
     digest: str
@@ -92,18 +92,18 @@ class Given(TypedDict):
     place: str
 
 
-Snapshot = Mapping[str, Given]
+Snapshot = Mapping[str, SettingInPlay]
 """A server's settings that are given, by their name without the prefix. Custom tasks are listed as ``hooks.always``."""
 
 
-def take_snapshot(variables: Iterable[GivenVariable], written: Mapping[str, Any]) -> dict[str, Given]:
+def take_snapshot(variables: Iterable[GivenVariable], written: Mapping[str, Any]) -> dict[str, SettingInPlay]:
     """Return the settings of a server. ``written``: its variables before their templates are evaluated."""
     given = by_setting(variables)
     snapshot = {}
     for name, variable in given.items():
         value = value_of(name, given)
         text = str(written.get(variable.name))
-        template = _digest(text) if "{{" in text and name in READ_BEFORE else ""
+        template = _digest(text) if "{{" in text and name in READ_BEFORE_ROLE else ""
         parts = (
             {f"{name}.{key}": part for key, part in (value or {}).items()} if name in _CUSTOM_TASKS else {name: value}
         )
@@ -117,7 +117,7 @@ def differences(planned: Snapshot, in_play: Snapshot, *, play: str = "this play"
     """Yield each setting that would be ignored or half used, with a sentence about it."""
     for path in sorted({*planned, *in_play}):
         if _is_mistake(path, planned.get(path), in_play.get(path)):
-            later, earlier = _words(in_play.get(path)), _words(planned.get(path))
+            later, earlier = _value_and_place(in_play.get(path)), _value_and_place(planned.get(path))
             yield path, f"{PREFIX}{path} is {later} in {play}, but was {earlier} for the plan."
 
 
@@ -132,16 +132,16 @@ def refusal(sentences: Iterable[str]) -> str:
     )
 
 
-def _is_mistake(path: str, planned: Given | None, in_play: Given | None) -> bool:
+def _is_mistake(path: str, planned: SettingInPlay | None, in_play: SettingInPlay | None) -> bool:
     name = path.partition(".")[0]
     default = _default_digest(path)
     if (planned["digest"] if planned else default) == (in_play["digest"] if in_play else default):
         return False
-    if path in READ_BEFORE:
+    if path in READ_BEFORE_ROLE:
         # A template with the time of day has another value whenever it is read.
         is_same_template = planned and in_play and planned["template"] and planned["template"] == in_play["template"]
         return in_play is not None and not is_same_template
-    if path in READ_BY_BOTH:
+    if path in READ_BY_ROLE_AND_OTHERS:
         return True
     if name in _CUSTOM_TASKS:
         return planned is not None
@@ -153,11 +153,11 @@ def _default_digest(path: str) -> str:
     return "" if "." in path else _digest(_without_secrets(settings()[PREFIX + path], value_of(path, {})))
 
 
-def _describe(setting: Setting, value: Any, template: str, place: str) -> Given:
+def _describe(setting: Setting, value: Any, template: str, place: str) -> SettingInPlay:
     # A command line may have a password.
     is_shown = not (setting.secret or "_command" in setting.name) and len(repr(value)) <= _MAX_SHOWN_LENGTH
     digest = _digest(_without_secrets(setting, value))
-    return Given(digest=digest, template=template, shown=repr(value) if is_shown else "given", place=place)
+    return SettingInPlay(digest=digest, template=template, shown=repr(value) if is_shown else "given", place=place)
 
 
 def _without_secrets(setting: Setting, value: Any) -> Any:
@@ -173,7 +173,7 @@ def _digest(value: Any) -> str:
     return hashlib.sha256(json.dumps(value, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
-def _words(given: Given | None) -> str:
+def _value_and_place(given: SettingInPlay | None) -> str:
     if given is None:
         return "not set"
     return f"{given['shown']} ({given['place']})" if given["place"] else given["shown"]

@@ -206,7 +206,7 @@ def by_setting(variables: Iterable[GivenVariable]) -> dict[str, GivenVariable]:
 
 
 def value_of(name: str, variables: Mapping[str, GivenVariable]) -> Any:
-    """Return a server's value of a setting, or the default. variables: see ``by_setting``."""
+    """Return a server's value of a setting, or the default. ``variables``: by their setting without its prefix."""
     written_value = variables[name].value if name in variables else None
     value, _mistakes = read(settings()[PREFIX + name], written_value)
     return value

@@ -52,7 +52,8 @@ def is_confirmed(computer: str, inventory: Iterable[str]) -> bool:
 def contradiction(computer: str, names: Mapping[str, Any], servers: Collection[str]) -> str:
     """Return why a host cannot be the computer that it claims to be, or an empty text. An alias is no contradiction.
 
-    ``names``: see ``KEY``. ``servers``: the servers of the organization, in capitals.
+    ``names``: its names in the ``inventory``, and ``taken_by``, another host with that computer name. ``servers``: the
+    servers of the organization, in capitals.
     """
     if is_confirmed(computer, names["inventory"]):
         return ""
@@ -70,7 +71,7 @@ def confirm(exchange: Exchange, inventory: Sequence[str], domains: Collection[st
     ``inventory``: address and name of its host. ``domains``: other DNS domains that the operator has written.
     ``realm``: the domain of the cmdlets' account as it is written, or None if it does not log on by Kerberos.
 
-    For ``kerberos`` in the result, see ``_name_for_kerberos``.
+    ``kerberos`` in the result is the name to request a ticket for.
     """
     claimed_name = full_name(exchange)
     full_names = [str(dns_name(name)) for name in inventory if suffix_of(name)]

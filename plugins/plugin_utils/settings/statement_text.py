@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Statements on the command line: ``A. Rossi: release_notes backup_system_state``."""
+"""Confirmations on the command line: ``A. Rossi: release_notes backup_system_state``."""
 
 from __future__ import annotations
 
@@ -12,15 +12,16 @@ from datetime import datetime
 FORM = "NAME: GATE GATE"
 PLACEHOLDER = "YOUR NAME"
 """Stands for the name in every text that is offered for copying."""
-DATED = frozenset({"backup_databases", "backup_system_state", "backup_controllers"})
-"""Gates whose statements expire like a backup."""
+EXPIRING_CHECKS = frozenset({"backup_databases", "backup_system_state", "backup_controllers"})
+"""The preflight checks whose confirmations expire like a backup."""
 QUESTION = "Completed prerequisites"
 """The question in surveys of AWX."""
-WHAT = "Confirmed at launch."
+CONFIRMED_AT_LAUNCH = "Confirmed at launch."
+"""The ``what`` of a confirmation from the command line or a survey, which ask for no description."""
 
 
 def read(text: str, now: datetime) -> list[dict[str, str]]:
-    """Return one person's statements in the form of ``mailops_exchange_statements``.
+    """Return one person's confirmations in the form of ``mailops_exchange_statements``.
 
     Raises ValueError if the text is malformed. ``now``: when the command was given, with its time zone.
     """
@@ -31,7 +32,7 @@ def read(text: str, now: datetime) -> list[dict[str, str]]:
     if not who or not names:
         raise ValueError(f"{text!r} does not say who confirms what; {FORM} is expected")
     when = now.isoformat(sep=" ", timespec="minutes")
-    return [{"gate": name, "who": who, "when": when, "what": WHAT} for name in names]
+    return [{"gate": name, "who": who, "when": when, "what": CONFIRMED_AT_LAUNCH} for name in names]
 
 
 def is_placeholder(text: str) -> bool:
@@ -40,9 +41,9 @@ def is_placeholder(text: str) -> bool:
     return words in ("", FORM.partition(":")[0]) or f"{words} ".startswith(f"{PLACEHOLDER} ")
 
 
-def how(gates: Iterable[str], *, asked: bool) -> str:
-    """Return how to state something, ready to copy except for the name. ``asked``: by a survey instead of a command."""
+def how_to_confirm(gates: Iterable[str], *, in_survey: bool) -> str:
+    """Return how to confirm these checks, ready to copy except for the name. ``in_survey``: in AWX, not by command."""
     text = f"{PLACEHOLDER}: {' '.join(gates)}"
-    if asked:
+    if in_survey:
         return f'To confirm what you have done, answer "{QUESTION}" with this when you launch the job:\n  {text}'
     return f"""To confirm what you have done, add this to the same command:\n  -e "stated='{text}'\""""

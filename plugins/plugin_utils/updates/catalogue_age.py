@@ -71,6 +71,7 @@ def age_warning(product: str, checked: object, tuesday: str) -> str:
 def describe_age(rows: Sequence[Mapping[str, Any]]) -> str:
     """Return the date of the catalogue, as a warning if it is outdated and Microsoft Update does not make up for it."""
     for row in rows:
+        # "silence_is_proof": Microsoft Update would have offered a newer security update.
         if row["patch_tuesday"] and not row["silence_is_proof"]:
             return f"WARNING: {age_warning(row['product'], row['catalogue_date'], row['patch_tuesday'])}"
     for row in rows:

@@ -187,7 +187,7 @@ def _installation_phases(host: str, facts: HostFacts, updates: Updates, problems
         phase = str((installation or {}).get("phase") or "none")
         phases[key] = phase
         if key in half_installed:
-            # ``_check_half_installed`` judges it.
+            # ``_check_half_installed`` evaluates it.
             continue
         if phase not in INSTALLATION_PHASES:
             problems.add(host, f"The installation of {key} is in the unknown phase {phase!r}.", "Check the host.")
@@ -432,7 +432,7 @@ class Chain:
         ):
             self.missing[key] = _missing_prerequisite_problem(entry, prerequisite)
             self.problems.add(self.host, *self.missing[key])
-            # Judge later updates as if the operator had already provided this one.
+            # Evaluate later updates as if the operator had already provided this one.
             self.level = self.updates.level_after(key, self.level)
             return True
         if not self._has_begun(prerequisite) and not self._check_installable(prerequisite, entries=[], later=[]):

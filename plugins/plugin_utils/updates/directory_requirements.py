@@ -25,7 +25,7 @@ ENTERPRISE_ADMINS = 519
 DOMAIN_ADMINS = 512
 """Last part of the security identifiers of these three groups, whose names depend on the language [V, MS-DTYP]."""
 GROUPS = {SCHEMA_ADMINS: "Schema Admins", ENTERPRISE_ADMINS: "Enterprise Admins", DOMAIN_ADMINS: "Domain Admins"}
-METHODS = ("run", "person")
+PREPARATION_METHODS = ("run", "person")
 """The ways to prepare it: a job of the run with the setup account, or an operator whom the run calls."""
 
 _FRAGILE_WINDOWS = "Server 2025"
@@ -262,7 +262,7 @@ def hosts_able_to_prepare(
     return [*near_master, *(host for host in domain_members if host not in near_master)]
 
 
-def why_no_server(due: PendingPreparation, servers: Mapping[str, Exchange], preparation: Preparation) -> str:
+def why_no_host_can_prepare(due: PendingPreparation, servers: Mapping[str, Exchange], preparation: Preparation) -> str:
     """Return why no host can prepare the directory. A server's primary DNS suffix counts as its domain."""
     domains = {due.master_domain, *(controller["domain"] for controller in preparation.get("controllers", []))}
     for host, exchange in sorted(servers.items()):

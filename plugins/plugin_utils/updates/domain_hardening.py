@@ -5,8 +5,8 @@
 """Manual work after updates since May 2022: preparing every domain once with their setup (CVE-2022-21978).
 
 Command, rights, and that once is enough for the whole organisation: [V, Exchange Team Blog on the security updates of
-May 2022]. The command is Setup.exe of the installed Exchange, which the update has renewed. An older medium does not do
-it.
+May 2022]. The command is Setup.exe of the installed Exchange, which the update has renewed. Older installation media do
+not do it.
 """
 
 from __future__ import annotations

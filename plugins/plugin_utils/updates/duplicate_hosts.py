@@ -17,7 +17,7 @@ from ..formats.estate import AbsentHost
 from ..formats.host import Exchange, HostFacts
 from ..wording.lists import join_with
 
-REMEDY = (
+DUPLICATE_HOSTS_REMEDY = (
     "List every computer once: remove all but one of these names from the inventory or the run. The name of a "
     "virtual server resolves to the node that currently owns it; list the nodes instead."
 )

@@ -14,9 +14,9 @@ from typing import NamedTuple
 
 from ..formats.host import HostFacts
 from .catalogue_age import last_patch_tuesday
-from .question import Question
+from .patch_baseline import PatchBaseline
 from .task_updates import WINDOWS_UPDATES, articles_of, left_out_offers, task_update_facts
-from .windows_builds import build_decides
+from .windows_builds import build_shows_patch_level
 
 
 class EmptyOffer(NamedTuple):
@@ -33,19 +33,19 @@ def has_searched(facts: HostFacts) -> bool:
     return bool(answer and not answer.get("problem"))
 
 
-def empty_offer(facts: HostFacts, question: Question) -> EmptyOffer | None:
+def empty_offer(facts: HostFacts, baseline: PatchBaseline) -> EmptyOffer | None:
     """Describe a server to which nothing is offered. Return None without a search, or if it has found updates."""
     row = task_update_facts(facts, WINDOWS_UPDATES)
     exchange = facts["exchange"]
     if not has_searched(facts) or articles_of(row):
         return None
     updated_on = exchange.get("windows_updated")
-    tuesday = str(last_patch_tuesday(question.today))
+    tuesday = str(last_patch_tuesday(baseline.today))
     build = exchange.get("windows_build") or exchange["os"].get("build")
     nothing_offered = (
         "Windows Update offers nothing that is selected." if left_out_offers(row) else "Windows Update offers nothing."
     )
-    if build_decides(exchange, question):
+    if build_shows_patch_level(exchange, baseline):
         return EmptyOffer(f"{nothing_offered} Windows has build {build}.", doubtful=False)
     if updated_on and updated_on >= tuesday:
         return EmptyOffer(

@@ -15,10 +15,10 @@ from . import security
 from .catalogue_age import age_warning, missed_patch_tuesday
 from .harmful import describe_harm
 from .kinds import kind_of
-from .lost_fixes import find_loss
+from .lost_fixes import find_lost_fixes
 from .missing_releases import missing_updates, newer_updates
 from .offered import unknown_updates
-from .question import Question
+from .patch_baseline import PatchBaseline
 from .serviced import describe_left_out_cu
 from .task_updates import article_names
 from .unclear_rows import describe_unclear_exchange
@@ -53,7 +53,7 @@ def _security_updates_between(catalogue: Entries, old_build: object, new_build: 
             yield entry
 
 
-def still_lacking(
+def missing_after_plan(
     final: Mapping[str, FinalLevel], catalogue: Entries, facts: Mapping[str, HostFacts] | None = None
 ) -> tuple[dict[str, list[str]], list[str]]:
     """Return host -> the security updates that it lacks after a plan, and notices about them.
@@ -75,15 +75,15 @@ def still_lacking(
         if security.build_numbers(build)[:3] == security.build_numbers(level["build"])[:3]:
             for offered in unknown_updates(host_facts, missing_updates(catalogue, build)):
                 missing_by_host.setdefault(host, []).append(offered.name)
-                hosts_by_notice.setdefault(offered.to_get, []).append(host)
+                hosts_by_notice.setdefault(offered.download_advice, []).append(host)
     notices = [f"{', '.join(hosts)}: {notice}" for notice, hosts in hosts_by_notice.items()]
     return missing_by_host, notices
 
 
 def unproven_servers(
-    hosts: Mapping[str, HostFacts], updated: Collection[str], question: Question
+    hosts: Mapping[str, HostFacts], updated: Collection[str], baseline: PatchBaseline
 ) -> dict[str, list[str]]:
-    """Return host -> what a plan does not mend there: a Windows that may be outdated, and harmful updates.
+    """Return host -> what a plan does not fix there: a Windows that may be outdated, and harmful updates.
 
     ``updated``: the hosts that the plan updates. They may get the repair, so only the preflight checks warn of these.
     """
@@ -91,35 +91,35 @@ def unproven_servers(
     for host, facts in sorted(hosts.items()):
         if "exchange" not in facts:
             continue
-        doubts = [text for _code, text in windows_doubts(facts, question)]
+        doubts = [text for _code, text in windows_doubts(facts, baseline)]
         if host not in updated:
-            doubts += describe_harm(question.harms, facts)
+            doubts += describe_harm(baseline.harms, facts)
         if doubts:
             doubts_by_host[host] = doubts
     return doubts_by_host
 
 
-def exchange_doubts(exchange: Exchange, final: FinalLevel, question: Question) -> list[str]:
+def exchange_doubts(exchange: Exchange, final: FinalLevel, baseline: PatchBaseline) -> list[str]:
     """Return why a server may lack security fixes of Exchange after a plan. ``exchange``: its data before it."""
     exchange_after: Exchange = {**exchange, "product": final["product"], "build": final["build"]}
-    doubts = _catalogue_doubts(exchange_after, question)
+    doubts = _catalogue_doubts(exchange_after, baseline)
     changes_cu = security.build_numbers(exchange["build"])[:3] != security.build_numbers(exchange_after["build"])[:3]
-    if changes_cu and (loss := find_loss(str(exchange["build"]), str(exchange_after["build"]), question)):
+    if changes_cu and (loss := find_lost_fixes(str(exchange["build"]), str(exchange_after["build"]), baseline)):
         doubts.insert(0, f"{loss.what}. {loss.remedy}")
     return doubts
 
 
-def _catalogue_doubts(exchange: Exchange, question: Question) -> list[str]:
+def _catalogue_doubts(exchange: Exchange, baseline: PatchBaseline) -> list[str]:
     """Return why the newest update in the catalogue may not be enough for a server, if a run asks for the newest."""
-    if not question.asks_for_newest:
+    if not baseline.asks_for_newest:
         return []
     doubts = []
     product = str(exchange["product"])
-    if tuesday := missed_patch_tuesday(product, question.checked, question.today):
-        doubts.append(age_warning(product, question.checked, tuesday))
-    if left_out := describe_left_out_cu(exchange, question):
+    if tuesday := missed_patch_tuesday(product, baseline.catalogue_date, baseline.today):
+        doubts.append(age_warning(product, baseline.catalogue_date, tuesday))
+    if left_out := describe_left_out_cu(exchange, baseline):
         doubts.append(left_out)
-    if unclear := describe_unclear_exchange(exchange, question):
+    if unclear := describe_unclear_exchange(exchange, baseline):
         doubts.append(unclear)
     return doubts
 

@@ -41,7 +41,7 @@ class Kind:
     is_exchange_patch: bool = False
     """True if it is made for one level of Exchange and keeps that level. The directory does not show it."""
     is_cumulative_update: bool = False
-    """True for a complete version on a medium, whose Setup.exe replaces the installed version.
+    """True for a complete version on installation media, whose Setup.exe replaces the installed version.
 
     It may lead to another product, and may need another update of its kind first.
     """
@@ -114,13 +114,14 @@ class Kind:
     which moves from node to node offline. Empty if no order is known.
     """
 
-    # Rollback, see ``rollback.py``
-    removal: str = "There is no uninstall: {each}."
-    """A sentence on its removal. ``{each}`` stands for the next field, filled in for each update."""
-    removal_clause: str = "{them} cannot be removed{there}"
+    # The sentences on a rollback
+    removal: str = "There is no uninstall: {clauses}."
+    """A sentence on its removal. ``{clauses}`` stands for the next field, filled in for each update."""
+    removal_clause: str = "{titles} cannot be removed{from_servers}"
     """The part of that sentence for some updates.
 
-    ``{them}``: their titles. ``{there}``: the servers (" from mbx1"). ``{how}``: ``removal`` of the procedure.
+    ``{titles}``: their titles. ``{from_servers}``: such as " from mbx1". ``{method}``: how the product's hotfixes are
+    removed.
     """
     restoring: str = ""
     """The rollback if it cannot be removed, as a sentence."""
@@ -179,7 +180,7 @@ _CUMULATIVE_UPDATE = Kind(
     resumes_if_interrupted=True,
     writes_own_log=False,
     removal=(
-        "There is no uninstall: {each}. The uninstall that Windows offers removes Exchange itself, with everything "
+        "There is no uninstall: {clauses}. The uninstall that Windows offers removes Exchange itself, with everything "
         "on the server."
     ),
     restoring=_RESTORE,
@@ -192,8 +193,8 @@ _HOTFIX = Kind(
     is_exchange_patch=True,
     cluster55="offline",
     # V, the bulletins, which name the uninstaller of each (MS06-029 and others)
-    removal="{each}; this collection does not do it.",
-    removal_clause="{them} can be removed {how}",
+    removal="{clauses}; this collection does not do it.",
+    removal_clause="{titles} can be removed {method}",
 )
 _SECURITY_UPDATE = Kind(
     # Catalogues call it a hotfix, too: its build tells the two apart.
@@ -208,8 +209,8 @@ _SECURITY_UPDATE = Kind(
     replaced_packages="exchange",
     changes_directory=False,
     # V, rafaelpfister.ch on the security update of November 2026: Microsoft's questions and answers to it say so.
-    removal="{each}: Microsoft advises against it.",
-    removal_clause="{them} should not be uninstalled{there}",
+    removal="{clauses}: Microsoft advises against it.",
+    removal_clause="{titles} should not be uninstalled{from_servers}",
     restoring=_RESTORE,
 )
 _WINDOWS_HOTFIX = Kind(
@@ -218,9 +219,9 @@ _WINDOWS_HOTFIX = Kind(
     rights=_ADMINISTRATOR,
     changes_directory=False,
     # V, Microsoft's articles on cumulative updates of Windows, such as KB5065425
-    removal="{each}; this collection does not do it.",
+    removal="{clauses}; this collection does not do it.",
     removal_clause=(
-        "{them} can be removed if the update's KB article says so: in Control Panel, or with DISM (/Online "
+        "{titles} can be removed if the update's KB article says so: in Control Panel, or with DISM (/Online "
         "/Remove-Package) for a Windows cumulative update"
     ),
 )
@@ -229,8 +230,8 @@ _TASKS = Kind(
     shown_by="tasks",
     is_for_exchange=False,
     changes_directory=False,
-    removal="{each}; this collection does not do it.",
-    removal_clause="{them}: what is installed can be removed if its KB article or the tool's manual says so",
+    removal="{clauses}; this collection does not do it.",
+    removal_clause="{titles}: what is installed can be removed if its KB article or the tool's manual says so",
 )
 _RESTART = Kind(name="restart", shown_by="restart", is_for_exchange=False, changes_directory=False)
 KINDS = (_SERVICE_PACK, _CUMULATIVE_UPDATE, _SECURITY_UPDATE, _HOTFIX, _WINDOWS_HOTFIX, _TASKS, _RESTART)

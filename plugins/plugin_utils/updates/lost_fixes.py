@@ -16,7 +16,7 @@ from .catalogue_age import REFRESH_CATALOGUE, last_patch_tuesday
 from .downloads import download_advice
 from .levels import has_package_path
 from .missing_releases import missing_updates, security_updates
-from .question import Question
+from .patch_baseline import PatchBaseline
 from .security import build_numbers
 
 _SPECIFY_NEWEST = f"Specify {security.NEWEST_SECURITY_UPDATE} after the cumulative update in mailops_exchange_update."
@@ -26,7 +26,7 @@ _DOWNLOAD_NEWEST = (
 _MonthByBuild = dict[tuple[int, ...], str]
 
 
-class Loss(NamedTuple):
+class LostFixes(NamedTuple):
     """The fixes that a server loses, and how to keep them."""
 
     what: str
@@ -35,35 +35,35 @@ class Loss(NamedTuple):
     """False if the two builds just cannot be compared."""
 
 
-def find_loss(before: str, after: str, question: Question) -> Loss | None:
+def find_lost_fixes(before: str, after: str, baseline: PatchBaseline) -> LostFixes | None:
     """Return what a server loses if a run takes it from one build to that of another CU, or None."""
-    months = _release_months(question)
+    months = _release_months(baseline)
     has_unknown_fixes = _is_newer_than_known(before, months)
     fixed_until = max((month for build, month in months.items() if _build_includes(before, build)), default="")
-    missing = missing_updates(question.catalogue, after)
+    missing = missing_updates(baseline.catalogue, after)
     missing_months = [months.get(build_numbers(entry["result"]["build"])) for entry in missing]
     if missing and (has_unknown_fixes or any(month and month <= fixed_until for month in missing_months)):
         problem = f"build {before} has fixes of a security update that build {after}, with which this run ends, lacks"
         remedy = (
             _SPECIFY_NEWEST if has_package_path(missing[-1]) else f"{download_advice(missing[-1:])} {_SPECIFY_NEWEST}"
         )
-        return Loss(problem, remedy, is_expected=True)
+        return LostFixes(problem, remedy, is_expected=True)
     if not has_unknown_fixes:
         return None
     problem = f"build {before} has a hotfix or security update that is newer than the catalogue"
-    if question.guide and question.guide.checked >= last_patch_tuesday(question.today):
+    if baseline.guide and baseline.guide.checked >= last_patch_tuesday(baseline.today):
         # Most hotfix updates are not in the Security Update Guide.
-        return Loss(f"{problem}, and build {after} may lack its fixes", _DOWNLOAD_NEWEST, is_expected=False)
+        return LostFixes(f"{problem}, and build {after} may lack its fixes", _DOWNLOAD_NEWEST, is_expected=False)
     remedy = f"{_DOWNLOAD_NEWEST} {REFRESH_CATALOGUE}"
     if _is_newer_than_known(after, months):
-        return Loss(f"{problem}, and build {after} may lack its fixes", remedy, is_expected=False)
-    return Loss(f"{problem}, and this run ends with the older fixes of build {after}", remedy, is_expected=True)
+        return LostFixes(f"{problem}, and build {after} may lack its fixes", remedy, is_expected=False)
+    return LostFixes(f"{problem}, and this run ends with the older fixes of build {after}", remedy, is_expected=True)
 
 
-def _release_months(question: Question) -> _MonthByBuild:
+def _release_months(baseline: PatchBaseline) -> _MonthByBuild:
     """Return build -> month for the updates whose release is known. It is empty for a hotfix update."""
-    months = {build_numbers(update.build): update.month for update in question.guide.exchange} if question.guide else {}
-    for entry in security_updates(question.catalogue):
+    months = {build_numbers(update.build): update.month for update in baseline.guide.exchange} if baseline.guide else {}
+    for entry in security_updates(baseline.catalogue):
         if entry["release"]:
             months[build_numbers(entry["result"]["build"])] = (
                 "" if security.is_hotfix_update(entry) else security.release_month(entry)

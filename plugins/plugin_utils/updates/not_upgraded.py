@@ -54,7 +54,7 @@ def not_upgraded_reason(updates: Updates, product: str, build: object, role: str
 def why_left_behind(updates: Updates, exchange: Exchange, build: object) -> str | None:
     """Return why a server gets no update, or less than others, and what to do, or None if that is as expected.
 
-    ``exchange``: the data of exchange_info. ``build``: see ``not_upgraded_reason``.
+    ``exchange``: the data of exchange_info. ``build``: the server's build after the run.
     """
     product = str(exchange["product"])
     if reason := not_upgraded_reason(updates, product, build, exchange["role"]):
@@ -65,7 +65,7 @@ def why_left_behind(updates: Updates, exchange: Exchange, build: object) -> str 
     return " ".join(problem_and_remedy) if problem_and_remedy else None
 
 
-def unserved_reason(updates: Updates, exchange: Exchange) -> tuple[str, str] | None:
+def why_no_update_applies(updates: Updates, exchange: Exchange) -> tuple[str, str] | None:
     """Return why no update of a run is for a server, and what to do, or None if one is, or if the server is newer.
 
     That stops no other server. But if no server of a run can get anything, the run is refused.

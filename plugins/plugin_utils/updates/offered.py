@@ -27,7 +27,7 @@ class UnknownUpdate(NamedTuple):
     """Its KB number, or else its title."""
     link: str
     """The address of its download."""
-    to_get: str
+    download_advice: str
     """A sentence that names it, and says where to download it."""
 
 

@@ -36,7 +36,7 @@ def problem(host: str, what: str, remedy: str, rule: Name | None = None) -> dict
 class NoPlan(Exception):
     """No plan can be made from the data. Nothing has been changed.
 
-    ``message``: one sentence. ``remedy``: what to do. ``problems``: see ``problem``.
+    ``message``: one sentence. ``remedy``: what to do. ``problems``: each with ``host``, ``what`` and ``remedy``.
     """
 
     def __init__(self, message: str, remedy: str = "", problems: list[dict[str, str]] | None = None) -> None:
@@ -55,7 +55,7 @@ class Problems:
         self.found: list[dict[str, str]] = []
 
     def add(self, host: str, what: str, remedy: str, rule: Name | None = None) -> None:
-        """Add a problem; see ``problem``."""
+        """Add a problem of ``host`` ("": of none in particular). ``rule``: the rule that it breaks, if any."""
         new = problem(host, what, remedy, rule)
         if new not in self.found:
             self.found.append(new)

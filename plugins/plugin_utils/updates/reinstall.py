@@ -16,8 +16,8 @@ from .updates import Updates
 PLAYBOOK = "reinstall"
 VARIABLE = "exchange_roll_reinstall"
 """The variable that this playbook gives to the plays of apply."""
-FIRST_CURE = "Microsoft's first cure is to install the same security update again."
-FURTHER_CURES = (
+REINSTALL_ADVICE = "Microsoft's first cure is to install the same security update again."
+OWA_REPAIR_ADVICE = (
     "If OWA or ECP still fails, check BinSearchFolders in the application settings of Exchange Back End/ecp in IIS, run"
     " UpdateCas.ps1 and UpdateConfigFiles.ps1 in Exchange's Bin folder, and then iisreset."
 )

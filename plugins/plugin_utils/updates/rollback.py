@@ -31,20 +31,20 @@ class RollbackPlan:
     """A sentence on whether the updates can be removed."""
     restoring: str = ""
     """The rollback if they cannot be removed, or ""."""
-    lost: str = ""
+    losses: str = ""
     """Data that is lost or changes that remain then."""
     backups: str = ""
     """The backups that can be used."""
 
     @property
-    def short(self) -> str:
+    def summary(self) -> str:
         """The text without the losses."""
         return _join_sentences(self.removal, self.restoring)
 
     @property
     def lines(self) -> list[str]:
         """The complete text as lines of a list."""
-        return list(filter(None, (self.removal, _join_sentences(self.restoring, self.lost), self.backups)))
+        return list(filter(None, (self.removal, _join_sentences(self.restoring, self.losses), self.backups)))
 
 
 def rollback_plans(
@@ -82,10 +82,14 @@ def _rollback_of_kind(
     for update in updates:
         names = servers[str(update["id"])]
         from_servers = f" from {list_or_count(names, 'servers')}" if names else ""
-        template = kind.removal_clause.replace("{there}", from_servers).replace("{how}", procedure_for(update).removal)
+        template = kind.removal_clause.replace("{from_servers}", from_servers).replace(
+            "{method}", procedure_for(update).removal
+        )
         titles_by_template.setdefault(template, []).append(str(update["title"] or update["id"]))
-    clauses = [template.replace("{them}", join_with("and", titles)) for template, titles in titles_by_template.items()]
-    removal = kind.removal.replace("{each}", "; ".join(clauses))
+    clauses = [
+        template.replace("{titles}", join_with("and", titles)) for template, titles in titles_by_template.items()
+    ]
+    removal = kind.removal.replace("{clauses}", "; ".join(clauses))
     if not kind.needs_new_backup:
         return RollbackPlan(removal, kind.restoring, kind.rollback_losses)
     procedures = [procedure_for(update) for update in updates]

@@ -17,9 +17,9 @@ SETUP_AT_WORK: Final = "setup_at_work"
 """Key of the data of a server on which an installer works, and which reports little else (``words``, ``computer``)."""
 BEGUN_PHASES = frozenset({"armed", "running", "finished"})
 """Phases of an installation that an earlier run has started. Its requirements were checked at that time."""
-UNDER_WAY_PHASES = BEGUN_PHASES | {"interrupted"}
+IN_PROGRESS_PHASES = BEGUN_PHASES | {"interrupted"}
 """Phases of an installation that this collection has started."""
-INSTALLER_STARTED_PHASES = UNDER_WAY_PHASES - {"armed"}
+INSTALLER_STARTED_PHASES = IN_PROGRESS_PHASES - {"armed"}
 """Phases in which the installer itself has started."""
 _KEYS_WITH_SERVICES = (
     *(procedure.facts_key for procedure in PROCEDURES.values() if procedure.facts_key),
@@ -82,7 +82,7 @@ class SavedProgress:
         return self.begun and (self.in_maintenance or self.installing)
 
 
-def parts_with_services(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+def facts_with_stopped_services(facts: Mapping[str, Any]) -> list[Mapping[str, Any]]:
     """Return the parts of a server's facts in which a run has saved the services that it stopped there."""
     return [facts.get(name) or {} for name in _KEYS_WITH_SERVICES]
 
@@ -96,12 +96,12 @@ def saved_progress(facts: HostFacts) -> SavedProgress:
     """Return the progress on a server. ``facts``: the data that ``host_info`` returns for it."""
     maintenance = facts.get("maintenance") or {}
     installations = facts["installations"].values()
-    stopped_services = any(part.get("note") or part.get("optimizer") for part in parts_with_services(facts))
+    stopped_services = any(part.get("note") or part.get("optimizer") for part in facts_with_stopped_services(facts))
     is_back_in_service = bool(facts.get("in_service"))
     phases = set()
     if not is_back_in_service:
         phases = {installation.get("phase") for installation in installations if not installation.get("reported")}
-    installing = not phases.isdisjoint(UNDER_WAY_PHASES)
+    installing = not phases.isdisjoint(IN_PROGRESS_PHASES)
     begun = not is_back_in_service and bool(maintenance or installing or stopped_services or facts["note"])
     unfinished_work = facts.get("unfinished_work")
     installer_wants_restart = any(installation.get("restart_pending") for installation in installations)

@@ -161,7 +161,7 @@ def wrong_cu_problem(entries: Sequence[Update], build: object, cumulative: str |
     return problem, f"{remedy}."
 
 
-def last_packages(entries: Sequence[Update]) -> dict[str, str]:
+def last_update_by_cu(entries: Sequence[Update]) -> dict[str, str]:
     """Return the last of these security updates for each cumulative update, as in ``LAST_UPDATE_BY_CU``."""
     by_build = sorted(entries, key=lambda entry: build_numbers(entry["result"]["build"]))
     return {_cu_of_build(entry["result"]["build"]): str(entry["id"]) for entry in by_build}

@@ -11,7 +11,7 @@ from ..formats.host import HostFacts, OtherRun, UnfinishedWork
 from ..wording.commands import extra_option
 from ..wording.servers import Server, same_server, short
 from .saved_progress import SETUP_AT_WORK, is_held_out, policy_before_block, saved_progress
-from .serving import find_lacks, is_modern
+from .serving import find_service_faults, is_modern
 
 
 class ServerState(StrEnum):
@@ -95,7 +95,7 @@ def server_state(host: str, facts: HostFacts) -> ServerState:
     """
     if facts.get("unreachable") and not facts.get(SETUP_AT_WORK):
         return ServerState.UNREACHABLE
-    lacks = find_lacks(facts)
+    faults = find_service_faults(facts)
     holder = _state_by_lock(host, facts)
     if saved_progress(facts).out_of_service or is_stopped_by_run(facts):
         return holder or _state_of_interrupted(facts)
@@ -103,9 +103,9 @@ def server_state(host: str, facts: HostFacts) -> ServerState:
         return ServerState.MANUAL_MAINTENANCE
     if not_recovered(facts):
         return holder or ServerState.NOT_RECOVERED
-    if lacks.disabled:
+    if faults.disabled:
         return ServerState.RETIRED if facts.get("retired") else ServerState.DISABLED
-    if lacks:
+    if faults:
         return holder or ServerState.STOPPED
     if policy_before_block(facts) and not holder:
         return ServerState.ACTIVATION_BLOCKED
@@ -128,49 +128,51 @@ def _edge_takes_mail_again(facts: HostFacts) -> bool:
     if not exchange or exchange["role"] != "edge" or not saved_progress(facts).refuses_mail:
         return False
     transport_runs = exchange["services"].get("MSExchangeTransport", {}).get("state") == "running"
-    return transport_runs and not find_lacks(facts) and not is_held_out(facts["rotation"] or {})
+    return transport_runs and not find_service_faults(facts) and not is_held_out(facts["rotation"] or {})
 
 
 def describe_disabled(facts: HostFacts) -> str:
     """Return why a server is not patched and fails a run, if it has the state ``DISABLED``, or else an empty text."""
     if server_state("", facts) is not ServerState.DISABLED:
         return ""
+    disabled = find_service_faults(facts).disabled
     return (
-        f"Services are disabled, as after an interrupted update: {', '.join(find_lacks(facts).disabled)}. If the server"
+        f"Services are disabled, as after an interrupted update: {', '.join(disabled)}. If the server"
         " is retired, override the check services_enabled for it (mailops_exchange_overrides)."
     )
 
 
 def not_recovered(facts: HostFacts) -> list[str]:
     """Return the services, databases and virtual servers that a server needs, and that an update has left missing."""
-    lacks = find_lacks(facts)
+    faults = find_service_faults(facts)
     unhealthy = facts["unwell"]
     if not unhealthy:
-        return list(lacks.virtual_servers) if facts["note"] else []
-    services = [name for name in unhealthy["services"] if name in lacks.services]
+        return list(faults.virtual_servers) if facts["note"] else []
+    services = [name for name in unhealthy["services"] if name in faults.services]
     # The server itself does not show its databases. Those of a member are active elsewhere.
     return [*services, *(unhealthy["databases"] if unhealthy.get("no_mail") else ())]
 
 
 def is_stopped_by_run(facts: HostFacts) -> bool:
-    """Return whether a run has stopped or paused what a server lacks, apart from maintenance mode itself."""
-    lacks = find_lacks(facts)
+    """Return whether a run has caused the faults of a server, apart from maintenance mode itself."""
+    faults = find_service_faults(facts)
     progress = saved_progress(facts)
     if progress.in_maintenance:
-        return bool(lacks.services) or (lacks.node_is_paused and not progress.was_paused)
+        return bool(faults.services) or (faults.node_is_paused and not progress.was_paused)
     if "exchange" not in facts or is_modern(facts["exchange"]):
         return False
     is_installing = progress.installing
     if facts["exchange"].get("clustered"):
         # In a cluster of Exchange 5.5 the lock may be all that a killed run has left.
         lock = facts.get("at_work")
+        # "out" is empty in the lock of a run, and names the server in that of the playbook maintenance.
         has_begun = is_installing or bool(lock and not lock.get("out"))
         if facts["note"]:
-            return bool(lacks.services)
-        return has_begun and bool(lacks.services or lacks.virtual_servers)
+            return bool(faults.services)
+        return has_begun and bool(faults.services or faults.virtual_servers)
     exchange55 = facts["exchange55"] or {}
     has_stopped_services = bool(exchange55.get("note")) or exchange55.get("optimizer") == "begun"
-    return bool(lacks.services) and (is_installing or has_stopped_services)
+    return bool(faults.services) and (is_installing or has_stopped_services)
 
 
 def _state_of_interrupted(facts: HostFacts) -> ServerState:
@@ -193,7 +195,7 @@ def state_by_obstacle(work: UnfinishedWork | None) -> ServerState | None:
     return ServerState.SETUP_BROKEN_OFF if work.get("broken_off") else None
 
 
-def has_no_stand_in(facts: HostFacts) -> bool:
+def has_no_failover_partner(facts: HostFacts) -> bool:
     """Return whether no other server can have the mailboxes of this one. False if that is unknown."""
     exchange = facts.get("exchange")
     if exchange and exchange["product"] and not is_modern(exchange):
@@ -209,18 +211,20 @@ def has_no_stand_in(facts: HostFacts) -> bool:
 
 def lock_remedy(lock: OtherRun) -> str:
     """Return what to do about the valid lock of another run."""
-    if lock["out"]:
-        return f"Ask whether the work on {lock['out']} is done. The lock lasts until maintenance=left."
+    if server_in_maintenance := lock["out"]:
+        return f"Ask whether the work on {server_in_maintenance} is done. The lock lasts until maintenance=left."
     option = extra_option("mailops_exchange_take_over", lock["run"])
     return f"Wait until that run has finished. If you know that it is dead, take over: {option}"
 
 
 def _state_by_lock(host: str, facts: HostFacts) -> ServerState | None:
     lock = facts.get("at_work")
+    # "over": the run with the lock has ended.
     if not lock or lock.get("over", True):
         return None
-    if not lock.get("out"):
+    server_in_maintenance = lock.get("out")
+    if not server_in_maintenance:
         return ServerState.BEING_UPDATED
     # The maintenance of one server also locks those that cover for it.
-    held_server = Server(lock["out"], lock.get("computer"))
+    held_server = Server(server_in_maintenance, lock.get("computer"))
     return ServerState.HELD if same_server(held_server, Server.of(host, facts)) else None

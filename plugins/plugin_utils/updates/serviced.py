@@ -13,7 +13,7 @@ from datetime import timedelta
 
 from ..formats.host import Exchange
 from .kinds import kind_of
-from .question import Question
+from .patch_baseline import PatchBaseline
 from .security import build_numbers
 from .unclear_rows import unclear_exchange_rows
 
@@ -22,26 +22,26 @@ _SURELY_SERVICED_FOR = timedelta(days=183)
 """For so long, the newest CU is taken to be one of the last two [I, the dates in cumulative_updates.yml]."""
 
 
-def count_later_cus(exchange: Exchange, question: Question) -> int:
+def count_later_cus(exchange: Exchange, baseline: PatchBaseline) -> int:
     """Return how many later CUs of a server's product are known, also from packages and published builds."""
     known_cus = {
         build_numbers(entry["result"]["build"])[:3]
-        for entry in question.catalogue.values()
+        for entry in baseline.catalogue.values()
         if kind_of(entry).is_shown_by_build and entry["product"] == exchange["product"]
     }
     return sum(cu > build_numbers(exchange["build"])[:3] for cu in known_cus)
 
 
-def is_surely_serviced(exchange: Exchange, question: Question) -> bool:
+def is_surely_serviced(exchange: Exchange, baseline: PatchBaseline) -> bool:
     """Return whether a server's CU is serviced, whatever Microsoft has released since the catalogue's date."""
-    is_recent = question.checked is None or question.today - question.checked <= _SURELY_SERVICED_FOR
-    return is_recent and not count_later_cus(exchange, question)
+    is_recent = baseline.catalogue_date is None or baseline.today - baseline.catalogue_date <= _SURELY_SERVICED_FOR
+    return is_recent and not count_later_cus(exchange, baseline)
 
 
-def describe_left_out_cu(exchange: Exchange, question: Question) -> str | None:
+def describe_left_out_cu(exchange: Exchange, baseline: PatchBaseline) -> str | None:
     """Return a sentence if the last published security update of a server's product is only for later CUs."""
-    guide = question.guide
-    if guide is None or guide.checked != question.checked or unclear_exchange_rows(exchange, question):
+    guide = baseline.guide
+    if guide is None or guide.checked != baseline.catalogue_date or unclear_exchange_rows(exchange, baseline):
         return None
     # Up to the month of the collection's catalogue, the file has only the packages that were missing there.
     published = [update for update in guide.exchange if update.month > f"{guide.since:%Y-%m}"]

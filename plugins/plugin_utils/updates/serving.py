@@ -1,9 +1,9 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find what a server shows that it lacks, for each version and role. ``server_state`` says whose doing that is.
+"""Find the faults that keep a server from serving, for each version and role, whoever has caused them.
 
-Only a reading counts: a service or a cluster that was not read lacks nothing.
+A service or a cluster that was not read has no fault.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from ..formats.cluster import ClusterFacts
 from ..formats.host import Exchange, HostFacts
 
 CLUSTER_SERVICE = "ClusSvc"
-MAIL = frozenset(
+MAIL_SERVICES = frozenset(
     {
         "MSExchangeADTopology",
         "MSExchangeIS",
@@ -28,8 +28,8 @@ MAIL = frozenset(
 )
 """Services of Exchange 2013 and later without which no mail flows through a server, or none reaches its mailboxes
 [V, Microsoft's overview of services]. Each role has only some of them."""
-_MAIL_IN_5_5 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeIMC")
-_MAIL_IN_2000_AND_2003 = ("MSExchangeSA", "MSExchangeIS", "SMTPSVC")
+_MAIL_SERVICES_IN_5_5 = ("MSExchangeSA", "MSExchangeDS", "MSExchangeIS", "MSExchangeMTA", "MSExchangeIMC")
+_MAIL_SERVICES_IN_2000_AND_2003 = ("MSExchangeSA", "MSExchangeIS", "SMTPSVC")
 """With the one above: System Attendant, directory, store and transport, in the order in which they start."""
 _NEVER_DISABLED = {
     "mailbox": ("MSExchangeADTopology", "MSExchangeServiceHost", "MSExchangeTransport", "MSExchangeIS", "W3SVC"),
@@ -43,7 +43,7 @@ _STARTING = ("start_pending", "continue_pending")
 
 
 @dataclass(frozen=True)
-class Lacks:
+class ServiceFaults:
     """The things that keep a server from serving, apart from maintenance mode and its load balancer."""
 
     services: tuple[str, ...] = ()
@@ -55,16 +55,20 @@ class Lacks:
     """Those that it owns, and whose users have no mail."""
 
     def __bool__(self) -> bool:
-        """Return whether the server lacks anything."""
+        """Return whether the server has any fault."""
         return bool(self.services or self.node_is_paused or self.virtual_servers)
 
     @property
     def mail_services(self) -> list[str]:
         """The services without which the mailboxes of a standalone server get no mail."""
-        return [name for name in self.services if name in {*MAIL, *_MAIL_IN_5_5, *_MAIL_IN_2000_AND_2003}]
+        return [
+            name
+            for name in self.services
+            if name in {*MAIL_SERVICES, *_MAIL_SERVICES_IN_5_5, *_MAIL_SERVICES_IN_2000_AND_2003}
+        ]
 
     def describe(self) -> str:
-        """Return the lacks in words, or an empty text."""
+        """Return the faults in words, or an empty text."""
         parts = [f"not running: {', '.join(self.services)}"] if self.services else []
         if self.node_is_paused:
             parts.append("its cluster node is paused")
@@ -73,17 +77,17 @@ class Lacks:
         return "; ".join(parts)
 
 
-def find_lacks(facts: HostFacts) -> Lacks:
-    """Return what a server lacks."""
+def find_service_faults(facts: HostFacts) -> ServiceFaults:
+    """Return the stopped and disabled services of a server, its paused node and its offline virtual servers."""
     exchange = facts.get("exchange")
     if not exchange or exchange["role"] == "tools":
-        return Lacks()
+        return ServiceFaults()
     own_name = str(exchange["computer_name"]).upper()
     cluster = facts["cluster"]
     nodes = {name: node["state"] for name, node in cluster["nodes"].items()} if cluster else facts["nodes"] or {}
     offline = virtual_servers_without_mail(facts)
     disabled = disabled_services(exchange)
-    return Lacks(
+    return ServiceFaults(
         services=tuple(dict.fromkeys([*_stopped_services(facts, exchange), *disabled])),
         disabled=tuple(disabled),
         node_is_paused=any(name.upper() == own_name and state == "paused" for name, state in nodes.items()),
@@ -116,20 +120,20 @@ def virtual_servers_without_mail(facts: HostFacts) -> dict[str, str]:
 
 
 def commands_to_start(facts: HostFacts) -> list[str]:
-    """Return the commands on the server that end its lacks. There are none while an installation is incomplete."""
+    """Return the commands on the server that end its faults. There are none while an installation is incomplete."""
     exchange = facts["exchange"]
     if exchange.get("unfinished_setup") or facts.get("broken_updates"):
         return []
-    lacks = find_lacks(facts)
+    faults = find_service_faults(facts)
     commands = []
-    for name in lacks.services:
+    for name in faults.services:
         if exchange["services"][name].get("start_type") == "disabled":
             commands.append(f"sc.exe config {name} start= auto")
         commands.append(f"net start {name}")
-    if lacks.node_is_paused:
+    if faults.node_is_paused:
         node = exchange["computer_name"]
         commands.append(f"Resume-ClusterNode {node}" if is_modern(exchange) else f'cluster node "{node}" /resume')
-    return [*commands, *(f'cluster group "{name}" /online' for name in lacks.virtual_servers)]
+    return [*commands, *(f'cluster group "{name}" /online' for name in faults.virtual_servers)]
 
 
 def _stopped_services(facts: HostFacts, exchange: Exchange) -> list[str]:
@@ -145,11 +149,11 @@ def _needed_services(facts: HostFacts, exchange: Exchange) -> Iterator[str]:
     if exchange.get("clustered") or exchange.get("member"):
         yield CLUSTER_SERVICE
     if is_modern(exchange):
-        yield from sorted(MAIL)
+        yield from sorted(MAIL_SERVICES)
     elif not exchange.get("clustered"):
         stopped_by_run = (facts["exchange55"] or {}).get("note") or ()
         is_installing = any(job.get("phase") in ("running", "interrupted") for job in facts["installations"].values())
-        for name in _MAIL_IN_5_5 if facts["exchange55"] else _MAIL_IN_2000_AND_2003:
+        for name in _MAIL_SERVICES_IN_5_5 if facts["exchange55"] else _MAIL_SERVICES_IN_2000_AND_2003:
             # A front-end may do without store and SMTP, which are disabled then. So they are during Setup.
             is_automatic = exchange["services"].get(name, {}).get("start_type") == "auto"
             if is_automatic or name in stopped_by_run or is_installing:
@@ -161,11 +165,11 @@ def _is_offline(name: str, cluster: ClusterFacts, facts: HostFacts) -> bool:
     state = cluster["groups"][name]["state"]
     if state not in ("offline", "failed", "partially_online"):
         return False
-    resources = {key: each for key, each in cluster["resources"].items() if each["group"] == name}
-    not_online = {key for key, each in resources.items() if each["state"] != "online"}
+    resources = {key: resource for key, resource in cluster["resources"].items() if resource["group"] == name}
+    not_online = {key for key, resource in resources.items() if resource["state"] != "online"}
     if state == "offline" or not resources:
         return True
-    if saved := facts["note"]:
-        return not not_online.issubset(saved.get("offline", {}).get(name, ()))
+    if state_file := facts["note"]:
+        return not not_online.issubset(state_file.get("offline", {}).get(name, ()))
     # The resources of Exchange 5.5 have no types of their own, but the names of its services.
     return any(_STORE_RESOURCE in (resources[key].get("type"), key) for key in not_online)

@@ -12,7 +12,7 @@ from .catalogue_age import last_patch_tuesday
 from .guide import UnclearRow
 from .kinds import kind_of
 from .levels import has_package_path
-from .question import Question
+from .patch_baseline import PatchBaseline
 from .security import is_for_same_cu
 
 
@@ -21,23 +21,23 @@ def may_concern(row: UnclearRow, product: str | None, cumulative_update: str | N
     return row.product in ("", product) and (not cumulative_update or row.cumulative_update in ("", cumulative_update))
 
 
-def unclear_exchange_rows(exchange: Exchange, question: Question) -> list[UnclearRow]:
+def unclear_exchange_rows(exchange: Exchange, baseline: PatchBaseline) -> list[UnclearRow]:
     """Return the rows that may be for a server's Exchange. A later catalogue of the collection makes up for them."""
-    guide = question.guide
-    if guide is None or (question.checked and guide.checked < last_patch_tuesday(question.checked)):
+    guide = baseline.guide
+    if guide is None or (baseline.catalogue_date and guide.checked < last_patch_tuesday(baseline.catalogue_date)):
         return []
     return [row for row in guide.unclear if may_concern(row, exchange["product"], exchange["cumulative_update"])]
 
 
-def describe_unclear_exchange(exchange: Exchange, question: Question) -> str | None:
+def describe_unclear_exchange(exchange: Exchange, baseline: PatchBaseline) -> str | None:
     """Return a sentence if a server's newest update may be in such a row, and no package tells its build."""
     with_package = {
         entry["kb"]
-        for entry in question.catalogue.values()
+        for entry in baseline.catalogue.values()
         if kind_of(entry).is_security_update
         if entry["kb"] and has_package_path(entry) and is_for_same_cu(entry, exchange["build"])
     }
-    rows = [row for row in unclear_exchange_rows(exchange, question) if row.kb not in with_package]
+    rows = [row for row in unclear_exchange_rows(exchange, baseline) if row.kb not in with_package]
     if not rows:
         return None
     return (
@@ -46,9 +46,9 @@ def describe_unclear_exchange(exchange: Exchange, question: Question) -> str | N
     )
 
 
-def describe_unclear_windows(exchange: Exchange, question: Question) -> str | None:
+def describe_unclear_windows(exchange: Exchange, baseline: PatchBaseline) -> str | None:
     """Return a sentence if the current update of a server's Windows may be in such a row, and it lacks that KB."""
-    unclear = question.guide.unclear if question.guide else ()
+    unclear = baseline.guide.unclear if baseline.guide else ()
     rows = [row for row in unclear if row.product == exchange["os"].get("name")]
     if not rows or any(row.kb in exchange["hotfixes"] for row in rows):
         return None

@@ -12,23 +12,23 @@ from ..formats.host import Exchange
 from ..formats.update import Update
 from . import levels, security
 from .kinds import kind_of
-from .question import Question
+from .patch_baseline import PatchBaseline
 
 
-def unused_packages(question: Question, servers: Collection[Exchange]) -> list[Update]:
+def unused_packages(baseline: PatchBaseline, servers: Collection[Exchange]) -> list[Update]:
     """Return the updates whose package fits no server, neither now nor after a cumulative update of the run."""
     builds = [server["build"] for server in servers]
-    builds += [entry["result"]["build"] for entry in question.updates.specified if kind_of(entry).is_cumulative_update]
+    builds += [entry["result"]["build"] for entry in baseline.updates.specified if kind_of(entry).is_cumulative_update]
 
     def fits(entry: Update) -> bool:
         if kind_of(entry).is_security_update:
             return any(security.is_for_same_cu(entry, build) for build in builds)
         # A cumulative update of the run may fit only after another one.
-        is_planned = kind_of(entry).is_cumulative_update and entry["id"] in question.keys
+        is_planned = kind_of(entry).is_cumulative_update and entry["id"] in baseline.specified_keys
         return is_planned or any(levels.applies(entry, server) for server in servers)
 
     on_control_node = [
-        entry for entry in question.catalogue.values() if (entry["package"]["path"] or "").startswith("/")
+        entry for entry in baseline.catalogue.values() if (entry["package"]["path"] or "").startswith("/")
     ]
     return [entry for entry in on_control_node if servers and not fits(entry)]
 

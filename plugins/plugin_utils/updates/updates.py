@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The updates of a run: those that the operator has named, their prerequisites, and the level that they lead to."""
+"""The updates of a run: those that the operator has specified, their prerequisites, and the level that they lead to."""
 
 from __future__ import annotations
 
@@ -81,10 +81,10 @@ class Target:
 
 
 class Updates:
-    """The updates in the order in which the operator has named them, and their possible prerequisites."""
+    """The updates in the order in which the operator has specified them, and their possible prerequisites."""
 
     def __init__(self, entries: Sequence[Update], problems: Problems) -> None:
-        """Check the entries of the catalogue. ``prerequisite`` marks those that the operator has not named."""
+        """Check the entries of the catalogue. ``prerequisite`` marks those that the operator has not specified."""
         self.entries = tuple(entries)
         self.specified = tuple(entry for entry in entries if not entry.get("prerequisite"))
         self.by_id: dict[str, Update] = {str(entry["id"]): entry for entry in entries}
@@ -100,7 +100,7 @@ class Updates:
         self._check_order(problems)
 
     def _check_order(self, problems: Problems) -> None:
-        """Add a problem if a service pack is named after one that contains it, as it could not be installed then.
+        """Add a problem if a service pack is specified after one that contains it, as it could not be installed then.
 
         Service packs of a suite are left out, because they are for other servers or contain more.
         """
@@ -137,7 +137,7 @@ class Updates:
 
     @property
     def keys(self) -> list[str]:
-        """The keys of the updates that the operator named."""
+        """The keys of the updates that the operator specified."""
         return [str(entry["id"]) for entry in self.specified]
 
     @property
@@ -151,7 +151,7 @@ class Updates:
         return title_of(self.specified)
 
     def for_product(self, product: str) -> list[Update]:
-        """Return the named updates for hosts with this product, including those of Windows.
+        """Return the specified updates for hosts with this product, including those of Windows.
 
         They include updates of products to which cumulative updates of the run upgrade this one. Updates without a
         package are for Exchange 2013 and later.

@@ -24,9 +24,9 @@ from .kinds import kind_of
 from .missing_releases import missing_releases, outdated_cumulative_update, release_name
 from .offered import download_of, exchange_offers
 from .paid_updates import no_contract_reason
+from .patch_baseline import PatchBaseline
 from .problems import Problems, why_not_read
-from .question import Question
-from .saved_progress import SETUP_AT_WORK, parts_with_services, saved_progress
+from .saved_progress import SETUP_AT_WORK, facts_with_stopped_services, saved_progress
 from .server_state import describe_disabled
 from .serviced import SERVICED_CUS, count_later_cus, describe_left_out_cu, is_surely_serviced
 from .task_updates import WINDOWS_UPDATES, article_names, articles_of, full_title, left_out_offers, task_update_facts
@@ -70,15 +70,15 @@ REASONS: Final = {
 _Reasons = Iterator[tuple[str, str]]
 
 
-def judge(facts: HostFacts | None, question: Question, failures: Sequence[Reason] = ()) -> Verdict:
+def judge(facts: HostFacts | None, baseline: PatchBaseline, failures: Sequence[Reason] = ()) -> Verdict:
     """Return the verdict on a server. ``facts``: its data. ``failures``: what other checks have against it."""
     if facts and is_read(facts):
         findings = [
             *_earlier_run_reasons(facts),
             *_disabled_reasons(facts),
-            *_specified_update_reasons(facts, question),
-            *_exchange_reasons(facts, question),
-            *_windows_reasons(facts, question),
+            *_specified_update_reasons(facts, baseline),
+            *_exchange_reasons(facts, baseline),
+            *_windows_reasons(facts, baseline),
         ]
     else:
         findings = [("unread", _why_unread(facts))]
@@ -94,10 +94,10 @@ def is_read(facts: HostFacts) -> bool:
     return not facts.get("unreachable") and "exchange" in facts and bool(facts["exchange"].get("installed"))
 
 
-def needed_updates(facts: HostFacts, question: Question, problems: Problems | None = None) -> list[Update]:
+def needed_updates(facts: HostFacts, baseline: PatchBaseline, problems: Problems | None = None) -> list[Update]:
     """Return the specified updates that the planner would install on a server. Add its obstacles to ``problems``."""
-    needs = find_needs("", facts, question.updates, problems or Problems()) if question.keys else None
-    return [question.updates.by_id[key] for key in needs.chain] if needs else []
+    needs = find_needs("", facts, baseline.updates, problems or Problems()) if baseline.specified_keys else None
+    return [baseline.updates.by_id[key] for key in needs.chain] if needs else []
 
 
 def asked_microsoft(facts: HostFacts) -> bool:
@@ -105,34 +105,34 @@ def asked_microsoft(facts: HostFacts) -> bool:
     return has_searched(facts) and bool(facts.get("microsoft_update"))
 
 
-def silence_is_proof(facts: HostFacts, question: Question) -> bool:
+def silence_is_proof(facts: HostFacts, baseline: PatchBaseline) -> bool:
     """Return whether a server would have been offered a security update that the catalogue lacks."""
-    return asked_microsoft(facts) and is_surely_serviced(facts["exchange"], question)
+    return asked_microsoft(facts) and is_surely_serviced(facts["exchange"], baseline)
 
 
-def windows_doubts(facts: HostFacts, question: Question) -> _Reasons:
+def windows_doubts(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
     """Yield why Windows may be outdated, although nothing is left to install, and no restart is pending for it."""
     if facts.get("windows_restart"):
         return
-    offer = empty_offer(facts, question)
-    if offer and offer.doubtful and _asks_windows_update(question):
+    offer = empty_offer(facts, baseline)
+    if offer and offer.doubtful and _asks_windows_update(baseline):
         yield "empty_offer", offer.text
-    old_windows = describe_old_windows(facts["exchange"], question)
-    unclear = describe_unclear_windows(facts["exchange"], question)
+    old_windows = describe_old_windows(facts["exchange"], baseline)
+    unclear = describe_unclear_windows(facts["exchange"], baseline)
     # A site's own patch tool stands for its Windows updates.
-    asks_for_windows = not question.keys or any(
-        kind_of(entry).installs_by_tasks for entry in question.updates.specified
+    asks_for_windows = not baseline.specified_keys or any(
+        kind_of(entry).installs_by_tasks for entry in baseline.updates.specified
     )
     if (
         (old_windows or unclear)
         and asks_for_windows
-        and not any(kind_of(entry).installs_by_tasks for entry in needed_updates(facts, question))
+        and not any(kind_of(entry).installs_by_tasks for entry in needed_updates(facts, baseline))
     ):
         yield ("old_windows", old_windows) if old_windows else ("unclear_row", str(unclear))
 
 
-def _asks_windows_update(question: Question) -> bool:
-    return not question.keys or WINDOWS_UPDATES in question.keys
+def _asks_windows_update(baseline: PatchBaseline) -> bool:
+    return not baseline.specified_keys or WINDOWS_UPDATES in baseline.specified_keys
 
 
 def _why_unread(facts: HostFacts | None) -> str:
@@ -152,9 +152,9 @@ def _earlier_run_reasons(facts: HostFacts) -> _Reasons:
         yield "unfinished", " ".join(describe_broken_update(broken))
     if progress.in_maintenance:
         yield "unfinished", "Its maintenance mode has not ended."
-    if any(part.get("optimizer") for part in parts_with_services(facts)):
+    if any(part.get("optimizer") for part in facts_with_stopped_services(facts)):
         yield "unfinished", "The Performance Optimizer has not finished since its service pack."
-    if any(part.get("note") for part in parts_with_services(facts)):
+    if any(part.get("note") for part in facts_with_stopped_services(facts)):
         yield "unfinished", "A run has left services stopped."
 
 
@@ -164,10 +164,10 @@ def _disabled_reasons(facts: HostFacts) -> _Reasons:
         yield "disabled", text
 
 
-def _specified_update_reasons(facts: HostFacts, question: Question) -> _Reasons:
+def _specified_update_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
     """Yield the specified updates that a server needs, and those for which that is unknown."""
     problems = Problems()
-    needed = needed_updates(facts, question, problems)
+    needed = needed_updates(facts, baseline, problems)
     if facts.get("windows_restart"):
         yield "restart", "A restart is pending, without which its Windows updates are not in effect."
         needed = [entry for entry in needed if not kind_of(entry).only_restarts]
@@ -179,8 +179,8 @@ def _specified_update_reasons(facts: HostFacts, question: Question) -> _Reasons:
         yield "specified", f"It needs {release_name(entry)}{article_list}."
     already_reported = [describe_broken_update(broken)[0] for broken in facts.get("broken_updates", ())]
     yield from (("unchecked", problem["what"]) for problem in problems.found if problem["what"] not in already_reported)
-    level = question.updates.level_of(facts["exchange"])
-    for entry in question.updates.for_product(str(facts["exchange"]["product"])):
+    level = baseline.updates.level_of(facts["exchange"])
+    for entry in baseline.updates.for_product(str(facts["exchange"]["product"])):
         row = task_update_facts(facts, entry["id"])
         has_no_answer = kind_of(entry).installs_by_tasks and entry not in needed and not row.get("answer")
         if has_no_answer and levels.applies(entry, facts["exchange"]) and not levels.has_update(entry, level):
@@ -188,51 +188,51 @@ def _specified_update_reasons(facts: HostFacts, question: Question) -> _Reasons:
             yield "no_check", f"It is unknown whether the server needs {entry['id']}: {why}."
 
 
-def _exchange_reasons(facts: HostFacts, question: Question) -> _Reasons:
+def _exchange_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
     """Yield the updates of Exchange that were asked for, but that no run would install."""
     exchange = facts["exchange"]
     product = str(exchange["product"])
-    outdated_cu = outdated_cumulative_update(question.catalogue, exchange)
-    if not question.asks_for_newest:
-        releases = [entry for entry in question.updates.for_product(product) if kind_of(entry).is_security_update]
+    outdated_cu = outdated_cumulative_update(baseline.catalogue, exchange)
+    if not baseline.asks_for_newest:
+        releases = [entry for entry in baseline.updates.for_product(product) if kind_of(entry).is_security_update]
         if outdated_cu and releases and not security.newest_for_build(releases, exchange["build"]):
             yield "unavailable", outdated_cu
         elif no_contract_reason(releases, product, exchange["build"]):
             yield "unavailable", "The specified update needs a paid contract, and its package is missing."
         return
-    needed = needed_updates(facts, question)
+    needed = needed_updates(facts, baseline)
     articles_with_package = {entry["kb"] for entry in needed if levels.has_package_path(entry)}
     for offer in exchange_offers(facts):
         if articles_with_package.isdisjoint(offer["kbs"]):
             yield "offered", f"Windows Update offers {full_title(offer)}: {download_of(offer, facts)}"
-    missing = missing_releases(question.catalogue, exchange)
+    missing = missing_releases(baseline.catalogue, exchange)
     if outdated_cu:
         yield "newer", outdated_cu
     elif missing and missing[-1]["id"] not in [entry["id"] for entry in needed]:
         article = f": {missing[-1]['kb']}" if missing[-1]["kb"] else ""
         yield "newer", f"It lacks {release_name(missing[-1])}{article}."
-    if not outdated_cu and (left_out := describe_left_out_cu(exchange, question)):
+    if not outdated_cu and (left_out := describe_left_out_cu(exchange, baseline)):
         # One month's fixes may not concern a cumulative update that is still serviced.
-        is_retired = count_later_cus(exchange, question) >= SERVICED_CUS
+        is_retired = count_later_cus(exchange, baseline) >= SERVICED_CUS
         yield "newer" if is_retired else "old_cu", left_out
-    if (unclear := describe_unclear_exchange(exchange, question)) and not silence_is_proof(facts, question):
+    if (unclear := describe_unclear_exchange(exchange, baseline)) and not silence_is_proof(facts, baseline):
         yield "unclear_row", unclear
-    tuesday = missed_patch_tuesday(product, question.checked, question.today)
-    if tuesday and not silence_is_proof(facts, question):
+    tuesday = missed_patch_tuesday(product, baseline.catalogue_date, baseline.today)
+    if tuesday and not silence_is_proof(facts, baseline):
         why = "Microsoft Update was not asked for updates of Exchange"
         if asked_microsoft(facts):
             why = "Microsoft Update is no proof: the server's cumulative update may no longer get security updates"
         yield "old_catalogue", f"The catalogue does not know the Patch Tuesday of {tuesday}, and {why}."
 
 
-def _windows_reasons(facts: HostFacts, question: Question) -> _Reasons:
+def _windows_reasons(facts: HostFacts, baseline: PatchBaseline) -> _Reasons:
     """Yield why a server may lack Windows updates, although there are none to install."""
-    is_asked = _asks_windows_update(question)
+    is_asked = _asks_windows_update(baseline)
     if is_asked and (
         doubt := windows_notices.doubtful_offers_problem(left_out_offers(task_update_facts(facts, WINDOWS_UPDATES)))
     ):
         yield "category", " ".join(doubt)
-    yield from windows_doubts(facts, question)
-    if is_asked and empty_offer(facts, question):
+    yield from windows_doubts(facts, baseline)
+    if is_asked and empty_offer(facts, baseline):
         # The source does not offer the repair, so it is not up to date itself.
-        yield from (("harmful", text) for text in describe_harm(question.harms, facts, only_windows=True))
+        yield from (("harmful", text) for text in describe_harm(baseline.harms, facts, only_windows=True))

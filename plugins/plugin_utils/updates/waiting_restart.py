@@ -16,10 +16,10 @@ from ..formats.update import Update, unknown_update
 from .levels import WINDOWS
 from .saved_progress import saved_progress
 from .task_updates import PENDING_RESTART, WINDOWS_UPDATES
-from .windows_calls import ASKS_FOR_RESTART
+from .windows_calls import WINDOWS_UPDATE_RESTART_REASON
 
-SERVICING = "parts of Windows are to be replaced at the next start"
-MARKS_OF_UPDATES = frozenset({SERVICING, ASKS_FOR_RESTART})
+SERVICING_RESTART_REASON = "parts of Windows are to be replaced at the next start"
+UPDATE_RESTART_REASONS = frozenset({SERVICING_RESTART_REASON, WINDOWS_UPDATE_RESTART_REASON})
 """The reasons for a pending restart that Windows updates leave."""
 
 

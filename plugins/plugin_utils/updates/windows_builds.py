@@ -8,16 +8,16 @@ from __future__ import annotations
 from ..formats.host import Exchange
 from .catalogue_age import last_patch_tuesday
 from .guide import WindowsBuild
-from .question import Question
+from .patch_baseline import PatchBaseline
 from .security import version_tuple
 
 
-def describe_old_windows(exchange: Exchange, question: Question) -> str | None:
+def describe_old_windows(exchange: Exchange, baseline: PatchBaseline) -> str | None:
     """Return a sentence if Windows is older than its published build.
 
     A hotpatch counts by its build or by its KB article, because it is unknown which of them a server shows [U].
     """
-    published = _published_build(exchange, question)
+    published = _published_build(exchange, baseline)
     build = exchange.get("windows_build")
     if published is None or version_tuple(build) >= version_tuple(published.build):
         return None
@@ -29,15 +29,15 @@ def describe_old_windows(exchange: Exchange, question: Question) -> str | None:
     )
 
 
-def build_decides(exchange: Exchange, question: Question) -> bool:
+def build_shows_patch_level(exchange: Exchange, baseline: PatchBaseline) -> bool:
     """Return whether its build shows if Windows is up to date. An outdated file can only show that it is not."""
-    if question.guide is None or _published_build(exchange, question) is None:
+    if baseline.guide is None or _published_build(exchange, baseline) is None:
         return False
-    is_current = question.guide.checked >= last_patch_tuesday(question.today)
-    return is_current or describe_old_windows(exchange, question) is not None
+    is_current = baseline.guide.checked >= last_patch_tuesday(baseline.today)
+    return is_current or describe_old_windows(exchange, baseline) is not None
 
 
-def _published_build(exchange: Exchange, question: Question) -> WindowsBuild | None:
-    if question.guide is None or not exchange.get("windows_build"):
+def _published_build(exchange: Exchange, baseline: PatchBaseline) -> WindowsBuild | None:
+    if baseline.guide is None or not exchange.get("windows_build"):
         return None
-    return question.guide.windows.get(str(exchange["os"].get("name")))
+    return baseline.guide.windows.get(str(exchange["os"].get("name")))

@@ -14,7 +14,7 @@ from typing import Any
 
 from ..formats.articles import Article, Offer
 from .task_updates import article_of, full_title, read_articles
-from .windows_offers import EXCHANGE_TITLE_PATTERN, REJECT_SETTING, Entry, Selection, one_line, pattern_for
+from .windows_offers import EXCHANGE_TITLE_PATTERN, REJECT_SETTING, ListEntry, Selection, one_line, pattern_for
 
 # The values of the option ``state`` of win_updates.
 SEARCHED = "searched"
@@ -30,8 +30,8 @@ PAUSES = (30.0, 60.0, 120.0, 240.0, 480.0)
 ansible.windows#274]."""
 ATTEMPTS = 2
 """How often one update is tried. A cumulative update may need a second pass [V, ansible.windows#180]."""
-MOST_CALLS = 40
-ASKS_FOR_RESTART = "Windows Update has asked for it"
+MAX_CALLS = 40
+WINDOWS_UPDATE_RESTART_REASON = "Windows Update has asked for it"
 """The reason for a pending restart during which win_updates neither downloads nor installs [V, its source]."""
 _MATCHES_NOTHING = "^$"
 """A search selects nothing, because win_updates accepts the license terms of what it selects [V, its source]."""
@@ -54,7 +54,10 @@ def remedy_for_start(reason: str) -> str:
 
 @dataclass
 class Calls:
-    """The calls of one step on one server, across its restarts. All fields are plain values."""
+    """The calls of one step on one server, across its restarts. All fields are plain values.
+
+    The role passes them from call to call, so their names are keys of a result and of an option.
+    """
 
     goal: str
     """The state that the updates should reach: searched, downloaded or installed."""
@@ -95,8 +98,8 @@ class Calls:
 
     def begin(self, planned: Sequence[Article], selection: Selection) -> None:
         """Let the first call select what the plan lists, unless only a search can tell what to install with it."""
-        rejects_by_title = any(not Entry(text).numbers for text in selection.reject)
-        must_search_first = self.goal == INSTALLED and rejects_by_title and selection.alongside()
+        rejects_by_title = any(not ListEntry(text).numbers for text in selection.reject)
+        must_search_first = self.goal == INSTALLED and rejects_by_title and selection.defender_updates()
         self.select([] if must_search_first else selection.still_selected(planned))
 
     def select(self, articles: Sequence[Article]) -> None:
@@ -106,8 +109,10 @@ class Calls:
 
     def arguments(self, selection: Selection) -> dict[str, Any]:
         """Return the arguments of the next call."""
-        alongside = selection.alongside(self.offers) if self.state == INSTALLED and not self.attempts else []
-        accepted = [*map(pattern_for, self.asked), *alongside] or [_MATCHES_NOTHING]
+        defender_updates = (
+            selection.defender_updates(self.offers) if self.state == INSTALLED and not self.attempts else []
+        )
+        accepted = [*map(pattern_for, self.asked), *defender_updates] or [_MATCHES_NOTHING]
         return {
             "state": self.state,
             "category_names": ["*"],
@@ -127,7 +132,7 @@ class Calls:
         has_other_cause = any("failure_hresult_code" in row for row in rows) or (rows and result.get("reboot_required"))
         return bool(result.get("unreachable") or (result.get("failed") and not has_other_cause))
 
-    def take_failure(self, reason: str) -> str:
+    def count_failure(self, reason: str) -> str:
         """Count a call that has failed, and return what follows."""
         self.failures += 1
         if self.state == INSTALLED:
@@ -141,13 +146,13 @@ class Calls:
         )
         return self.fail(f"Windows Update has failed {self.failures} times in a row: {reason}", remedy)
 
-    def take(self, result: Mapping[str, Any], selection: Selection, marks: Sequence[str] = ()) -> str:
+    def evaluate_result(self, result: Mapping[str, Any], selection: Selection, marks: Sequence[str] = ()) -> str:
         """Evaluate a result, and return what follows. ``marks``: the registry's reasons for a pending restart."""
         self.made += 1
         self.failures = 0
         self.offers = selection.offers(result)
         for setting, text in selection.unmatched_entries(self.offers):
-            if setting == REJECT_SETTING and Entry(text).pattern is None:
+            if setting == REJECT_SETTING and ListEntry(text).pattern is None:
                 problem = f"{text!r} in {setting} is no KB number, title or regular expression"
                 return self.fail(problem, "Correct it. A part of a title needs no * around it.")
         if self.goal == SEARCHED:
@@ -161,7 +166,7 @@ class Calls:
                 return RETRY
             return self._end(failed)
         is_blocked = bool(result.get("reboot_required"))
-        restart_reasons = [*marks, ASKS_FOR_RESTART] if is_blocked else marks
+        restart_reasons = [*marks, WINDOWS_UPDATE_RESTART_REASON] if is_blocked else marks
         if self._needs_restart(restart_reasons, is_blocked=is_blocked, has_more_to_try=bool(to_try)):
             self.may_restart_again = self.changed
             self.changed = False
@@ -173,8 +178,8 @@ class Calls:
             return self.fail(problem, _SEE_HISTORY)
         if not (to_try or done):
             return self._end(missing)
-        if self.made >= MOST_CALLS:
-            return self.fail(f"Windows Update is not finished after {MOST_CALLS} calls", _SEE_HISTORY)
+        if self.made >= MAX_CALLS:
+            return self.fail(f"Windows Update is not finished after {MAX_CALLS} calls", _SEE_HISTORY)
         # Some updates are offered only when others have taken effect. So the last call is one that installs nothing.
         self.select(to_try)
         return RETRY if failed and to_try else CALL

@@ -86,7 +86,7 @@ def _with_other_numbers(text: str) -> str:
 
 
 @dataclass(frozen=True)
-class Entry:
+class ListEntry:
     """An entry of the accept or reject list: KB numbers, a title, a part of it, or a regular expression."""
 
     text: str
@@ -168,13 +168,13 @@ class Selection:
         """Return the articles of an earlier search that the lists do not exclude. They may have changed since."""
         return [article for article in articles if not self._exclusion_by_name(_read_offer(article))]
 
-    def alongside(self, offers: Iterable[Offer] = ()) -> list[str]:
+    def defender_updates(self, offers: Iterable[Offer] = ()) -> list[str]:
         """Return Defender's updates that the accept list specifies. They cost no maintenance, but may share one.
 
         ``offers``: those of the last result, which show what the reject list excludes by its title.
         """
-        accepted = {kb for text in self.accept for kb in Entry(text).numbers}
-        rejected = {kb for text in self.reject for kb in Entry(text).numbers}
+        accepted = {kb for text in self.accept for kb in ListEntry(text).numbers}
+        rejected = {kb for text in self.reject for kb in ListEntry(text).numbers}
         rejected.update(kb for offer in offers if offer["reason"] == "rejected" for kb in offer["kbs"])
         return sorted((_DEFENDER_ARTICLES & accepted) - rejected)
 
@@ -182,8 +182,8 @@ class Selection:
         """Yield setting and entry for each entry, or each number in one, that matches none of the updates."""
         for setting, texts in ((ACCEPT_SETTING, self.accept), (REJECT_SETTING, self.reject)):
             for text in texts:
-                for part in sorted(Entry(text).numbers) or [text]:
-                    if not any(map(Entry(part).matches, offers)):
+                for part in sorted(ListEntry(text).numbers) or [text]:
+                    if not any(map(ListEntry(part).matches, offers)):
                         yield setting, part
         yield from ((CATEGORIES_SETTING, name) for name in self._unmatched_categories(offers))
 
@@ -196,12 +196,12 @@ class Selection:
     def _exclusion_by_name(self, offer: Offer) -> str:
         """Return why title and number exclude an update, or ""."""
         if is_for_exchange(offer):
-            return "rejected" if any(Entry(text).singles_out(offer) for text in self.reject) else "exchange"
-        if any(Entry(text).matches(offer) for text in self.reject):
+            return "rejected" if any(ListEntry(text).singles_out(offer) for text in self.reject) else "exchange"
+        if any(ListEntry(text).matches(offer) for text in self.reject):
             return "rejected"
         if _DEFENDER_ARTICLES.intersection(offer["kbs"]) or DEFINITIONS in map(classification, offer["categories"]):
             return "definitions"
-        if self.accept and not any(Entry(text).matches(offer) for text in self.accept):
+        if self.accept and not any(ListEntry(text).matches(offer) for text in self.accept):
             return "not_accepted"
         return ""
 
@@ -213,7 +213,7 @@ class Selection:
         ``has_mistyped_category``: a selected category matches nothing.
         ``has_unknown_translation``: a category that cannot be translated may be a selected one.
         """
-        if any(Entry(text).specifies(offer) for text in self.accept):
+        if any(ListEntry(text).specifies(offer) for text in self.accept):
             return ""
         classifications = {classification(name) for name in offer["categories"]} - {None}
         selected = {classification(name) for name in self.categories} - {None}

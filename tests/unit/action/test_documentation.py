@@ -16,7 +16,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.actions.specifica
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.servers import organization, server_health
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.terminal import WIDTH
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.options import CHOICE_OPTIONS
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory_requirements import METHODS
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.directory_requirements import PREPARATION_METHODS
 from ansible_collections.mailops.exchange.tests.unit.action.specifications import NAMES, PLUGINS, ROOT, specification
 
 PUBLIC = sorted(path.stem for path in (ROOT / "plugins/modules").glob("*.py"))
@@ -97,7 +97,7 @@ def test_choices_are_those_that_the_code_knows() -> None:
     for option, words in CHOICE_OPTIONS.items():
         assert choices("rolling_plan", option) == (list(words), words[0]), option
     for name, option in (("preflight", "directory_preparation"), ("directory_preparation", "method")):
-        assert choices(name, option) == (list(METHODS), METHODS[0])
+        assert choices(name, option) == (list(PREPARATION_METHODS), PREPARATION_METHODS[0])
     stopping = [server_health.WEB, server_health.DATABASES, server_health.COPIES, server_health.COMPONENTS]
     assert choices("server_check", "stop_on") == (list(server_health.ASPECTS), stopping)
     aspects = organization.ASPECTS

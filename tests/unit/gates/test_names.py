@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.gates.judge import judge
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import REMEDY
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.duplicate_hosts import DUPLICATE_HOSTS_REMEDY
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.problems import NoPlan
 from ansible_collections.mailops.exchange.tests.unit.gates.support import estate, view_of
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
@@ -87,7 +87,11 @@ def test_no_plan_is_made_of_it() -> None:
     with pytest.raises(NoPlan) as caught:
         make_plan(world.estate(), [SP2], {})
     assert caught.value.problems == [
-        {"host": "", "what": "mbx1 and mbx1.contoso.example are the same computer, MBX1.", "remedy": REMEDY}
+        {
+            "host": "",
+            "what": "mbx1 and mbx1.contoso.example are the same computer, MBX1.",
+            "remedy": DUPLICATE_HOSTS_REMEDY,
+        }
     ]
 
 

@@ -19,7 +19,7 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.docu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.plan.schedule import make_schedule
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.record.record import GATE_KEYS, PLAN_KEYS, Record
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.timeline import LEGEND
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import PHASES, make_step, step_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import PHASES, make_step, step_definitions
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.utils import step_list
 
@@ -50,7 +50,7 @@ def test_the_schema_describes_a_record() -> None:
     assert set(PLAN_KEYS) == set(described["properties"]["plan"]["properties"])
     assert set(PHASES) <= set(parts["step"]["properties"]["phase"]["enum"])
     # Programs may rely on this list being closed.
-    assert parts["step"]["properties"]["step"]["enum"] == list(step_words()), "run make generate"
+    assert parts["step"]["properties"]["step"]["enum"] == list(step_definitions()), "run make generate"
     Draft202012Validator(described).validate(made)
 
 
@@ -93,12 +93,12 @@ def test_the_list_of_steps_in_the_schema_is_generated() -> None:
     described = json.loads(text)
     described["$defs"]["step"]["properties"]["step"]["enum"] = ["one", "other"]
     assert json.loads(step_list.renewed(text, ["one", "other"])) == described
-    assert step_list.renewed(text, step_words()) == text, "run make generate"
+    assert step_list.renewed(text, step_definitions()) == text, "run make generate"
 
 
-@pytest.mark.parametrize("word", sorted(step_words()))
+@pytest.mark.parametrize("word", sorted(step_definitions()))
 def test_a_step_has_the_fields_of_the_list(word: str) -> None:
-    fields, required = step_words()[word], {"title", "says", "does", "seconds", "kind", "state"}
+    fields, required = step_definitions()[word], {"title", "says", "does", "seconds", "kind", "state"}
     assert required <= set(fields) <= {*required, "tasks", "in_place", "task", "repeats"}
     assert fields["kind"] in dict(LEGEND).keys() - {"outage"}
-    assert fields.get("task", word) in step_words()
+    assert fields.get("task", word) in step_definitions()

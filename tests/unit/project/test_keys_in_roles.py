@@ -18,7 +18,7 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.estate import Estate
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import HostFacts, Rotation
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.data_format import Plan, Step, Turn
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_words, task_of
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_definitions, task_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.run import (
     role_steps,
     role_stop,
@@ -33,7 +33,10 @@ ROOT = Path(__file__).resolve().parents[3]
 #: The keys of ``role_steps.Todo`` depend on the plan: the names of steps, and those that the file itself adds.
 TODO = {
     **dict.fromkeys(re.findall(r'"(\w+)"', Path(role_steps.__file__).read_text(encoding="utf-8")), Any),
-    **{name: list[Step] if step_words()[name].get("repeats") else Step for name in map(task_of, step_words())},
+    **{
+        name: list[Step] if step_definitions()[name].get("repeats") else Step
+        for name in map(task_of, step_definitions())
+    },
 }
 #: Variable -> its type, or key -> type.
 TYPES: dict[str, Any] = {

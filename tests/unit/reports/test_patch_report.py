@@ -16,8 +16,8 @@ from ansible_collections.mailops.exchange.plugins.action.patch_report import Act
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.patch_report import metrics, page, table
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, describe_verdict, patch_rows
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
 from ansible_collections.mailops.exchange.tests.unit.action.runner import FakeSession, make
 from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import AT, report, server
 
@@ -36,8 +36,8 @@ HOSTS = {
 
 
 def rows(today: str = "2026-10-20", known: dict[str, Any] | None = None) -> dict[str, Row]:
-    question = Question(known or catalogue.load(), date.fromisoformat(today))
-    found = patch_rows([*HOSTS, "lost"], read_hosts(HOSTS, "hosts"), question)
+    baseline = PatchBaseline(known or catalogue.load(), date.fromisoformat(today))
+    found = patch_rows([*HOSTS, "lost"], read_hosts(HOSTS, "hosts"), baseline)
     return {row["host"]: row for row in found}
 
 

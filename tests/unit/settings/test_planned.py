@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_words
+from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.steps import step_definitions
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings import planned
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.check import GivenVariable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.spec import PREFIX, settings
@@ -75,7 +75,7 @@ def test_nothing_in_a_snapshot_depends_on_a_secret() -> None:
 
 
 def test_the_lists_have_only_settings_that_exist() -> None:
-    keys = {"hooks": settings()[f"{PREFIX}hooks"].options, "step_tasks": step_words()}
-    for path in planned.READ_BEFORE | planned.READ_BY_BOTH:
+    keys = {"hooks": settings()[f"{PREFIX}hooks"].options, "step_tasks": step_definitions()}
+    for path in planned.READ_BEFORE_ROLE | planned.READ_BY_ROLE_AND_OTHERS:
         name, _dot, key = path.partition(".")
         assert PREFIX + name in settings() and (not key or key in keys[name]), path

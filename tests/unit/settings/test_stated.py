@@ -50,7 +50,7 @@ def test_a_confirmation_needs_a_name_and_a_check(text: str) -> None:
 
 
 def test_the_option_can_be_copied() -> None:
-    text = statement_text.how(["release_notes", "edition"], asked=False).splitlines()[-1]
+    text = statement_text.how_to_confirm(["release_notes", "edition"], in_survey=False).splitlines()[-1]
     assert text == """  -e "stated='YOUR NAME: release_notes edition'\""""
     assert len(statement_text.read(text.partition("'")[2].rpartition("'")[0], NOW)) == 2
 

@@ -12,8 +12,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue.load import load
 from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host import read_hosts
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.paid_updates import needs_contract
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import Row, patch_rows
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
 
 AT = "2026-10-20T04:00:00+00:00"
@@ -33,8 +33,8 @@ def server(product: str, build: Any, **more: Any) -> dict[str, Any]:
 
 
 def report(hosts, today="2026-10-20", keys=(), known=None, **more) -> list[Row]:
-    question = Question(catalogue.load() if known is None else known, date.fromisoformat(today), keys, **more)
-    return patch_rows(hosts, read_hosts(hosts, "hosts"), question)
+    baseline = PatchBaseline(catalogue.load() if known is None else known, date.fromisoformat(today), keys, **more)
+    return patch_rows(hosts, read_hosts(hosts, "hosts"), baseline)
 
 
 KNOWN = {key: {**each, "out_of_reach": needs_contract(each)} for key, each in load().items()}

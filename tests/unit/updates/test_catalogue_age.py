@@ -25,7 +25,7 @@ SEARCH = "https://www.catalog.update.microsoft.com/Search.aspx?q=Exchange+Server
 
 
 def report(today, **hosts):
-    return rows_of(hosts, str(today), checked=date(2026, 12, 8))
+    return rows_of(hosts, str(today), catalogue_date=date(2026, 12, 8))
 
 
 @given(st.dates(date(2020, 1, 1), date(2100, 1, 1)))

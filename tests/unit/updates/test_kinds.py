@@ -99,5 +99,5 @@ def test_the_management_tools_go_back_in_their_own_way() -> None:
     hosts = {update["id"]: ["ex1", "adm1"]}
     server, tools = rollback_plans([update], hosts, ["adm1"])
     assert "from ex1." in server.removal and server.restoring
-    assert tools.short.startswith("On adm1 only the management tools are updated")
+    assert tools.summary.startswith("On adm1 only the management tools are updated")
     assert rollback_plans([update], {}) == []

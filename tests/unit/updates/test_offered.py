@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogue import load as catalogue
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.patch_report import metrics, page, table
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.follow_up import still_lacking
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.follow_up import missing_after_plan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import describe_verdict
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import Selection
 from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import AT, server
@@ -35,7 +35,7 @@ def report(found):
 
 
 def after_plan(found, build):
-    return still_lacking({"ex1": {"product": "se", "build": build}}, catalogue.load(), {"ex1": found})
+    return missing_after_plan({"ex1": {"product": "se", "build": build}}, catalogue.load(), {"ex1": found})
 
 
 @pytest.mark.parametrize(
@@ -65,14 +65,14 @@ def test_an_entry_with_its_number_and_the_build_of_the_server_does_not_hide_it()
     known = {**catalogue.load(), "misnamed": {**entry, "result": {"build": DECEMBER}}}
     found = offered(DECEMBER, "5999901")
     assert rows_of({"ex1": found}, known=known)[0]["lacks"] == ["KB5999901"]
-    assert still_lacking({"ex1": {"product": "se", "build": DECEMBER}}, known, {"ex1": found})[0] == {
+    assert missing_after_plan({"ex1": {"product": "se", "build": DECEMBER}}, known, {"ex1": found})[0] == {
         "ex1": ["KB5999901"]
     }
 
 
 def test_it_may_be_the_release_whose_article_is_unknown():
     known = {key: {**each, "kb": None} for key, each in catalogue.load().items()}
-    _lacks, (notice,) = still_lacking(
+    _lacks, (notice,) = missing_after_plan(
         {"ex1": {"product": "se", "build": DECEMBER}}, known, {"ex1": offered(OCTOBER, "5999901")}
     )
     assert notice.endswith("exchange-2026-12-su may already contain it.")

@@ -14,8 +14,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.downloads import download_link, where_to_find
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.guide import with_published
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.lost_fixes import find_loss
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.lost_fixes import find_lost_fixes
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.unclear_rows import describe_unclear_exchange
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import judge
 from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import KNOWN, NEWEST, se
@@ -32,16 +32,16 @@ UNCLEAR_WINDOWS = guide_of(
 JULY = date(2027, 7, 14)
 
 
-def question(guide, today=WEDNESDAY):
+def baseline(guide, today=WEDNESDAY):
     keys = update_keys(NEWEST, KNOWN)
     known = with_published(KNOWN | {key: {**KNOWN[key], "or_newer": True} for key in keys}, guide)
-    return Question(known, today, [*keys, "windows-updates"], guide.checked if guide else SINCE, guide=guide)
+    return PatchBaseline(known, today, [*keys, "windows-updates"], guide.checked if guide else SINCE, guide=guide)
 
 
 def reasons(guide=GUIDE, today=WEDNESDAY, **exchange):
     facts = se(**{"build": "15.2.2562.64", "windows_build": "20348.6600", **exchange})
     facts["exchange"]["os"] = {"name": "server2022"}
-    return judge(read_hosts({"ex1": facts}, "hosts")["ex1"], question(guide, today))["reasons"]
+    return judge(read_hosts({"ex1": facts}, "hosts")["ex1"], baseline(guide, today))["reasons"]
 
 
 CASES = {
@@ -79,7 +79,7 @@ def test_verdicts(given, codes):
 
 
 def test_the_package_of_an_unclear_row_tells_its_build():
-    asked = question(UNCLEAR_RTM)
+    asked = baseline(UNCLEAR_RTM)
     entry = asked.catalogue["exchangese-rtm-kb5999901"]
     package = {**entry, "kb": "KB5999905", "package": {**entry["package"], "path": "/packages/su.exe"}}
     exchange = read_hosts({"ex1": se(build="15.2.2562.64")}, "hosts")["ex1"]["exchange"]
@@ -112,7 +112,7 @@ def test_a_published_kb_number_fills_the_catalogues_gap():
     ],
 )
 def test_the_fixes_that_a_cumulative_update_takes_away(before, after, guide, is_expected):
-    loss = find_loss(f"15.2.{before}", f"15.2.{after}", question(guide))
+    loss = find_lost_fixes(f"15.2.{before}", f"15.2.{after}", baseline(guide))
     assert (loss and loss.is_expected) == is_expected
 
 

@@ -13,7 +13,10 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.exchange.catalogu
 from ansible_collections.mailops.exchange.plugins.plugin_utils.rolling.plan import NoPlan
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import update_keys
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.kinds import kind_of
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import LAST_UPDATE_BY_CU, last_packages
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.security import (
+    LAST_UPDATE_BY_CU,
+    last_update_by_cu,
+)
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.updates import with_required
 from ansible_collections.mailops.exchange.tests.unit.rolling.complete import make_plan
 from ansible_collections.mailops.exchange.tests.unit.updates.security_levels import server
@@ -39,7 +42,7 @@ def test_each_gets_its_own_one_after_the_other() -> None:
 
 
 def test_a_server_on_an_older_cumulative_update_does_not_hold_up_the_others() -> None:
-    served = last_packages([entry for entry in KNOWN.values() if kind_of(entry).is_security_update])
+    served = last_update_by_cu([entry for entry in KNOWN.values() if kind_of(entry).is_security_update])
     updates = [{**entry, LAST_UPDATE_BY_CU: served} for entry in UPDATES]
     hosts = {"ex1": server("15.2.1748.24"), "ex2": server("15.2.1258.12", "EX2"), "ex3": server("15.2.1118.7", "EX3")}
     made = make_plan({"hosts": hosts, "directory": None}, updates)

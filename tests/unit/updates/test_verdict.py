@@ -15,8 +15,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.formats.host impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.patch_report import metrics, table
 from ansible_collections.mailops.exchange.plugins.plugin_utils.reports.patches.verify_advice import advise_on_server
 from ansible_collections.mailops.exchange.plugins.plugin_utils.settings.update_keys import is_newest, update_keys
+from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patch_baseline import PatchBaseline
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.patches import patch_rows
-from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.question import Question
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.verdict import REASONS, VERDICT_NAMES
 from ansible_collections.mailops.exchange.tests.lab.support import ROOT
 from ansible_collections.mailops.exchange.tests.unit.updates.reported_servers import (
@@ -39,8 +39,8 @@ CU = {"title": "Cumulative Update (KB9900101)", "kb": ["9900101"]}
 def rows_of(hosts, names, today=DECEMBER, **more):
     keys = {key: is_newest(name) for name in names for key in update_keys(name, KNOWN)}
     known = KNOWN | {key: {**KNOWN[key], "or_newer": newest} for key, newest in keys.items()}
-    question = Question(known, today, list(keys), date(2026, 12, 8), harmful())
-    return patch_rows(hosts, read_hosts(hosts, "hosts"), question, **more)
+    baseline = PatchBaseline(known, today, list(keys), date(2026, 12, 8), harmful())
+    return patch_rows(hosts, read_hosts(hosts, "hosts"), baseline, **more)
 
 
 FAILED_SEARCH = {"update_tasks": {WINDOWS: {"answer": {"problem": "0x8024401C"}}}}

@@ -12,16 +12,16 @@ import pytest
 
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.task_updates import article_names, read_articles
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_calls import (
-    ASKS_FOR_RESTART,
     CALL,
     DOWNLOADED,
     END,
     INSTALLED,
-    MOST_CALLS,
+    MAX_CALLS,
     PAUSES,
     RESTART,
     RETRY,
     SEARCHED,
+    WINDOWS_UPDATE_RESTART_REASON,
     Calls,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_offers import (
@@ -131,7 +131,7 @@ def test_what_follows_each_result(goal: str, case: str) -> None:
     results, installed, problem = CASES[goal][case]
     calls = begun(goal)
     for result, follows in results:
-        assert calls.take(result, SELECTION, result.get("marks", ())) == follows
+        assert calls.evaluate_result(result, SELECTION, result.get("marks", ())) == follows
     assert calls.installed == read_articles(installed)
     assert (problem in calls.problem, bool(calls.problem), bool(calls.remedy)) == (True, bool(problem), bool(problem))
 
@@ -147,7 +147,7 @@ def test_what_follows_each_result(goal: str, case: str) -> None:
 )
 def test_a_call_selects_only_what_the_last_one_has_shown(result: Any, state: str, selected: list[Any]) -> None:
     calls = begun()
-    calls.take(result, SELECTION)
+    calls.evaluate_result(result, SELECTION)
     arguments = calls.arguments(SELECTION)
     accepted = re.compile("|".join(arguments.pop("accept_list")))
     assert [each for each in (A, B, REJECTED) if accepted.search(f"{each['title']}KB{each['kb'][0]}")] == selected
@@ -160,7 +160,7 @@ def test_a_call_selects_only_what_the_last_one_has_shown(result: Any, state: str
 def test_accepted_definitions_are_only_in_the_first_installation(goal: str, results: Any, expected: bool) -> None:
     calls, selection = begun(goal), Selection(["*"], accept=["KB2267602", "First"])
     for result in results:
-        calls.take(result, selection)
+        calls.evaluate_result(result, selection)
     assert ("KB2267602" in calls.arguments(selection)["accept_list"]) == expected
 
 
@@ -173,7 +173,7 @@ def test_the_reject_list_also_excludes_accepted_definitions(reject: list[str], s
     calls.begin(read_articles([A]), selection)
     assert (calls.state == SEARCHED) == searches
     if searches:
-        assert calls.take(answer(A, update("Security Intelligence Update", 2267602)), selection) == CALL
+        assert calls.evaluate_result(answer(A, update("Security Intelligence Update", 2267602)), selection) == CALL
     assert (calls.state, calls.asked) == (INSTALLED, read_articles([A]))
     assert ("KB2267602" in calls.arguments(selection)["accept_list"]) == expected
 
@@ -187,14 +187,14 @@ def test_the_first_call_selects_the_planned_updates_that_are_not_rejected(goal: 
 
 def test_only_the_reject_list_is_refused_for_an_entry_that_is_no_pattern() -> None:
     calls = Calls(SEARCHED)
-    assert (calls.take(answer(A), Selection(["*"], accept=["*First*"])), calls.problem) == (END, "")
+    assert (calls.evaluate_result(answer(A), Selection(["*"], accept=["*First*"])), calls.problem) == (END, "")
 
 
 def test_the_marks_that_survive_a_restart_are_known() -> None:
     calls = begun()
-    calls.take(DONE | WAITS, SELECTION, ["gone", "stays"])
-    calls.take(NOTHING | WAITS, SELECTION, ["stays"])
-    assert calls.survived == [ASKS_FOR_RESTART, "stays"]
+    calls.evaluate_result(DONE | WAITS, SELECTION, ["gone", "stays"])
+    calls.evaluate_result(NOTHING | WAITS, SELECTION, ["stays"])
+    assert calls.survived == [WINDOWS_UPDATE_RESTART_REASON, "stays"]
 
 
 @pytest.mark.parametrize(
@@ -215,9 +215,9 @@ def test_a_call_has_failed_unless_an_update_or_a_restart_explains_it(result: Any
 
 def test_a_call_is_repeated_once_for_each_pause_since_the_last_result() -> None:
     calls = begun()
-    calls.take_failure("timeout")
-    calls.take(FAILS, SELECTION)
-    assert [calls.take_failure("timeout") for _call in range(len(PAUSES) + 1)] == [*[RETRY] * len(PAUSES), END]
+    calls.count_failure("timeout")
+    calls.evaluate_result(FAILS, SELECTION)
+    assert [calls.count_failure("timeout") for _call in range(len(PAUSES) + 1)] == [*[RETRY] * len(PAUSES), END]
     assert f"{len(PAUSES) + 1} times in a row: timeout" in calls.problem and calls.remedy
 
 
@@ -227,13 +227,16 @@ def test_a_call_is_repeated_once_for_each_pause_since_the_last_result() -> None:
 )
 def test_a_lost_call_has_installed_what_is_no_longer_offered(goal: str, result: Any, installed: list[str]) -> None:
     calls = begun(goal)
-    calls.take_failure("timeout")
-    calls.take(result, SELECTION)
+    calls.count_failure("timeout")
+    calls.evaluate_result(result, SELECTION)
     assert (article_names(calls.installed), calls.changed) == (installed, goal == INSTALLED)
 
 
 def test_ever_new_updates_have_an_end() -> None:
     calls = Calls(INSTALLED)
-    updates = [update(f"Update {number}", 5000000 + number) for number in range(MOST_CALLS)]
-    assert [calls.take(answer(installed=[each]), SELECTION) for each in updates] == [*[CALL] * (MOST_CALLS - 1), END]
-    assert f"after {MOST_CALLS} calls" in calls.problem
+    updates = [update(f"Update {number}", 5000000 + number) for number in range(MAX_CALLS)]
+    assert [calls.evaluate_result(answer(installed=[each]), SELECTION) for each in updates] == [
+        *[CALL] * (MAX_CALLS - 1),
+        END,
+    ]
+    assert f"after {MAX_CALLS} calls" in calls.problem

@@ -163,7 +163,7 @@ def test_entries_that_match_nothing_on_any_server_are_reported() -> None:
 
 def test_a_broken_pattern_in_the_reject_list_is_refused() -> None:
     calls = Calls("searched")
-    assert calls.take(result("Preview"), Selection(USUAL, reject=["*Preview*"])) == END
+    assert calls.evaluate_result(result("Preview"), Selection(USUAL, reject=["*Preview*"])) == END
     assert f"'*Preview*' in {REJECT_SETTING}" in calls.problem
 
 
@@ -177,7 +177,7 @@ def test_an_update_is_selected_whatever_its_article_is(article: str) -> None:
 def test_an_update_that_is_never_selected_costs_two_calls_and_is_named() -> None:
     calls, selection = Calls("installed"), Selection(USUAL)
     calls.select(read_articles(selection.offers(result())))
-    assert [calls.take(result(), selection) for _call in range(2)] == [RETRY, END]
+    assert [calls.evaluate_result(result(), selection) for _call in range(2)] == [RETRY, END]
     assert f"{TITLE}: Windows Update offers it, but win_updates has not selected it" in calls.problem
 
 
@@ -201,7 +201,7 @@ def test_no_text_of_windows_update_begins_a_line() -> None:
     assert len(windows_notices.describe_left_out(offer).splitlines()) == 1 and "~!id" in offer["categories"][0]
     (row,) = result(failure_hresult_code=1, failure_msg=text)["filtered_updates"].values()
     calls = Calls(goal="installed")
-    while calls.take({"updates": {"id": row}}, Selection(USUAL)) != END:
+    while calls.evaluate_result({"updates": {"id": row}}, Selection(USUAL)) != END:
         assert not calls.problem
     assert len(calls.problem.splitlines()) == 1 and "~!id" in calls.problem
 

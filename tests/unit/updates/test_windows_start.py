@@ -19,5 +19,5 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.updates.windows_c
 )
 def test_the_remedy_follows_the_cause(reason: str, remedy: str) -> None:
     calls = Calls(SEARCHED, failures=len(PAUSES))
-    calls.take_failure(reason)
+    calls.count_failure(reason)
     assert remedy in calls.remedy

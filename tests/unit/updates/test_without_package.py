@@ -160,7 +160,7 @@ def test_follow_up_tasks_include_those_of_the_releases_that_a_server_has_left_ou
 
 def test_newer_updates_are_named_with_their_download() -> None:
     final = {"ex1": {"product": "se", "build": "15.2.2562.56"}, "ex2": {"product": "se", "build": "15.2.2562.99"}}
-    lacks, notices = follow_up.still_lacking(final, KNOWN)
+    lacks, notices = follow_up.missing_after_plan(final, KNOWN)
     assert (list(lacks), lacks["ex1"][0]) == (["ex1"], "exchange-2026-11-su")
     assert [text.startswith("ex1: there is a newer update") and "Download" in text for text in notices] == [True]
 

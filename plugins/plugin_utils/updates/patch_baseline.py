@@ -19,26 +19,26 @@ from .updates import Updates, with_required
 
 
 @dataclass(frozen=True)
-class Question:
+class PatchBaseline:
     """The updates that the servers should have, and what the control node knows."""
 
     catalogue: Mapping[str, Update]
     today: date
-    keys: Sequence[str] = ()
-    """The specified updates. Without any, the question is for the newest ones of Exchange."""
-    checked: date | None = None
+    specified_keys: Sequence[str] = ()
+    """The specified updates. Without any, the baseline asks for the newest ones of Exchange."""
+    catalogue_date: date | None = None
     """The date of the catalogue."""
     harms: Mapping[str, Harm] = field(default_factory=dict)
     guide: Guide | None = None
-    """Microsoft's published builds. ``catalogue`` and ``checked`` already include them."""
+    """Microsoft's published builds. ``catalogue`` and ``catalogue_date`` already include them."""
 
     @cached_property
     def updates(self) -> Updates:
         """The specified updates as the planner takes them. A server with a later one has them, too."""
-        entries = with_required(self.catalogue, self.keys)
+        entries = with_required(self.catalogue, self.specified_keys)
         return Updates([{**entry, security.CHECK_ONLY: True} for entry in entries], Problems())
 
     @property
     def asks_for_newest(self) -> bool:
-        """True if the question is for the newest updates of Exchange."""
-        return not self.keys or security.asks_for_newest(self.updates.specified)
+        """True if the baseline asks for the newest updates of Exchange."""
+        return not self.specified_keys or security.asks_for_newest(self.updates.specified)
