@@ -25,7 +25,7 @@ from ..plugin_utils.readiness.stored_confirmations import (
     with_new,
 )
 from ..plugin_utils.reports.folder import lock_folder
-from ..plugin_utils.settings.statement_text import DATED, is_placeholder
+from ..plugin_utils.settings.statement_text import EXPIRING_CHECKS, is_placeholder
 from ..plugin_utils.settings.update_keys import article_number, is_newest, split_names, update_keys
 from ..plugin_utils.wording.wrapping import DEFAULT_WIDTH, wrap_text
 
@@ -118,8 +118,8 @@ def _named_backups(text: str) -> list[str]:
     checks = []
     for name in filter(None, map(str.strip, text.split(","))):
         check = "backup_" + re.sub(r"[\s-]+", "_", name.lower()).removeprefix("backup_")
-        if check not in DATED:
-            known = ", ".join(sorted(name_of_check.removeprefix("backup_") for name_of_check in DATED))
+        if check not in EXPIRING_CHECKS:
+            known = ", ".join(sorted(name_of_check.removeprefix("backup_") for name_of_check in EXPIRING_CHECKS))
             raise Refused(f"backup is {name!r}", remedy=f"Write one or more of these, with commas: {known}.")
         checks.append(check)
     return list(dict.fromkeys(checks))

@@ -57,7 +57,7 @@ class ActionModule(UpdateAction):
             directory=None,
             updates=with_required(known, options["updates"]),
             now=time.time(),
-            question=self.question(options, known, catalogue_date()),
+            patch_baseline=self.patch_baseline(options, known, catalogue_date()),
         )
 
     def _start_of_window(self) -> str | None:

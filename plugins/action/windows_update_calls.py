@@ -74,12 +74,12 @@ class ActionModule(HostAction):
             reason = one_line(result.get("msg") or "no reason is given").rstrip(".")
             problem = f"Windows Update has failed: {reason}"
             next_action = (
-                calls.take_failure(reason) if options["repeat"] else calls.fail(problem, remedy_for_start(reason))
+                calls.count_failure(reason) if options["repeat"] else calls.fail(problem, remedy_for_start(reason))
             )
         else:
             marks = self._read_marks(session, restarted=restarted) if is_installing else []
             reason = "an update has failed"
-            next_action = calls.take(result, selection, marks)
+            next_action = calls.evaluate_result(result, selection, marks)
             if restarted:
                 restart_marks.save(session, calls.survived)
         if next_action == RETRY:

@@ -26,7 +26,9 @@ def window_problem(
     if resolved.closes <= now:
         return f"The maintenance window ended at {dates.format_with_zone(resolved.end)}. Specify a later end."
     confirmed = statement_text.read(str(stated), datetime.now(UTC))
-    backups = [confirmation["gate"] for confirmation in confirmed if confirmation["gate"] in statement_text.DATED]
+    backups = [
+        confirmation["gate"] for confirmation in confirmed if confirmation["gate"] in statement_text.EXPIRING_CHECKS
+    ]
     expires = float(stated_at or now) + float(backup_age) * 3600
     if not (backups and resolved.opens > max(now, expires)):
         return ""

@@ -13,7 +13,7 @@ from ..exchange.maintenance.components import ACTIVE
 from ..exchange.servers.certificates import Certificate
 from ..exchange.servers.health_pages import PAGES
 from ..exchange.servers.server_health import COMPONENTS, COPIES, DATABASES, EVENTS, HEALTH, WEB
-from ..updates.reinstall import FIRST_CURE, FURTHER_CURES
+from ..updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..wording.counts import format_count
 
 TITLES = {
@@ -95,9 +95,9 @@ def remedies(
     ]
     sentences = [f"On {name}: {'; '.join(actions)}."]
     if WEB in problems and reinstallable:
-        sentences.append(FIRST_CURE)
+        sentences.append(REINSTALL_ADVICE)
     if WEB in problems:
-        sentences.append(FURTHER_CURES)
+        sentences.append(OWA_REPAIR_ADVICE)
     stopping = [aspect for aspect in problems if aspect in stops]
     if not stopping:
         return " ".join(sentences)

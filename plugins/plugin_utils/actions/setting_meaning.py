@@ -20,7 +20,7 @@ from ..files.paths import is_windows_path
 from ..gates import interfering, signed_statements
 from ..hosts.errors import Refused, sentence
 from ..legacy_loader import legacy_for_setting
-from ..rolling.steps import step_words
+from ..rolling.steps import step_definitions
 from ..settings import dates, statement_text, window
 from ..settings.spec import PREFIX
 from ..settings.suggestions import did_you_mean, nearest
@@ -219,8 +219,8 @@ def _check_stated(text: str) -> None:
 
 def _check_step_exists(step: str) -> None:
     """Check that a plan can have a step with this name."""
-    if step not in step_words():
-        question = did_you_mean(nearest(step, step_words()))
+    if step not in step_definitions():
+        question = did_you_mean(nearest(step, step_definitions()))
         raise Refused(f"{_STEP_TASKS}: no step is called {step}", remedy=f"{question}Use the step names from plan.json")
 
 

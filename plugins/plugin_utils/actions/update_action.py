@@ -29,7 +29,7 @@ from ..updates import security
 from ..updates.guide import Guide, with_published
 from ..updates.kinds import kind_of
 from ..updates.paid_updates import NEEDS_CONTRACT, needs_contract
-from ..updates.question import Question
+from ..updates.patch_baseline import PatchBaseline
 from ..updates.updates import with_required
 from . import planned_catalogue
 from .action import ControlAction
@@ -123,7 +123,7 @@ class UpdateAction(ControlAction):
             }
         known |= {key: {**entry, NEEDS_CONTRACT: True} for key, entry in known.items() if needs_contract(entry)}
         security_updates = {key: entry for key, entry in known.items() if kind_of(entry).is_security_update}
-        last_by_cu = security.last_packages(list(security_updates.values()))
+        last_by_cu = security.last_update_by_cu(list(security_updates.values()))
         known |= {key: {**entry, security.LAST_UPDATE_BY_CU: last_by_cu} for key, entry in security_updates.items()}
         if options.get("copy_medium"):
             known = {
@@ -144,18 +144,18 @@ class UpdateAction(ControlAction):
             self._defer(error)
             return harmful()
 
-    def question(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> Question:
+    def patch_baseline(self, options: dict[str, Any], known: Mapping[str, Update], built_in: date) -> PatchBaseline:
         """Return what the servers are compared with.
 
         ``known``: the result of ``known_updates``. ``built_in``: the date of the collection's own catalogue.
         """
         today = datetime.now(UTC).date()
         guide = self._guide(options, built_in, today)
-        return Question(
+        return PatchBaseline(
             catalogue=with_published(known, guide),
             today=today,
-            keys=options["updates"],
-            checked=max(built_in, guide.checked) if guide else built_in,
+            specified_keys=options["updates"],
+            catalogue_date=max(built_in, guide.checked) if guide else built_in,
             harms=self.harmful_updates(options),
             guide=guide,
         )

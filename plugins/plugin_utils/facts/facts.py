@@ -40,8 +40,8 @@ from ..hosts.models import Service
 from ..hosts.registry_fields import Key
 from ..hosts.session import RegistryReading, Session
 from ..legacy_loader import legacy_for_host
-from ..updates.waiting_restart import SERVICING
-from ..updates.windows_calls import ASKS_FOR_RESTART
+from ..updates.waiting_restart import SERVICING_RESTART_REASON
+from ..updates.windows_calls import WINDOWS_UPDATE_RESTART_REASON
 from . import backup_evidence, drives
 
 T = TypeVar("T")
@@ -379,9 +379,9 @@ def _restart_reasons(
     if registry.key(VOLATILE_KEY).value("Flags") or registry.key(UPDATES_KEY).value("UpdateExeVolatile"):
         reasons.append("an update of Windows has asked for it")
     if registry.key(UPDATE_REBOOT_KEY).exists:
-        reasons.append(ASKS_FOR_RESTART)
+        reasons.append(WINDOWS_UPDATE_RESTART_REASON)
     if registry.key(REBOOT_KEY).exists:
-        reasons.append(SERVICING)
+        reasons.append(SERVICING_RESTART_REASON)
     return reasons
 
 

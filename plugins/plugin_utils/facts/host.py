@@ -37,7 +37,7 @@ from ..updates.kinds import kind_of
 from ..updates.procedures import procedure_of
 from ..updates.saved_progress import is_in_maintenance, saved_progress
 from ..updates.server_state import is_stopped_by_run
-from ..updates.waiting_restart import MARKS_OF_UPDATES, may_wait_for_restart
+from ..updates.waiting_restart import UPDATE_RESTART_REASONS, may_wait_for_restart
 from ..updates.windows_notices import SURVIVED_RESTART
 from . import drives, unfinished_work
 from .facts import (
@@ -203,7 +203,7 @@ def _windows_waits_for_restart(session: Session, facts: HostFacts) -> bool:
     reasons = facts["gate_facts"]["pending_restart"] if facts["gate_facts"] else None
     if reasons is None:
         reasons = read_restart_reasons(session)
-    marks = MARKS_OF_UPDATES.intersection(reasons)
+    marks = UPDATE_RESTART_REASONS.intersection(reasons)
     return bool(marks and marks.difference(restart_marks.read(session)))
 
 

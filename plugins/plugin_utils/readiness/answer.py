@@ -16,7 +16,7 @@ from ..gates.run import RELEASE_NOTES, name_to_confirm, updates_with_release_not
 from ..gates.signed_statements import Override, Statement, expand_releases
 from ..reports.data_format import NeededConfirmation, NeededDownload, Readiness, Schedule
 from ..reports.plan.window_fit import describe_fit
-from ..settings.statement_text import DATED
+from ..settings.statement_text import EXPIRING_CHECKS
 from ..settings.update_keys import article_number
 from ..updates.downloads import article_address, download_advice, release_notes_of
 from ..updates.levels import has_package_path
@@ -71,7 +71,7 @@ def assess(findings: Findings) -> tuple[Readiness, list[Problem]]:
         "confirm": confirmations,
         "fix": fix,
     }
-    if backups := [row["id"] for row in blocking if row["id"] in DATED]:
+    if backups := [row["id"] for row in blocking if row["id"] in EXPIRING_CHECKS]:
         readiness["backups"] = list(dict.fromkeys(backups))
     return readiness, problems
 
@@ -94,7 +94,7 @@ def _has_failed(row: CheckResult) -> bool:
 
 def _stops_update(row: CheckResult) -> bool:
     """Return whether a check will keep a server from being updated in the window, although it may only warn now."""
-    expires_before_window = row["result"] == WARNING and row["id"] in DATED and bool(row["statement"])
+    expires_before_window = row["result"] == WARNING and row["id"] in EXPIRING_CHECKS and bool(row["statement"])
     is_refused_later = row["result"] == WARNING and row["id"] in gates() and gates()[row["id"]].deferred
     is_held = bool(row.get("holds")) or "holds_unless_healthy" in row
     return _has_failed(row) or expires_before_window or is_refused_later or is_held
@@ -126,7 +126,9 @@ def _missing_planned_packages(findings: Findings) -> Iterator[MissingPackage]:
 def _merge_downloads(missing: Sequence[MissingPackage]) -> list[NeededDownload]:
     downloads: dict[str, NeededDownload] = {}
     for package in missing:
-        download = downloads.setdefault(package.name, {"name": package.name, "hosts": [], "how": package.how})
+        download = downloads.setdefault(
+            package.name, {"name": package.name, "hosts": [], "how": package.download_advice}
+        )
         download["hosts"].append(package.host)
     return list(downloads.values())
 

@@ -18,7 +18,7 @@ from ..files import limits
 from ..gates.run import RELEASE_NOTES
 from ..gates.signed_statements import Statement, read_statement
 from ..hosts.errors import Refused
-from ..settings.statement_text import DATED
+from ..settings.statement_text import EXPIRING_CHECKS
 
 FILE = "mailops-exchange-confirmations.json"
 _BACKUPS = "backups"
@@ -34,21 +34,21 @@ def make_confirmation(update: str, who: str, what: str, when: str) -> Statement:
 
 def make_backup_confirmation(check: str, who: str, what: str, when: str) -> Statement:
     """Return a confirmation of a backup. Raises Refused for another check, an empty text or a placeholder."""
-    if check not in DATED:
+    if check not in EXPIRING_CHECKS:
         raise Refused(f"{check} is no check of a backup")
     return read_statement({"gate": check, "who": who, "when": when, "what": what, "stored": FILE}, "the confirmation")
 
 
 def is_among(confirmation: Statement, stored: Sequence[Statement]) -> bool:
     """Return whether the same person has confirmed the same in the same words. For a backup, the time counts, too."""
-    if confirmation.gate in DATED:
+    if confirmation.gate in EXPIRING_CHECKS:
         return confirmation in stored
     return any(replace(other, when=confirmation.when) == confirmation for other in stored)
 
 
 def with_new(stored: Sequence[Statement], new: Sequence[Statement]) -> list[Statement]:
     """Return all confirmations. That of a backup replaces the one before it."""
-    replaced = {confirmation.gate for confirmation in new} & DATED
+    replaced = {confirmation.gate for confirmation in new} & EXPIRING_CHECKS
     return [*(confirmation for confirmation in stored if confirmation.gate not in replaced), *new]
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ..formats.dag import DagFacts
 from ..formats.host import DirectoryServer, HostFacts
-from ..updates.server_state import ServerState, has_no_stand_in
+from ..updates.server_state import ServerState, has_no_failover_partner
 from ..updates.serving import is_modern, virtual_servers_without_mail
 from ..wording.servers import Server, short
 from .data_format import EstateStatus
@@ -62,7 +62,7 @@ class MailService:
             return
         exchange = facts["exchange"]
         self._standalone.discard(host)
-        if has_no_stand_in(facts):
+        if has_no_failover_partner(facts):
             self._standalone.add(host)
         if exchange.get("member"):
             self.members.add(host)
@@ -77,7 +77,7 @@ class MailService:
         """Record the result of ``exchange_info``, which shows neither a cluster nor a pool."""
         if (server := Server.of(host, facts)).computer_name:
             self._servers[host] = server
-        if "exchange" in facts and is_modern(facts["exchange"]) and has_no_stand_in(facts):
+        if "exchange" in facts and is_modern(facts["exchange"]) and has_no_failover_partner(facts):
             self._standalone.add(host)
 
     def directory_read(self, servers: Mapping[str, DirectoryServer]) -> None:

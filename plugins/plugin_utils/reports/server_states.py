@@ -20,7 +20,7 @@ from ..updates.server_state import (
     server_state,
     state_by_obstacle,
 )
-from ..updates.serving import Lacks, commands_to_start, find_lacks
+from ..updates.serving import ServiceFaults, commands_to_start, find_service_faults
 from ..wording.servers import Server, same_server
 from .data_format import EstateStatus, RecordedStep, ServerStatesPart
 from .mail_service import NO_STAND_IN, NOT_RECOVERED, MailService
@@ -55,7 +55,7 @@ class ServerStates:
         self.commands: dict[str, list[str]] = {}
         """Server -> the commands that start what no run has stopped there."""
         self.mail = MailService()
-        self._lacks: dict[str, Lacks] = {}
+        self._lacks: dict[str, ServiceFaults] = {}
         self._not_recovered: dict[str, str] = {}
         self._out_of_pool: dict[str, ServerState] = {}
         """Server -> its state if it lacks only its pool. Only custom tasks can read most load balancers."""
@@ -86,7 +86,7 @@ class ServerStates:
             self._out_since[host] = timestamp_or_default(progress.since, known_since)
         elif state is not ServerState.IN_SERVICE:
             self._out_since.pop(host, None)
-        self._lacks[host] = find_lacks(facts)
+        self._lacks[host] = find_service_faults(facts)
         self._not_recovered[host] = ", ".join(not_recovered(facts))
         if state in (ServerState.STOPPED, ServerState.DISABLED):
             self.commands[host] = scrub(commands_to_start(facts))
@@ -134,7 +134,7 @@ class ServerStates:
         """Record all databases. Only they show whether somebody has mounted those that had not recovered."""
         self.mail.databases_read(databases)
         for host in _hosts_in(self._states, ServerState.NOT_RECOVERED):
-            if self.mail.has_mounted_all(host) and self._lacks.get(host) == Lacks():
+            if self.mail.has_mounted_all(host) and self._lacks.get(host) == ServiceFaults():
                 self._mark_in_service(host)
 
     def status_read(self, host: str, status: Mapping[str, Any]) -> None:

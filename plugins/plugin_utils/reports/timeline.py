@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import NotRequired, TypedDict, final
 
 from ..formats import run_clock
-from ..rolling.steps import step_words, title
+from ..rolling.steps import step_definitions, title
 from ..wording.durations import format_duration
 from .data_format import Activity, RecordedOutage, RecordedStep
 from .databases import merge_databases
@@ -184,7 +184,7 @@ def _step_bar(step: RecordedStep, scale: _Scale, y: float) -> Bar:
         details += ", failed"
     text = step.get("words") or f"{title(step['step'])}: {step['object']}"
     # The record may be of a later release, which has further steps.
-    kind = step_words()[step["step"]]["kind"] if step["step"] in step_words() else "check"
+    kind = step_definitions()[step["step"]]["kind"] if step["step"] in step_definitions() else "check"
     return scale.make_bar(step["started"], step["ended"], y, kind=kind, title=f"{text} ({details})", failed=failed)
 
 

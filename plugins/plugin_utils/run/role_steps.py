@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, TypedDict
 
 from ..formats.host import HostFacts, no_facts
 from ..rolling.data_format import Step, Turn
-from ..rolling.steps import step_words, task_of
+from ..rolling.steps import step_definitions, task_of
 from ..updates.broken_updates import half_installed_updates
 from ..updates.saved_progress import saved_progress
 
@@ -146,7 +146,7 @@ def _precedes(step: Step, others: Sequence[Step]) -> bool:
 def _add_step(todo: Todo, turn: Turn, step: Step) -> None:
     """Add a step under its name. One that has two places in a procedure gets another name for one of them."""
     name = task_of(step["step"])
-    repeats = step_words()[name].get("repeats")
+    repeats = step_definitions()[name].get("repeats")
     virtual_server = next((server for server in turn["virtual_servers"] if step in server["steps"]), None)
     if virtual_server:
         items = todo.setdefault("virtual_servers", [])

@@ -18,7 +18,7 @@ from ..reports.last_lines.summary import summary
 from ..reports.next_step import BY_CAUSE, CONFIRM, Cause, NextStep, step_to_confirm_backups
 from ..reports.record import out_of_service
 from ..reports.times import format_date, local_time
-from ..settings.statement_text import DATED
+from ..settings.statement_text import EXPIRING_CHECKS
 from ..wording.commands import extra_variable
 from ..wording.lists import summarise_names
 from .commands import Service
@@ -140,7 +140,7 @@ def _backup_confirmation(record: ChangeRecord, service: Service) -> list[str]:
     if "readiness" in record:
         checks = record["readiness"].get("backups", [])
     else:
-        checks = [check for check in sorted(DATED) if _failed_checks(record, check)]
+        checks = [check for check in sorted(EXPIRING_CHECKS) if _failed_checks(record, check)]
     return service.describe_step(step_to_confirm_backups(checks)) if checks else []
 
 

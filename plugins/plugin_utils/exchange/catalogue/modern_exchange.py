@@ -86,7 +86,7 @@ ON_DEMAND_SERVICES = frozenset({"MSExchangeNotificationsBroker", "RemoteRegistry
 """Services that start and stop on demand [V]. They are started with others that an installer has stopped."""
 NOT_WAITED_FOR = frozenset({PERFORMANCE_LOGS, *_ALSO_STOPPED})
 """Services that are started again like those of Exchange, but not waited for."""
-MAIL = serving.MAIL
+MAIL = serving.MAIL_SERVICES
 
 
 @dataclass(frozen=True)

@@ -128,7 +128,8 @@ def _describe_impact(plan: Plan, schedule: Schedule) -> Iterator[str]:
     yield "  User downtime (hours:minutes after the start):" if downtime else "  User downtime: none expected"
     yield from (f"  - {format_offset(outage['from'])}  {outage['words']}" for outage in downtime)
     for rollback in rollback_plans(plan["entries"], planned_hosts_by_update(plan), tools_only_hosts(plan)):
-        yield f"  {'Cannot be undone' if rollback.restoring else 'Rollback'}: {rollback.short} {rollback.lost}".rstrip()
+        heading = "Cannot be undone" if rollback.restoring else "Rollback"
+        yield f"  {heading}: {rollback.summary} {rollback.losses}".rstrip()
 
 
 def _list_unverified(gates: Sequence[CheckResult]) -> list[str]:

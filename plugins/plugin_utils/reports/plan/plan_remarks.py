@@ -12,8 +12,8 @@ from ...formats.update import Update
 from ...rolling.data_format import Plan
 from ...rolling.options import MOST
 from ...updates import follow_up, windows_notices
+from ...updates.patch_baseline import PatchBaseline
 from ...updates.problems import NoPlan
-from ...updates.question import Question
 from ...updates.unused_packages import describe_unused, unused_packages
 from ...wording.counts import format_count
 from ...wording.durations import format_estimate
@@ -31,7 +31,7 @@ def add_follow_up_tasks(
     plan: Plan, hosts: Mapping[str, HostFacts], catalogue: Mapping[str, Update], approved: Plan | None
 ) -> list[str]:
     """Add newer updates and follow-up tasks to a plan. Return the tasks that are due whatever this run installs."""
-    plan["newer"], newer_update_notices = follow_up.still_lacking(plan["final"]["hosts"], catalogue, hosts)
+    plan["newer"], newer_update_notices = follow_up.missing_after_plan(plan["final"]["hosts"], catalogue, hosts)
     due_anyway = follow_up.unapproved_articles(approved, plan) if approved else []
     due_anyway += windows_notices.follow_up_tasks(hosts)
     hosts_by_update = planned_hosts_by_update(plan)
@@ -52,23 +52,23 @@ def add_follow_up_tasks(
 
 
 def add_unproven_servers(
-    plan: Plan, hosts: Mapping[str, HostFacts], question: Question, *, verdict_follows: bool
+    plan: Plan, hosts: Mapping[str, HostFacts], baseline: PatchBaseline, *, verdict_follows: bool
 ) -> list[str]:
     """Add to a plan the servers that are not known to be patched after it. Return their follow-up tasks.
 
     ``verdict_follows``: the catalogue's age is left to the verdict, for which Microsoft Update is asked first.
     """
-    doubts_by_host = follow_up.unproven_servers(hosts, plan["turns"], question)
+    doubts_by_host = follow_up.unproven_servers(hosts, plan["turns"], baseline)
     if not verdict_follows:
         for host, final_level in plan["final"]["hosts"].items():
-            if doubts := follow_up.exchange_doubts(hosts[host]["exchange"], final_level, question):
+            if doubts := follow_up.exchange_doubts(hosts[host]["exchange"], final_level, baseline):
                 doubts_by_host.setdefault(host, []).extend(doubts)
     tasks = [f"{host}: {doubt}" for host, doubts in doubts_by_host.items() for doubt in doubts]
     plan["notices"] = [*plan["notices"], *merge_equal_tasks(tasks)]
     servers = [facts["exchange"] for facts in hosts.values() if "exchange" in facts]
-    if unused := unused_packages(question, servers):
+    if unused := unused_packages(baseline, servers):
         plan["notices"].append(f"No server of this run can use {describe_unused(unused)}.")
-    missing_releases = plan["newer"] if question.asks_for_newest else {}
+    missing_releases = plan["newer"] if baseline.asks_for_newest else {}
     plan["unproven"] = sorted({*doubts_by_host, *missing_releases})
     for host, releases in missing_releases.items():
         tasks.append(f"{host}: {releases[-1]} is missing, and is not in the plan.")

@@ -155,7 +155,7 @@ class _PlanText:
     def _precaution_lines(self) -> list[str]:
         hosts_by_update = planned_hosts_by_update(self.plan)
         updates = self.plan["entries"]
-        lines = [rollback.short for rollback in rollback_plans(updates, hosts_by_update, tools_only_hosts(self.plan))]
+        lines = [rollback.summary for rollback in rollback_plans(updates, hosts_by_update, tools_only_hosts(self.plan))]
         if any(kind_of(update).needs_new_backup for update in updates if hosts_by_update.get(update["id"])):
             lines.append(_SERVICE_PACK_CONDITIONS)
         return _section("Before you start", lines)

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from ...updates.reinstall import FIRST_CURE, FURTHER_CURES
+from ...updates.reinstall import OWA_REPAIR_ADVICE, REINSTALL_ADVICE
 from ..data_format import ChangeRecord
 from ..next_step import APPLY, REINSTALL, Cause, Situation, describe, describe_for_awx, next_step
 from ..server_states import ServerStates, recorded_states
@@ -48,8 +48,8 @@ def situation_of(record: ChangeRecord, servers: ServerStates, invocation: Invoca
         to_confirm=invocation.to_confirm,
         unconfirmed_updates=_unconfirmed_updates(record),
         unconfirmed_backups=_unconfirmed_backups(record),
-        failing_web=_servers_with_remedy(record, FURTHER_CURES),
-        to_reinstall=_servers_with_remedy(record, FIRST_CURE),
+        failing_web=_servers_with_remedy(record, OWA_REPAIR_ADVICE),
+        to_reinstall=_servers_with_remedy(record, REINSTALL_ADVICE),
     )
 
 

@@ -225,7 +225,7 @@ def _servers_to_restrict(draft: Draft, name: str, waiting: Sequence[str]) -> lis
     """
     to_restrict = []
     for group in draft.cluster(name).virtual_servers:
-        wanted = set(draft.owners_wanted(name, group))
+        wanted = set(draft.safe_resource_owners(name, group))
         too_wide = set(group.resource_owners) - wanted
         too_narrow = wanted - set(group.resource_owners) and group.owner in waiting
         is_restricted = group.resource is None or not (too_wide or too_narrow)
