@@ -1,7 +1,10 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The doctor's findings as text: the table of one server, its status in a line, and the report on all servers."""
+"""The doctor's findings as text: the table of one server, its status in a line, and the report on all servers.
+
+A finding has the id of its step, a title, a result, the text of what was observed (``seen``), and a remedy.
+"""
 
 from __future__ import annotations
 
