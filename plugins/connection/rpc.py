@@ -236,6 +236,7 @@ class Connection(HostConnection):
             codepage=int(option("codepage")),
             share_address=text(option("share_address")) or "",
             share_port=int(share_port) if share_port else None,
+            # This context protects the account from being locked by a wrong password.
             trying=self.trying(user, password),
         )
         if timeout := option("connection_timeout"):

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The authority of a server that is not trusted yet, read from the server so that a person can compare it."""
+"""The certificate authority (CA) of a server that is not trusted yet, read so that a person can compare it."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from .sockets import connect
 class Authority:
     """Last certificate that a server sends.
 
-    Windows leaves out that of the root [R]. Without an intermediate authority, only the server's own certificate is
+    Windows leaves out that of the root [R]. Without an intermediate CA, only the server's own certificate is
     left.
     """
 
@@ -39,7 +39,7 @@ class Authority:
 
 
 def read_authority(host: str, port: int, timeout: float = 10) -> Authority:
-    """Return the authority that a server names when TLS begins. Nothing else is sent. Raises OSError."""
+    """Return the CA that a server names when TLS begins. Nothing else is sent. Raises OSError."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE

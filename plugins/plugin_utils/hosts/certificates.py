@@ -18,7 +18,7 @@ _EXPIRED = 10
 _NOT_YET_VALID = 9
 _REVOKED = 23
 _NAME_MISMATCH = frozenset({62, 64})
-# 7, 30: another authority with the same name, for example after it was set up again.
+# 7, 30: another CA with the same name, for example after it was set up again.
 _UNKNOWN_ISSUER = frozenset({2, 7, 18, 19, 20, 21, 27, 30})
 _TOO_WEAK = frozenset({66, 67, 68})
 
@@ -26,8 +26,8 @@ _TOO_WEAK = frozenset({66, 67, 68})
 def relax_strict_checks(context: ssl.SSLContext) -> ssl.SSLContext:
     """Make a context accept on each Python what it accepts up to 3.12, and return it.
 
-    Since 3.13 a certificate must have extensions that simple or old authorities leave out. Also, a server's own
-    certificate or that of an intermediate authority may be the trusted one.
+    Since 3.13 a certificate must have extensions that simple or old CAs leave out. Also, a server's own
+    certificate or that of an intermediate CA may be the trusted one.
     """
     context.verify_flags = context.verify_flags & ~ssl.VERIFY_X509_STRICT | ssl.VERIFY_X509_PARTIAL_CHAIN
     return context
@@ -56,10 +56,10 @@ def as_pem(data: bytes) -> bytes | None:
     return None
 
 
-def explain_refusal(error: BaseException, address: str, trust: str) -> tuple[str, str] | None:
+def explain_refusal(error: BaseException, address: str, ca_setting: str) -> tuple[str, str] | None:
     """Return what is wrong with the certificate of ``address`` and what to do, or None if the error has another cause.
 
-    ``trust``: name of the setting with the trusted authorities.
+    ``ca_setting``: name of the setting with the trusted CAs.
     """
     cause = next((inner for inner in _causes(error) if isinstance(inner, ssl.SSLCertVerificationError)), None)
     code = cause.verify_code if cause else None
@@ -75,16 +75,16 @@ def explain_refusal(error: BaseException, address: str, trust: str) -> tuple[str
             "use a name that is in the server's certificate, or have one issued for this name",
         )
     if code in _UNKNOWN_ISSUER:
-        return "was issued by an untrusted CA", f"specify the CA certificate file in {trust}"
+        return "was issued by an untrusted CA", f"specify the CA certificate file in {ca_setting}"
     if code in _TOO_WEAK:
         return "has a key or signature that is too weak", "have it reissued with SHA-256 and 2048 bits"
     if cause:
-        return f"is not accepted: {cause.verify_message}", f"check the certificate, and the CAs in {trust}"
+        return f"is not accepted: {cause.verify_message}", f"check the certificate, and the CAs in {ca_setting}"
     return None
 
 
 def has_unknown_ca(error: BaseException | None) -> bool:
-    """Return whether a certificate was refused because its authority is unknown."""
+    """Return whether a certificate was refused because its CA is unknown."""
     return isinstance(error, ssl.SSLCertVerificationError) and error.verify_code in _UNKNOWN_ISSUER
 
 

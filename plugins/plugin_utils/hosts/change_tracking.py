@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 
-class Changes:
+class ChangeTracking:
     """Part of every session that tracks changes."""
 
     before_change: Callable[[], None] | None = None

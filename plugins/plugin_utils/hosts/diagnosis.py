@@ -43,7 +43,7 @@ class Finding:
     result: str
     """ok, warning, failed or skipped."""
     seen: str
-    """Observation: a sentence without a full stop."""
+    """What the step has observed: a sentence without a full stop. The name is a key of the doctor's result."""
     remedy: str = ""
     """What to do, or empty if nothing is needed."""
     error: HostError | None = field(default=None, compare=False)
@@ -115,6 +115,6 @@ def logon(session: Session) -> Finding:
     return Finding("logon", "Logon", "ok", f"the host accepts the logon and runs commands: {version[:100]}")
 
 
-def of_session(session: Session) -> Iterator[Finding]:
+def check_channel(session: Session) -> Iterator[Finding]:
     """Yield the only step for a channel without its own steps: the logon."""
     yield logon(session)

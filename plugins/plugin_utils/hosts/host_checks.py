@@ -133,7 +133,7 @@ def tools(session: Session) -> Finding:
     absent = [name for name in TOOLS if name not in (*present, *not_shipped)]
     needed = [name for name in _REQUIRED_TOOLS if name in absent] if session.uses_console_programs else []
     service = session.services([_CLUSTER_SERVICE]).get(_CLUSTER_SERVICE)
-    # Availability groups of Exchange 2013 and later are read by WMI.
+    # DAGs of Exchange 2013 and later are read by WMI.
     is_clustered = service is not None and service.start_type != "disabled" and version < "6"
     if is_clustered and "cluster" in absent:
         needed.append("cluster")

@@ -32,13 +32,13 @@ _BACKUP_DUE_FILE = "backup-due.json"
 """A state file on a due backup. It counts even if others can change it, because an unnecessary backup
 does no harm."""
 _WMI_SERVICE = "Winmgmt"
-AWAY = "earlier-"
+MOVED_PREFIX = "earlier-"
 """Beginning of the folder's name after it was moved away; the date follows."""
 
 
-def closed_away(session: Session, place: str) -> str:
-    """Return the key that is stored for a host where all folders that were moved away are closed to others."""
-    return f"{session.host} {place} {AWAY}"
+def moved_folders_restricted_key(session: Session, run_folder: str) -> str:
+    """Return the key for the fact that only administrators have access to the host's moved folders."""
+    return f"{session.host} {run_folder} {MOVED_PREFIX}"
 
 
 class LegacyFolder:
@@ -48,7 +48,7 @@ class LegacyFolder:
         """Create the object. Nothing is sent yet."""
         self._session = session
         self._exists: dict[str, bool] = {}
-        self._doubts: dict[str, str] = {}
+        self._distrust_reasons: dict[str, str] = {}
         self._owned_by_administrators: set[str] = set()
         self._moved = False
 
@@ -93,16 +93,16 @@ class LegacyFolder:
         """
         changeable = self._changeable_paths(path)
         if changeable:
+            reason = self._distrust_reasons[changeable[-1]]
             raise Refused(
-                f"{path} of {self._session.host} is from an earlier release, and {self._doubts[changeable[-1]]}",
+                f"{path} of {self._session.host} is from an earlier release, and {reason}",
                 remedy=f"{meaning}. If it is correct, allow only administrators to modify {ROOT} and its contents (in "
-                "the "
-                "folder's properties on the server). Otherwise, delete it",
+                "the folder's properties on the server). Otherwise, delete it",
             )
 
     def _changeable_paths(self, path: str) -> list[str]:
         """Return what others can change among a file and its folders, or nothing if one of these belongs to others."""
-        untrusted = [part for part in (*_parent_folders(path), path) if self._doubts.get(part)]
+        untrusted = [part for part in (*_parent_folders(path), path) if self._distrust_reasons.get(part)]
         return untrusted if all(part in self._owned_by_administrators for part in untrusted) else []
 
     def _state_file_counts(self, path: str) -> bool:
@@ -127,21 +127,21 @@ class LegacyFolder:
         """
         is_trusted = True
         for part in (*_parent_folders(path), path):
-            if self._doubt(part, folder=part != path):
+            if self._why_untrusted(part, folder=part != path):
                 is_trusted = False
                 if part not in self._owned_by_administrators:
                     break
         return is_trusted
 
-    def _doubt(self, path: str, *, folder: bool = False) -> str:
+    def _why_untrusted(self, path: str, *, folder: bool = False) -> str:
         """Return why a file or folder may be the work of others, or empty if it cannot."""
-        if path not in self._doubts:
-            self._doubts[path] = self._find_doubt(path, folder=folder)
-            if self._doubts[path]:
-                self._session.progress(f"{path} is not trusted: {self._doubts[path]}")
-        return self._doubts[path]
+        if path not in self._distrust_reasons:
+            self._distrust_reasons[path] = self._find_distrust_reason(path, folder=folder)
+            if self._distrust_reasons[path]:
+                self._session.progress(f"{path} is not trusted: {self._distrust_reasons[path]}")
+        return self._distrust_reasons[path]
 
-    def _find_doubt(self, path: str, *, folder: bool) -> str:
+    def _find_distrust_reason(self, path: str, *, folder: bool) -> str:
         try:
             if folder and self._session.is_link(path):
                 return "it is a link to another folder"
@@ -190,7 +190,7 @@ class LegacyFolder:
         session = self._session
         # A folder of an administrator is moved even if others can write to it, which is the default on Windows 2000 and
         # NT 4.0.
-        if self._moved or (self._doubt(ROOT, folder=True) and ROOT not in self._owned_by_administrators):
+        if self._moved or (self._why_untrusted(ROOT, folder=True) and ROOT not in self._owned_by_administrators):
             return False
         jobs = [path[len(ROOT) + 1 :].rpartition("\\")[0] for path in session.find_files(ROOT, _STARTED_FILE)]
         end_markers = {_REPORTED_FILE, _EXIT_FILE} if results_evaluated else {_REPORTED_FILE}
@@ -201,7 +201,7 @@ class LegacyFolder:
             session.trace(f"left for manual review: {error.message}")
             return False
         day = datetime.fromtimestamp(session.clock.now(), UTC)
-        target = session.run_path(f"{AWAY}{day:%Y-%m-%d}")
+        target = session.run_path(f"{MOVED_PREFIX}{day:%Y-%m-%d}")
         try:
             session.make_dir(session.run_folder)
             session.move_folder(ROOT, target)

@@ -72,9 +72,9 @@ def version_of(name: str) -> str | None:
 def problem(name: str, error: ImportError | None = None) -> str:
     """Return why a library cannot be used, after an attempt to import it, or empty if it can."""
     version = version_of(name)
-    misfit = LIBRARIES[name].version_problem(version) if version else ""
-    if misfit:
-        return f"the Python library {name} {misfit}"
+    version_problem = LIBRARIES[name].version_problem(version) if version else ""
+    if version_problem:
+        return f"the Python library {name} {version_problem}"
     return f"the Python library {name} is needed on the control node and cannot be imported: {error}" if error else ""
 
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A wait that gets no response from its host: "I cannot see it" is not "not yet"."""
+"""Reports a host that does not respond during a wait, and ends the wait if it keeps refusing the logon."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from .session import Session
 
 CONNECTION_ERRORS = (Unreachable, ConnectionLost)
+"""The errors of a host that does not respond, before or during a call."""
 FIRST_REPORT_SECONDS = 300.0
 """Seconds without a response after which this is reported."""
 REPORT_INTERVAL_SECONDS = 900.0
@@ -24,25 +25,25 @@ REFUSED_LOGONS = 3
 
 
 class LostContact:
-    """Time since the last response. ``call``: receives the first report, to page somebody."""
+    """Time since the last response. ``notify``: receives the first report, to page somebody."""
 
-    def __init__(self, session: Session, timeout: float, call: Callable[[str], None] | None) -> None:
+    def __init__(self, session: Session, timeout: float, notify: Callable[[str], None] | None) -> None:
         """Begin a wait of ``timeout`` seconds, while the host responds."""
         self._session = session
         self._timeout = timeout
-        self._notify = call
+        self._notify = notify
         self._refused_logons: list[Unreachable] = []
         self._silent_since: float | None = None
         self._next_report = FIRST_REPORT_SECONDS
 
-    def end(self) -> None:
+    def record_response(self) -> None:
         """Remember that the host has responded."""
         self._refused_logons = []
         self._silent_since = None
         self._next_report = FIRST_REPORT_SECONDS
 
-    def add(self, error: Exception) -> None:
-        """Take the error of a check, and drop the connection. A starting host refuses logons, so pause after these.
+    def record_error(self, error: Exception) -> None:
+        """Record the error of a check, and drop the connection. A starting host refuses logons, so pause after these.
 
         Raises the error if no further logon is useful.
         """

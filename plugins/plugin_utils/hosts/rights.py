@@ -69,7 +69,7 @@ class Entry:
 
 
 ADMINISTRATORS_ONLY = tuple(Entry(Account(sid), _FULL_CONTROL, _TO_ALL_BELOW) for sid in (SYSTEM, ADMINISTRATORS))
-"""Access list of a folder that is closed to all others, with everything that is created in it."""
+"""Access list that gives only administrators and the system access to a folder, and to all that is created in it."""
 
 
 @dataclass(frozen=True)

@@ -5,7 +5,7 @@ r"""The folder in which runs keep their files: ``mailops`` in the folder of Wind
 
 Its state files are followed, and its command files and packages run by an administrator. Therefore nobody else may
 write to it: neither directly, nor to folders created in it, nor through a link. Users cannot create or rename folders
-in the folder of Windows. On ``C:`` they can, and on Windows 2000 they can even rename a folder that is closed to them.
+in the folder of Windows. On ``C:`` they can, and on Windows 2000 they can even rename a folder that they cannot open.
 
 This is verified once in each run, before anything in the folder is read. Anybody who could change it afterwards is an
 administrator of the host.
@@ -43,7 +43,7 @@ class RunFacts:
     """Facts that were verified in this run of ansible-playbook, in which each task is a process of its own."""
 
     def __init__(self, memory: Path | None = None) -> None:
-        """Create the cache. ``memory``: folder of this run, closed to others, or None for this session alone."""
+        """Create the cache. ``memory``: private folder of this run, or None for this session alone."""
         self._memory = memory
         self._known: set[str] = set()
         self.run = memory or Path(token_hex(8))
@@ -97,13 +97,13 @@ def warn_unknown_rights(session: Session, path: str, error: Unreadable) -> None:
     session.progress(
         f"users can read what the run writes to {path}, because its permissions cannot be changed: {error.message}"
     )
-    session.run_facts.remember(closed_folder_key(session, path))
+    session.run_facts.remember(folder_restricted_key(session, path))
 
 
 def secure_folder_advice(path: str) -> str:
     """Return what to do about a folder that others can change.
 
-    It is not enough to close it, because files of others in it would then count.
+    It is not enough to restrict it, because files of others in it would then count.
     """
     return (
         "Check its contents and who created it. State files of an interrupted run are in its roll folder, and valid "
@@ -115,8 +115,8 @@ def secure_folder_advice(path: str) -> str:
 def _explain_refusal(path: str, rights: Rights) -> str:
     """Return what to do about a folder whose owner or access list is not as it should be.
 
-    If only the owner is in doubt, it may be an administrator: by a policy, new files can belong to the account instead
-    of the group of administrators.
+    If only the owner is not trusted, it may be an administrator: by a policy, new files can belong to the account
+    instead of the group of administrators.
     """
     if replace(rights, owner=Account(ADMINISTRATORS)).why_untrusted(folder=True, adding=True):
         return secure_folder_advice(path)
@@ -126,15 +126,15 @@ def _explain_refusal(path: str, rights: Rights) -> str:
     )
 
 
-def closed_folder_key(session: Session, path: str) -> str:
-    """Return the key for the fact that nobody else can even read a folder."""
+def folder_restricted_key(session: Session, path: str) -> str:
+    """Return the key in ``RunFacts`` for the fact that only administrators can read or change a folder."""
     return f"{session.host} {path} closed"
 
 
-def prove(session: Session, path: str) -> None:
+def verify_permissions(session: Session, path: str) -> None:
     """Verify that only administrators can write to the folder, if it exists. Raises Refused, Unreachable."""
     fact = f"{session.host} {path}"
-    if session.run_facts.knows(fact) or session.run_facts.knows(closed_folder_key(session, path)):
+    if session.run_facts.knows(fact) or session.run_facts.knows(folder_restricted_key(session, path)):
         return
     try:
         folder = session.folder(path)
@@ -156,17 +156,17 @@ def prove(session: Session, path: str) -> None:
         )
     if folder.rights is None:
         warn_no_file_rights(session, path)
-    elif doubt := folder.rights.why_untrusted(folder=True, adding=True):
+    elif reason := folder.rights.why_untrusted(folder=True, adding=True):
         raise Refused(
-            f"{path} on {session.host} is not restricted to administrators: {doubt}. Nothing there is read or run",
+            f"{path} on {session.host} is not restricted to administrators: {reason}. Nothing there is read or run",
             remedy=_explain_refusal(path, folder.rights),
         )
     session.run_facts.remember(fact)
     if folder.rights is not None and folder.rights.is_administrators_only:
-        session.run_facts.remember(closed_folder_key(session, path))
+        session.run_facts.remember(folder_restricted_key(session, path))
 
 
 def remember_folder(session: Session, folder: str) -> None:
-    """Note that a folder of the runs exists, so that it is not created again, unless that would also close it."""
-    if not session.is_legacy and session.run_facts.knows(closed_folder_key(session, session.run_folder)):
+    """Remember that a folder of the runs exists, so that it is not created again, unless that has to restrict it."""
+    if not session.is_legacy and session.run_facts.knows(folder_restricted_key(session, session.run_folder)):
         session.existing_folders.add(folder)

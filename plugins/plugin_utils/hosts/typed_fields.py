@@ -99,16 +99,16 @@ KINDS: Mapping[str, Kind] = {
 class Answer(Mapping[str, Any]):
     """An object in a response.
 
-    ``source``: what was queried; ``told_by``: where, as a phrase for the message about an unknown field.
+    ``source``: what was queried; ``origin``: where, as a phrase for the message about an unknown field.
     """
 
     kinds: ClassVar[Mapping[str, Kind]] = KINDS
     error: ClassVar[type[NotKnown]] = NotKnown
 
-    def __init__(self, source: str, told_by: str, values: Mapping[str, Any], fields: Fields) -> None:
+    def __init__(self, source: str, origin: str, values: Mapping[str, Any], fields: Fields) -> None:
         """Create the object without checking its fields."""
         self._source = source
-        self._told_by = told_by
+        self._origin = origin
         self._found = values
         self._fields = fields
 
@@ -132,7 +132,7 @@ class Answer(Mapping[str, Any]):
         else:
             problem = f"is {_describe_value(value)}"
         raise self.error(
-            f"{name} of {self.about} {problem}, and {expected} is expected ({self._told_by})",
+            f"{name} of {self.about} {problem}, and {expected} is expected ({self._origin})",
             remedy=self._remedy(name),
         )
 

@@ -65,8 +65,8 @@ def wait_for(
     tolerate: tuple[type[Exception], ...] = (),
     reporter: ProgressReporter | None = None,
     expect_soon: bool = False,
-    failed: Callable[[Exception], None] = lambda error: None,
-    pace: Callable[[], float | None] = lambda: None,
+    on_error: Callable[[Exception], None] = lambda error: None,
+    next_pause: Callable[[], float | None] = lambda: None,
 ) -> T:
     """Call ``probe`` until it returns something other than None, and return that.
 
@@ -77,12 +77,12 @@ def wait_for(
     then less and less often, up to every ``interval`` seconds. Its end is noticed at most a quarter of the duration
     later.
 
-    ``pace``: returns the next pause if the last check has shown how near the end is, or None for the usual one.
+    ``next_pause``: returns the next pause if the last check has shown how near the end is, or None for the usual one.
 
     ``timeout`` and ``interval`` are seconds of ``clock``. Exceptions in ``tolerate`` count as "not yet". The probe is
     called once more after the timeout, and at least twice, so that a slow response cannot turn success into failure.
-    ``reporter``: reporter of a wait that began earlier, whose time counts as well. ``failed``: receives each tolerated
-    exception, and may raise one to end the wait. Raises WaitTimeout.
+    ``reporter``: reporter of a wait that began earlier, whose time counts as well. ``on_error``: receives each
+    tolerated exception, and may raise one to end the wait. Raises WaitTimeout.
     """
     real_start = time.monotonic()
     reporter = reporter or ProgressReporter(what, timeout, clock, progress)
@@ -98,7 +98,7 @@ def wait_for(
         except tolerate as error:
             answer = None
             last_error = error
-            failed(error)
+            on_error(error)
         if answer is not None:
             return answer
         now = clock.now()
@@ -114,7 +114,7 @@ def wait_for(
             if early_pause < interval
             else max(interval, min((now - start) * _MAX_DELAY_FRACTION, _MAX_DELAY_SECONDS))
         )
-        pause = pace() or pause
+        pause = next_pause() or pause
         # Pauses that grow are not similar to this one.
         clock.wait_deadline = 0.0 if early_pause < interval else deadline
         clock.sleep(min(pause, deadline - now) if now < deadline else interval)

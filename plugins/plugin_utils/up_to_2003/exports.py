@@ -25,7 +25,7 @@ from .rolling.planners import PLANNERS
 class LegacyCode:
     """The functions and tables that code for all versions may use."""
 
-    # Facts of a legacy server
+    # Facts of a legacy server, read from the host
     read_cluster = staticmethod(state_reader.read_cluster)
     read_settled_cluster = staticmethod(databases.read_settled_cluster)
     read_owners = staticmethod(owners.read_state_file)
@@ -48,7 +48,7 @@ class LegacyCode:
     # Preflight checks
     checks = CHECKS
 
-    # The plan
+    # The plan. A group's home is the node on which it belongs after the update.
     planners = PLANNERS
     cluster_units = staticmethod(unit.cluster_units)
     home_of = staticmethod(moves.home_of)
@@ -60,7 +60,7 @@ class LegacyCode:
     install_on_node = staticmethod(exchange55_outage.install_on_node)
     read_node = staticmethod(cluster55.read_node)
 
-    # Settings
+    # Validation of settings
     optimizer_answer_lines = staticmethod(optimizer.answer_file_lines)
     check_hashes = staticmethod(connector.check_hashes)
 

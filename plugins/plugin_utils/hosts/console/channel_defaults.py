@@ -13,9 +13,9 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from typing import TYPE_CHECKING, BinaryIO, Protocol, TypeVar, cast
 
-from .. import run_folder as places
+from .. import run_folder as run_folders
 from ..errors import HostError, Refused, Unreadable
-from ..legacy_folder import LegacyFolder, closed_away
+from ..legacy_folder import LegacyFolder, moved_folders_restricted_key
 from ..models import Output, Service
 from ..rights import Rights
 from ..run_folder import Folder, RunFacts
@@ -100,8 +100,8 @@ class ChannelDefaults:
         Verifies once that only administrators can write to it. Raises Refused if others can, and Unreachable.
         """
         if not self._run_folder:
-            path = f"{self.system_root}\\{places.NAME}"
-            places.prove(self._session(), path)
+            path = f"{self.system_root}\\{run_folders.NAME}"
+            run_folders.verify_permissions(self._session(), path)
             self._run_folder = path
         return self._run_folder
 
@@ -113,12 +113,12 @@ class ChannelDefaults:
             remembered = next(
                 (root for root in system_root.COMMON_ROOTS if self.run_facts.knows(fact_prefix + root)), ""
             )
-            self.known_root = remembered or self._folders_there().windows or system_root.DEFAULT_ROOT
+            self.known_root = remembered or self._read_folders().windows or system_root.DEFAULT_ROOT
             if self._folders is not None and self._folders.windows in system_root.COMMON_ROOTS:
                 self.run_facts.remember(fact_prefix + self.known_root)
         return self.known_root
 
-    def _folders_there(self) -> Folders:
+    def _read_folders(self) -> Folders:
         """Return the folder of Windows, and which folders of the runs exist."""
         if self._folders is None:
             session = self._session()
@@ -129,7 +129,7 @@ class ChannelDefaults:
     @property
     def legacy_folder(self) -> LegacyFolder | None:
         r"""Folder ``C:\mailops`` of an earlier release, or None if it does not exist. Raises Unreachable."""
-        if self._legacy_folder is None and self._folders_there().has_legacy_folder:
+        if self._legacy_folder is None and self._read_folders().has_legacy_folder:
             self._legacy_folder = LegacyFolder(self._session())
         return self._legacy_folder
 
@@ -137,10 +137,10 @@ class ChannelDefaults:
         r"""Return the full path in the folder of the runs: ``roll\x.json`` is ``C:\Windows\mailops\roll\x.json``."""
         return f"{self.run_folder}\\{name}"
 
-    def is_own(self, path: str) -> bool:
+    def is_in_run_folder(self, path: str) -> bool:
         """Return whether a path is the folder of the runs or below it."""
         name = f"{path}\\".casefold()
-        return f"\\{places.NAME}\\" in name and name.startswith(f"{self.run_folder}\\".casefold())
+        return f"\\{run_folders.NAME}\\" in name and name.startswith(f"{self.run_folder}\\".casefold())
 
     def rights(self, path: str) -> Rights:
         """Return the owner and the access list of a file or folder. Raises Unreadable if they are unknown.
@@ -151,7 +151,7 @@ class ChannelDefaults:
 
     def folder(self, path: str) -> Folder | None:
         """Return the rights of the folder of the runs, and whether it is a link, or None if it does not exist."""
-        folders = self._folders_there()
+        folders = self._read_folders()
         return self._by_smb(lambda files: files.folder(path)) if folders.has_run_folder else None
 
     def is_link(self, path: str) -> bool:
@@ -159,21 +159,21 @@ class ChannelDefaults:
         return self._by_smb(lambda files: files.is_link(path))
 
     def restrict_folder_prefix(self) -> str:
-        """Return the beginning of a command line that closes the folder of the runs before something is created in it.
+        """Return the beginning of a command line that restricts the folder of the runs to administrators.
 
-        Empty if the folder is already closed. Server 2003 has no program that stops a folder from inheriting rights.
-        There SMB does it at once, also for folders that were moved there.
+        It comes before anything is created there, and is empty if the folder is already restricted. Server 2003 has no
+        program that stops a folder from inheriting rights. There SMB does it at once, also for moved folders.
         """
         session = self._session()
-        place = self.run_folder
-        closed_fact = places.closed_folder_key(session, place)
-        facts = (closed_fact, closed_away(session, place))
+        run_folder = self.run_folder
+        restricted_fact = run_folders.folder_restricted_key(session, run_folder)
+        facts = (restricted_fact, moved_folders_restricted_key(session, run_folder))
         if not all(map(self.run_facts.knows, facts)):
             try:
-                self._by_smb(lambda files: files.make_dir(place))
+                self._by_smb(lambda files: files.make_dir(run_folder))
             except Unreadable as error:
-                if not self.run_facts.knows(closed_fact):
-                    places.warn_unknown_rights(session, place, error)
+                if not self.run_facts.knows(restricted_fact):
+                    run_folders.warn_unknown_rights(session, run_folder, error)
             for fact in facts:
                 self.run_facts.remember(fact)
         return ""
@@ -201,7 +201,7 @@ class ChannelDefaults:
         """Return the length of a line as it is sent to cmd.exe, which has a limit."""
         return len(line)
 
-    # ---- questions -----------------------------------------------------------------------------------
+    # ---- queries -------------------------------------------------------------------------------------
 
     def ask_ahead(
         self,
@@ -262,7 +262,7 @@ class ChannelDefaults:
     # ---- files ---------------------------------------------------------------------------------------
 
     def read_texts(self, paths: Sequence[str]) -> list[str | None]:
-        """Return the texts of several files at once; see ``read_text``."""
+        """Return the texts of several files at once, with None for a missing one."""
         session = self._session()
         token = self._session().token
         answers = session.run_all([files.read_line(path, token) for path in paths])
@@ -343,7 +343,7 @@ class ChannelDefaults:
         return [line.strip() for line in output.stdout.split("\n") if line.strip()]
 
     def move_folder(self, path: str, to: str) -> None:
-        """Move a folder to that of the runs, and close it there with everything in it. Raises HostError.
+        """Move a folder to that of the runs, and restrict it there with everything in it. Raises HostError.
 
         On Server 2003 SMB does both, because a moved folder keeps its rights, and no program there can remove them by
         identifiers.

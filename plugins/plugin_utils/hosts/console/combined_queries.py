@@ -26,7 +26,7 @@ def ask(
     subkeys: Sequence[str],
     names: Sequence[str],
 ) -> Answers:
-    """Implement ``Session.ask``."""
+    """Run command lines, and read registry keys and the services ``names``, in few round trips."""
     registry_lines = registry.lines_for(values, trees, subkeys)
     service_lines = services.lines_for(names)
     outputs = session.run_all([*lines, *registry_lines, *service_lines])
@@ -47,7 +47,7 @@ def prefetch(
     subkeys: Sequence[str],
     names: Sequence[str],
 ) -> None:
-    """Implement ``Session.ask_ahead``. If the outputs cannot be separated, each query is sent when it is needed."""
+    """Store the outputs of queries in the session. If they cannot be separated, each is sent when it is needed."""
     line_counts = Counter([*lines, *registry.lines_for(values, trees, subkeys), *services.lines_for(names)])
     session.prefetched.clear()
     with suppress(Unreadable):

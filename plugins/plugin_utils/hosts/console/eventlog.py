@@ -45,7 +45,7 @@ def read(
     limit: int,
     errors: bool = False,
 ) -> list[Event]:
-    """Implement ``Session.events``."""
+    """Return the matching entries of an event log, newest first, for ``Session.events``."""
     condition = condition_of(log, source, ids, since, errors, until)
     if condition is None:
         return []

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from .. import run_folder as places
+from .. import run_folder as run_folders
 from ..errors import CommandFailed, Refused, Unreadable
 from ..models import Output
 from . import output as console
@@ -115,14 +115,16 @@ def delete_all(session: Session, paths: Sequence[str]) -> None:
 
 
 def make_dir(session: Session, path: str) -> None:
-    """Create a folder and those above it. The folder of the runs is closed to others first."""
+    """Create a folder and those above it. The folder of the runs is restricted to administrators first."""
     folder = check_name(path, "folder").rstrip("\\")
-    is_own = session.is_own(folder)
-    close_command = session.restrict_folder_prefix() if is_own else ""
-    line = f'{close_command}(if not exist "{folder}\\" md "{folder}") & (if exist "{folder}\\" (exit 0) else (exit 1))'
+    is_in_run_folder = session.is_in_run_folder(folder)
+    restrict_prefix = session.restrict_folder_prefix() if is_in_run_folder else ""
+    line = (
+        f'{restrict_prefix}(if not exist "{folder}\\" md "{folder}") & (if exist "{folder}\\" (exit 0) else (exit 1))'
+    )
     session.retry_if_lost(lambda: session.change(line, f"creating the folder {folder} on {session.host}"))
-    if close_command:
-        session.run_facts.remember(places.closed_folder_key(session, session.run_folder))
+    if restrict_prefix:
+        session.run_facts.remember(run_folders.folder_restricted_key(session, session.run_folder))
 
 
 def size(session: Session, path: str) -> int | None:

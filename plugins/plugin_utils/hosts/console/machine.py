@@ -50,7 +50,7 @@ def instances(text: str) -> list[dict[str, str]]:
 
 
 def all_services(session: Session) -> dict[str, Service]:
-    """Implement ``Session.all_services``."""
+    """Return all services by their short names, with state, start type and display name."""
     services, in_unknown_state = services_of(
         rows("Win32_Service", session.host, instances(_run_wmic(session, _SERVICES_QUERY, "services")))
     )
@@ -62,7 +62,7 @@ def all_services(session: Session) -> dict[str, Service]:
 
 
 def free_space(session: Session, drive: str) -> int | None:
-    """Implement ``Session.free_space``."""
+    """Return the free bytes of a drive, or None if it does not exist."""
     return space_of(
         rows("Win32_LogicalDisk", session.host, instances(_run_wmic(session, _DRIVES_QUERY, "drives"))), drive
     )
@@ -83,14 +83,14 @@ def drive_of(path: str) -> str:
 
 
 def local_time(session: Session) -> float:
-    """Implement ``Session.local_time``."""
+    """Return the time of the host's clock in epoch seconds."""
     text = _run_wmic(session, _TIME_QUERY, "time")
     moment: float = Row("Win32_OperatingSystem", session.host, console.wmic_values(text))["LocalDateTime"]
     return moment
 
 
 def administrators(session: Session) -> list[str] | None:
-    """Implement ``Session.administrators``."""
+    """Return the direct members of the local administrators, or None if they are unknown."""
     where = quote(f"LocalAccount=TRUE and SID='{ADMINISTRATORS}'")
     line = command("wmic", "path", "win32_group", "where", where, "get") + " Name /value <nul"
     output = session.run(line, changes=False, timeout=120)

@@ -36,7 +36,7 @@ class Cookies:
             request.headers["Cookie"] = "; ".join(pairs)
 
     @property
-    def for_https(self) -> bool:
+    def withholds_https_cookies(self) -> bool:
         """True if a cookie is withheld because it may only be sent over https."""
         return not self._is_https and any(cookie.secure for cookie in self._by_name.values())
 

@@ -30,7 +30,7 @@ _CHECK_SCHEME = "Check that scheme and port match: http on 5985 (WinRM 1.1: 80),
 _CHECK_LISTENER = "Check `winrm enumerate winrm/config/listener` on the host, and the options port, scheme and path."
 
 
-def of_session(session: WinrmSession) -> Iterator[Finding]:
+def check_channel(session: WinrmSession) -> Iterator[Finding]:
     """Yield the steps. A step is skipped if an earlier one that it needs has failed."""
     endpoint = session.endpoint
     try:

@@ -115,7 +115,7 @@ class WinrmSession(Session):
         return console.normalise_newlines(text)
 
     def _learn_page(self, answer: bytes) -> bool:
-        """Store the code page from the output of _ASK_PAGE. Return True if the open shell already has it.
+        """Store the code page from the output of _CODE_PAGE_QUERY. Return True if the open shell already has it.
 
         If it is unknown, the shell keeps its page, in which plain ASCII is the same as in any other. For other texts
         see ``check_text``.
@@ -179,7 +179,7 @@ class WinrmSession(Session):
         if self._shell_settings is None:
             combined = f"{self._first_query()} & {command_processor.add_marker(call.line, self.token)}"
             if not call.changes and "!" not in call.line and len(combined) <= _MAX_LINE_LENGTH:
-                # The line of _question is sent together with the first command that changes nothing.
+                # The line of _first_query is sent together with the first command that changes nothing.
                 code, out, err = self._execute(replace(call, line=combined))
                 answer, rest = command_processor.split(out, self.token)
                 if rest is None:
@@ -219,7 +219,7 @@ class WinrmSession(Session):
     def _exchange(self, action: Callable[[], T], *, may_have_run: bool) -> T:
         """Send a request. If the connection is old, a new one is made, but only if nothing can have been sent on it."""
         connection = self._get_connection()
-        if connection.silent_for() > _IDLE_SECONDS:
+        if connection.idle_seconds() > _IDLE_SECONDS:
             connection.log_off()
         try:
             return connection.send_request(action)
@@ -278,7 +278,7 @@ class WinrmSession(Session):
         self.endpoint = self._original_endpoint
         self._clock_offset = None
         if self._connection is not None:
-            self._connection.wait_for(self.endpoint.connection_timeout)
+            self._connection.set_connection_timeout(self.endpoint.connection_timeout)
 
     def sync_rehearsal_clock(self) -> None:
         """Let a rehearsal's clock see the estate's time before the first query, without a logon.
@@ -286,7 +286,7 @@ class WinrmSession(Session):
         If the host does not respond, the first command will report it.
         """
         with contextlib.suppress(Exception):
-            self._get_connection().greet()
+            self._get_connection().send_empty_request()
 
     def host_time(self) -> float:
         """Return ``local_time``, which is read once. The time in the header of a response is not encrypted.
@@ -411,7 +411,7 @@ class WinrmSession(Session):
 
     def diagnose(self) -> Iterator[Finding]:
         """Yield the doctor's steps for this channel: name, port, protocol, logon."""
-        yield from winrm_diagnosis.of_session(self)
+        yield from winrm_diagnosis.check_channel(self)
 
     # ---- losing and leaving ----------------------------------------------------------------------------
 

@@ -67,7 +67,9 @@ WITHOUT_NTLM = (
     "NTLM is disabled, or the account is in Protected Users: use Kerberos (mailops_exchange_transport: kerberos, "
     "with the server's FQDN)"
 )
+"""Further cause of a refused NTLM logon, with its remedy."""
 PORTS = "correct ansible_port: WinRM listens on 5985 without TLS (WinRM 1.1: 80), with it on 5986 (443)"
+"""Remedy for a port on which WinRM does not respond."""
 
 
 class Redirected(Exception):

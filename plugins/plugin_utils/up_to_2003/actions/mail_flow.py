@@ -15,13 +15,16 @@ _IP_ADDRESS = "IP Address"
 
 
 def virtual_servers_on_node(session: Session, service: str) -> list[tuple[str, str, str]]:
-    """Return name, address and network name of those online on this node. ``service``: state of the Cluster service."""
+    """Return name, address and network name of the virtual servers that are in service on this node.
+
+    ``service``: the state of the node's Cluster service.
+    """
     state = read_cluster(session) if service == "running" else ClusterState(service=service)
     this_node = computer_name(session)
     return [
         (f"{state.name}/{name}", _address_of(state, name), group.network_name or "")
         for name, group in state.groups.items()
-        if group.virtual_server and state.serves(name) and group.owner.casefold() == this_node.casefold()
+        if group.virtual_server and state.is_in_service(name) and group.owner.casefold() == this_node.casefold()
     ]
 
 

@@ -54,9 +54,8 @@ def restore_virtual_server(
             try:
                 if target.casefold() != current.owner.casefold():
                     session.progress(f"moving {name} to {target}, which supports its version")
-                    events += operations.move_group(session, name, target, _seconds_left(session, started, timeout))[
-                        "events"
-                    ]
+                    move = operations.move_group(session, name, target, _seconds_left(session, started, timeout))
+                    events += move["events"]
                 offline_before = left_offline(session, name)
                 change = operations.bring_online(
                     session, name, _seconds_left(session, started, timeout), leave_offline=offline_before
@@ -104,6 +103,7 @@ def _choose_node(
             "online there; or upgrade it on an updated node",
             virtual_server=entry,
         )
+        # Always ends the task. A user's task in check mode does not fail, but reports the expected state.
         session.caller.stop(error, Expected(f"{name} is on a node of its own version", "cluster_group"))
     return target
 

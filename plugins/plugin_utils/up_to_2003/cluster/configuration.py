@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from ...hosts.errors import Unreadable
 from ...hosts.registry_fields import Key
 
-KEY = "HKLM\\Cluster"
+CLUSTER_KEY = "HKLM\\Cluster"
 SYSTEM_ATTENDANT = "Microsoft Exchange System Attendant"
 """Resource type that makes a group an Exchange virtual server (Exchange 2000 and 2003; verified string)."""
 INFORMATION_STORE = "Microsoft Exchange Information Store"
@@ -39,6 +39,7 @@ class ResourceConfiguration:
     possible_owners: list[str]
     depends_on: list[str]
     private: Mapping[str, str]
+    """Its private properties, such as ``address`` or ``servicename``, by their names in lower case."""
 
 
 @dataclass(frozen=True)
@@ -113,7 +114,7 @@ def network_name_of(members: Mapping[str, ResourceConfiguration]) -> str | None:
     without a System Attendant it is that of the only Network Name resource.
     """
     name_resources = {name: resource for name, resource in members.items() if resource.type == NETWORK_NAME}
-    attendant = attendant_of(members)
+    attendant = system_attendant_of(members)
     for provider in members[attendant].depends_on if attendant is not None else []:
         if provider in name_resources:
             return name_resources[provider].private.get("name")
@@ -128,10 +129,10 @@ def is_virtual_server(members: Mapping[str, ResourceConfiguration]) -> bool:
     In Exchange 2000 and 2003 it has a System Attendant resource. In Exchange 5.5 it has Generic Service resources for
     the services of Exchange (documented), one of them for MSExchangeSA.
     """
-    return attendant_of(members) is not None
+    return system_attendant_of(members) is not None
 
 
-def attendant_of(members: Mapping[str, ResourceConfiguration]) -> str | None:
+def system_attendant_of(members: Mapping[str, ResourceConfiguration]) -> str | None:
     """Return the System Attendant resource, which makes a group a virtual server, or None if there is none."""
     for name, resource in members.items():
         service = resource.private.get("servicename", "").lower()
@@ -152,7 +153,7 @@ def _subkey_names(keys: Mapping[str, object], parent: str) -> list[str]:
 def _read_text(keys: Mapping[str, Key], key: str, value: str) -> str:
     """Return a text from the registry. Raises Unreadable, also if the key does not exist."""
     if key not in keys:
-        raise Unreadable(f"the cluster's configuration in the registry is incomplete: there is no {KEY}\\{key}")
+        raise Unreadable(f"the cluster's configuration in the registry is incomplete: there is no {CLUSTER_KEY}\\{key}")
     text: str = keys[key][value]
     return text
 
@@ -163,6 +164,6 @@ def _resolve_names(keys: Mapping[str, Key], key: str, value: str, names: Mapping
     for entry in filter(None, keys[key][value] or []):
         name = names.get(entry.lower())
         if name is None:
-            raise Unreadable(f"{KEY}\\{key}: {value} names {entry}, which the cluster does not know")
+            raise Unreadable(f"{CLUSTER_KEY}\\{key}: {value} names {entry}, which the cluster does not know")
         resolved.append(name)
     return resolved

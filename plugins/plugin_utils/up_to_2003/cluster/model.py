@@ -18,7 +18,7 @@ PENDING_RESOURCE_STATES = frozenset({"online_pending", "offline_pending", "pendi
 """Transient states of a resource: it is about to change to another one."""
 
 
-class Observed(TypedDict, total=False):
+class ObservedState(TypedDict, total=False):
     """The part of a cluster that an operation changes, in the format of a step."""
 
     owner: str
@@ -35,8 +35,8 @@ class Change(TypedDict):
     """The result of an operation."""
 
     changed: bool
-    before: Observed
-    after: Observed
+    before: ObservedState
+    after: ObservedState
     taken: NotRequired[list[str]]
     left: NotRequired[list[str]]
     """Only from ``take_offline``: the resources that it has taken offline, and those that were offline before."""
@@ -63,6 +63,7 @@ class Group:
     quorum: bool
     network_name: str | None
     hold: Hold | None = None
+    """Of a virtual server: the resource whose possible owners keep it off unsuitable nodes, and these owners."""
     failback: bool = False
     """True if the group moves back to a preferred owner by itself when that node joins the cluster again."""
 
@@ -84,12 +85,14 @@ class ClusterState:
     """A cluster as seen by one of its nodes. If the Cluster service does not run, only ``service`` is set."""
 
     service: str
+    """State of the node's Cluster service, or ``absent``."""
     name: str | None = None
     quorum_resource: str | None = None
     nodes: dict[str, Node] = field(default_factory=dict)
     groups: dict[str, Group] = field(default_factory=dict)
     resources: dict[str, Resource] = field(default_factory=dict)
     words: StateWords = field(default_factory=StateWords, compare=False, repr=False)
+    """Translates the words that cluster.exe prints in the language of this cluster into states."""
     configuration: Configuration | None = field(default=None, compare=False, repr=False)
 
     def to_dict(self) -> ClusterFacts:
@@ -158,8 +161,8 @@ class ClusterState:
         """Return the name of a resource in the cluster's spelling, or None."""
         return next((resource for resource in self.resources if resource.lower() == name.lower()), None)
 
-    def serves(self, group: str) -> bool:
-        """Return whether a virtual server serves its users: it is online, or at least its store is."""
+    def is_in_service(self, group: str) -> bool:
+        """Return whether a virtual server is in service: it is online, or at least its store is."""
         stores = [resource for resource in self.resources_of(group).values() if resource.type == INFORMATION_STORE]
         return self.groups[group].state == "online" or any(store.state == "online" for store in stores)
 

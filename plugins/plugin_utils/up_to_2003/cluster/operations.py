@@ -4,7 +4,11 @@
 
 """Operations on a cluster. Each is idempotent: it reads the state first, and changes only what differs.
 
-If an operation fails, the details of the error contain the events up to then.
+Each one runs cluster.exe by ``run_and_wait``, which then calls the operation's ``read_status`` until its ``Reading``
+says ``done``. The events of a result say when a virtual server went offline, moved and came online. If an operation
+fails, the details of the error contain the events up to then.
+
+``caller.refuse`` raises its error, unless a user's task in check mode may assume the ``Expected`` state.
 """
 
 from __future__ import annotations
@@ -19,13 +23,13 @@ from ...hosts.console.commands import command, quote, switch
 from ...hosts.errors import CommandFailed, HostError, Refused, WaitTimeout
 from ...hosts.session import Session
 from .configuration import INFORMATION_STORE
-from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, Observed
+from .model import PENDING_RESOURCE_STATES, Change, ClusterState, Group, ObservedState
 from .run_and_wait import LONG_WAIT_SECONDS, STABLE_READINGS, TRANSIENT_ERRORS, Reading, run_and_wait
 from .service import expect_node_up, start_cluster_service, stop_cluster_service
 from .state_reader import UNKNOWN_WORD_SECONDS, read_group_status, read_running_cluster, refresh_states
 
 STAY_ONLINE_TYPES = ("IP Address", "Network Name", "Physical Disk")
-"""Resources of a virtual server that stay online during its upgrade, as the article prescribes."""
+"""Resources of a virtual server that stay online during its upgrade, as KB 328839 prescribes."""
 UNDECIDED_STATES = PENDING_RESOURCE_STATES | {"unknown"}
 """States from which nothing is concluded. An unknown word may stand for a transient state."""
 _REPORT_INTERVAL_SECONDS = 600.0
@@ -52,7 +56,7 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
     started = session.clock.now()
     state, name, initial = _read_settled_group(session, group, timeout)
     target = state.find_node(node)
-    before: Observed = {"owner": initial.owner, "state": initial.state}
+    before: ObservedState = {"owner": initial.owner, "state": initial.state}
     if target is None:
         raise Refused(f"the cluster has no node {node}", remedy=f"Its nodes are {', '.join(state.nodes)}.")
     if initial.owner == target:
@@ -72,7 +76,7 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
         session.caller.refuse(error, Expected(f"{target} is a possible owner of {name}", "cluster_owners"))
     events = _Events(name, initial.virtual_server)
     pending_reporter = _PendingReporter(session, state, name)
-    serving_states = ("online", initial.state) if state.serves(name) else ("online",)
+    in_service_states = ("online", initial.state) if state.is_in_service(name) else ("online",)
 
     last_state = ""
 
@@ -80,22 +84,25 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
         nonlocal last_state
         owner, group_state = read_group_status(session, name, state.words)
         last_state = group_state
-        key = (owner, group_state)
+        snapshot = (owner, group_state)
         if group_state in UNDECIDED_STATES:
             pending_reporter.report_if_due()
-            return Reading("pending", key, "")
+            return Reading("pending", snapshot, "")
         if owner == target:
             if group_state == "online" or (group_state == initial.state and group_state != "failed"):
-                return Reading("done", key, group_state)
-            return Reading("bad", key, f"{name} is {group_state} on {target}", _CHECK_EVENT_LOGS)
+                return Reading("done", snapshot, group_state)
+            return Reading("bad", snapshot, f"{name} is {group_state} on {target}", _CHECK_EVENT_LOGS)
         if owner == initial.owner:
             return Reading(
-                "unchanged", key, f"{name} stayed on, or came back to, {owner} and is {group_state}", _CHECK_EVENT_LOGS
+                "unchanged",
+                snapshot,
+                f"{name} stayed on, or came back to, {owner} and is {group_state}",
+                _CHECK_EVENT_LOGS,
             )
-        return Reading("bad", key, f"{name} went to {owner} and is {group_state}", _CHECK_EVENT_LOGS)
+        return Reading("bad", snapshot, f"{name} went to {owner} and is {group_state}", _CHECK_EVENT_LOGS)
 
     with events.attach_to_errors():
-        if initial.state in serving_states:
+        if initial.state in in_service_states:
             events.add("offline", session.clock.now())
         line = command("cluster", "group", quote(name), switch("moveto", target))
         seconds_left = max(timeout - (session.clock.now() - started), 0.0)
@@ -105,13 +112,13 @@ def move_group(session: Session, group: str, node: str, timeout: float) -> Chang
                 session, line, read_status, what=what, timeout=seconds_left, hint=_slow_start_hint(state, name)
             )
         except CommandFailed:
-            if last_state in serving_states:
-                # The group returned to its previous node, and serves there.
+            if last_state in in_service_states:
+                # The group returned to its previous node, and is in service there.
                 events.add("online", session.clock.now())
             raise
         now = session.clock.now()
         events.add("moved", now)
-        if final_reading.detail in serving_states:
+        if final_reading.detail in in_service_states:
             events.add("online", now)
     return {
         "changed": True,
@@ -158,14 +165,14 @@ def take_offline(
         nonlocal current
         current = refresh_states(session, current)
         resource_state = current.resources[resource].state
-        key = (resource, resource_state)
+        snapshot = (resource, resource_state)
         if resource_state == "offline":
-            return Reading("done", key, resource_state)
+            return Reading("done", snapshot, resource_state)
         if resource_state in UNDECIDED_STATES:
-            return Reading("pending", key, resource_state)
+            return Reading("pending", snapshot, resource_state)
         return Reading(
             "unchanged" if resource_state == previous_state else "bad",
-            key,
+            snapshot,
             f"{resource} is {resource_state}",
             _CHECK_EVENT_LOGS,
         )
@@ -175,7 +182,7 @@ def take_offline(
             previous_state = current.resources[resource].state
             if previous_state == "offline":
                 continue
-            if not taken_offline and state.serves(name):
+            if not taken_offline and state.is_in_service(name):
                 events.add("offline", session.clock.now())
             line = command("cluster", "res", quote(resource), switch("off"))
             seconds_left = max(timeout - (session.clock.now() - started), 0.0)
@@ -219,22 +226,22 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
     before = _describe_group(state, name)
     events = _Events(name, initial.virtual_server)
     current = state
-    last_key: Hashable = None
+    last_snapshot: Hashable = None
     equal_readings = 0
     pending_reporter = _PendingReporter(session, state, name)
 
     def read_status(resources: Sequence[str]) -> Reading:
-        nonlocal current, last_key, equal_readings
+        nonlocal current, last_snapshot, equal_readings
         current = refresh_states(session, current)
         states = {resource: current.resources[resource].state for resource in resources}
-        key = tuple(states.items())
-        equal_readings = equal_readings + 1 if key == last_key else 1
-        last_key = key
+        snapshot = tuple(states.items())
+        equal_readings = equal_readings + 1 if snapshot == last_snapshot else 1
+        last_snapshot = snapshot
         if all(resource_state == "online" for resource_state in states.values()):
-            return Reading("done", key, "online")
+            return Reading("done", snapshot, "online")
         if any(resource_state in UNDECIDED_STATES for resource_state in states.values()):
             pending_reporter.report_if_due(current)
-            return Reading("pending", key, "")
+            return Reading("pending", snapshot, "")
         failed = [
             f"{resource} is {resource_state}"
             for resource, resource_state in states.items()
@@ -243,19 +250,19 @@ def bring_online(session: Session, group: str, timeout: float, leave_offline: Se
         if failed:
             return Reading(
                 "bad",
-                key,
+                snapshot,
                 f"{name} does not come online on {current.groups[name].owner}: {', '.join(failed)}",
                 _CHECK_EVENT_LOGS,
             )
         still_offline = [resource for resource, resource_state in states.items() if resource_state == "offline"]
         if len(resources) > 1 and equal_readings >= STABLE_READINGS:
             # The command for the group skips some resources. They are brought online one by one.
-            return Reading("done", key, "partial")
-        return Reading("unchanged", key, f"{', '.join(still_offline)} stay offline", _CHECK_EVENT_LOGS)
+            return Reading("done", snapshot, "partial")
+        return Reading("unchanged", snapshot, f"{', '.join(still_offline)} stay offline", _CHECK_EVENT_LOGS)
 
     def run_online_command(line: str, resources: Sequence[str], what: str) -> Reading:
-        nonlocal last_key, equal_readings
-        last_key = None
+        nonlocal last_snapshot, equal_readings
+        last_snapshot = None
         equal_readings = 0
         seconds_left = max(timeout - (session.clock.now() - started), 0.0)
         hint = _slow_start_hint(state, name, resources)
@@ -383,7 +390,7 @@ def _dependents_first(state: ClusterState, group: str) -> list[str]:
     return ordered
 
 
-def _describe_group(state: ClusterState, group: str) -> Observed:
+def _describe_group(state: ClusterState, group: str) -> ObservedState:
     current = state.groups[group]
     return {
         "owner": current.owner,

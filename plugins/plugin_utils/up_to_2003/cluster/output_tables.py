@@ -39,6 +39,7 @@ class NodeRow:
     name: str
     id: int
     word: str
+    """Its state, in the language of the host."""
 
 
 @dataclass(frozen=True)
@@ -48,6 +49,7 @@ class GroupRow:
     name: str
     owner: str
     word: str
+    """Its state, in the language of the host."""
 
 
 @dataclass(frozen=True)
@@ -58,6 +60,7 @@ class ResourceRow:
     group: str
     owner: str
     word: str
+    """Its state, in the language of the host."""
 
 
 _Row = TypeVar("_Row", GroupRow, ResourceRow)

@@ -40,7 +40,7 @@ class Reading:
 
     verdict: str
     """``done``, ``pending``, ``unchanged`` (as before the command) or ``bad``."""
-    key: Hashable
+    snapshot: Hashable
     """What has to be equal in two readings for them to count as the same."""
     detail: str
     """The state in words."""
@@ -55,14 +55,14 @@ def run_and_wait(
     *,
     what: str,
     timeout: float,
-    waits: bool = True,
+    with_wait_switch: bool = True,
     hint: str = "",
 ) -> Reading:
     """Run the command ``line``, and read the cluster with ``read_status`` until that returns ``done``.
 
-    ``waits``: let cluster.exe wait for the end of its work, with all the time that is left. When its wait is over it
-    cancels the command [V, cc783967, cc785087], and no document says whether the cluster then interrupts the work.
-    ``hint``: an explanation that is shown if this takes long.
+    ``with_wait_switch``: let cluster.exe wait for the end of its work, with all the time that is left. When its wait is
+    over it cancels the command [V, cc783967, cc785087], and no document says whether the cluster then interrupts the
+    work. ``hint``: an explanation that is shown if this takes long.
 
     The exit code after such a wait is not documented either, so only readings count. A command is repeated only if no
     state is transient and the state is the same as before, either after an exit code for a temporary problem or after
@@ -84,14 +84,14 @@ def run_and_wait(
             session.progress(pending_hints.pop())
 
     def run_command() -> str:
-        """Run the command. Return the kind of its exit code, or ``lost_connections``."""
+        """Run the command. Return the kind of its exit code (done, pending, retry, failed), or ``lost``."""
         nonlocal lost_connections, failed_output
         seconds_left = max(math.ceil(timeout - (session.clock.now() - reporter.start)), 1)
         try:
             output = session.run(
-                f"{line} {switch('wait', seconds_left)}" if waits else line,
+                f"{line} {switch('wait', seconds_left)}" if with_wait_switch else line,
                 changes=True,
-                timeout=(seconds_left if waits else 0) + GRACE_SECONDS,
+                timeout=(seconds_left if with_wait_switch else 0) + GRACE_SECONDS,
                 meanwhile=report_progress,
             )
         except ConnectionLost:
@@ -117,14 +117,14 @@ def run_and_wait(
         return code.kind
 
     outcome = run_command()
-    last_key: Hashable = None
+    last_snapshot: Hashable = None
     equal_readings = 0
 
     def poll() -> Reading | None:
-        nonlocal outcome, last_key, equal_readings
+        nonlocal outcome, last_snapshot, equal_readings
         reading = read_status()
-        equal_readings = equal_readings + 1 if reading.key == last_key else 1
-        last_key = reading.key
+        equal_readings = equal_readings + 1 if reading.snapshot == last_snapshot else 1
+        last_snapshot = reading.snapshot
         if reading.verdict == "done":
             return reading
         may_repeat = outcome == "retry" or (outcome == "lost" and equal_readings > 1)

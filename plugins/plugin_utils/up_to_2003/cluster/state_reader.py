@@ -16,20 +16,19 @@ from ...hosts.console.commands import command, quote
 from ...hosts.errors import NotAnswering, Refused, Unreadable
 from ...hosts.session import Output, Session
 from .configuration import (
-    KEY,
+    CLUSTER_KEY,
     Configuration,
     ResourceConfiguration,
-    attendant_of,
     is_virtual_server,
     network_name_of,
     read_configuration,
+    system_attendant_of,
 )
 from .exit_codes import command_error, explain_code
 from .model import ClusterState, Group, Node, Resource
 from .output_tables import Ambiguous, GroupRow, NodeRow, ResourceRow, parse_groups, parse_nodes, parse_resources
 from .state_words import StateWords, learn_words
 
-SERVICE = CLUSTER_SERVICE
 _TABLE_COMMANDS = ("cluster node", "cluster group", "cluster res")
 UNKNOWN_WORD_SECONDS = 60.0
 """Seconds after which a state with an unknown word no longer counts as one that may pass by itself."""
@@ -82,6 +81,7 @@ def read_running_cluster(session: Session) -> ClusterState:
             f"the Cluster service of this node is {state.service}",
             remedy="Start the Cluster service, or ask another node of the cluster.",
         )
+        # Always ends the task. A user's task in check mode does not fail, but reports the expected state.
         session.caller.stop(error, expect_service_running(session, state))
     return state
 
@@ -153,17 +153,17 @@ def _retry_while_changing(session: Session, read: Callable[[], ClusterState]) ->
 
 
 def _read_once(session: Session) -> ClusterState:
-    answers = session.ask(_TABLE_COMMANDS, trees=[KEY], services=[SERVICE])
-    service = answers.services.get(SERVICE)
+    answers = session.ask(_TABLE_COMMANDS, trees=[CLUSTER_KEY], services=[CLUSTER_SERVICE])
+    service = answers.services.get(CLUSTER_SERVICE)
     if service is None:
         return ClusterState(service="absent")
     if service.state != "running":
         return ClusterState(service=service.state)
-    tree = answers.registry.tree(KEY)
+    tree = answers.registry.tree(CLUSTER_KEY)
     if tree is None:
         _checked_stdout("cluster node", answers.outputs[0])
         raise Unreadable(
-            f"the cluster's configuration ({KEY}) cannot be read",
+            f"the cluster's configuration ({CLUSTER_KEY}) cannot be read",
             remedy="Use an account that is a local administrator of every node.",
         )
     return _parse_tables(session, read_configuration(tree), answers.outputs)
@@ -253,7 +253,7 @@ def _build_state(
             )
     quorum = next((row for row in resources if row.name == configuration.quorum_resource), None)
     if quorum is None:
-        raise Unreadable(f"the registry ({KEY}\\Quorum) does not name the cluster's quorum resource")
+        raise Unreadable(f"the registry ({CLUSTER_KEY}\\Quorum) does not name the cluster's quorum resource")
     node_words = {row.name: row.word for row in nodes}
     words = learn_words(quorum.word, node_words[quorum.owner], {row.word for row in groups})
     node_numbers = {row.name: row.id for row in nodes}
@@ -300,7 +300,7 @@ def _owner_restriction(members: dict[str, ResourceConfiguration]) -> Hold | None
 
     A group can only move to nodes that are possible owners of all of its resources, so one resource is sufficient.
     """
-    name = attendant_of(members)
+    name = system_attendant_of(members)
     return None if name is None else {"resource": name, "possible_owners": members[name].possible_owners}
 
 

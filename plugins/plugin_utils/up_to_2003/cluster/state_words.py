@@ -42,7 +42,7 @@ def states_by_word(kind: str) -> Mapping[str, str]:
 
 @dataclass(frozen=True)
 class StateWords:
-    """The dictionary, and the words that were learnt from this cluster (kind -> word -> state)."""
+    """The dictionary data/words.yml, and the words that were learnt from this cluster (kind -> word -> state)."""
 
     learnt: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 

@@ -6,15 +6,15 @@
 from __future__ import annotations
 
 from ...hosts.session import Session
-from ..cluster.model import Observed
+from ..cluster.model import ObservedState
 from ..cluster.state_reader import read_cluster
 
 
-def observed_group(session: Session, name: str, *, resources: bool = False) -> Observed:
+def observed_group(session: Session, name: str, *, resources: bool = False) -> ObservedState:
     """Return owner and state of a cluster group, and the states of its resources, in the format of a step."""
     state = read_cluster(session)
     group = state.groups[state.find_group(name) or name]
-    observed: Observed = {"owner": group.owner, "state": group.state}
+    observed: ObservedState = {"owner": group.owner, "state": group.state}
     if resources:
         observed["resources"] = {key: resource.state for key, resource in state.resources_of(name).items()}
     return observed

@@ -68,7 +68,7 @@ def query(
     Any user can fill an event log, whose newest entries come first [R], so the first ``_MAX_OBJECTS`` of them are
     enough.
 
-    Any other query that proves slow is repeated as a slow one, unless the caller can get the result ``has_fallback``.
+    Any other query that proves slow is repeated as a slow one, unless the caller ``has_fallback``.
     """
     resource = f"{_WMI}{namespace}/*"
     if slow:
@@ -87,7 +87,7 @@ def query(
 def _read(
     ask: Ask, resource: str, wql: str, *, slow: bool, has_fallback: bool, tries: int, seconds: int | None = None
 ) -> list[Instance]:
-    """Return the instances of one query. ``seconds``: for each Pull, instead of the usual time. Raises _Ended."""
+    """Return the instances of one query. ``seconds``: timeout of each Pull, if not the usual. Raises _QueryEnded."""
     answer = None
     first_are_enough = slow
     if not slow:
@@ -99,7 +99,7 @@ def _read(
             slow = True
     if answer is None:
         # The host is busy, so even the empty response may be late.
-        answer = _enumerate(partial(patiently, ask), resource, wql, at_once=False)
+        answer = _enumerate(partial(ask_with_longer_retry, ask), resource, wql, at_once=False)
     instances, context = page(answer)
     objects_left = _MAX_OBJECTS
     while context is not None:
@@ -141,7 +141,7 @@ def _pull(ask: Ask, resource: str, context: str, seconds: int | None, tries: int
     raise AssertionError("unreachable")
 
 
-def patiently(ask: Ask, request: Request) -> Element:
+def ask_with_longer_retry(ask: Ask, request: Request) -> Element:
     """Send a request that changes nothing, and repeat it with the longest timeout if the default was too short."""
     try:
         return ask(request)

@@ -28,7 +28,7 @@ _ACCOUNT_REFUSED = frozenset({86, 1326, 1327, 1328, 1329, 1330, 1331, 1793, 1907
 
 
 def open_share(session: WindowsSession, share: str, user: str, password: str) -> bool:
-    """Implement ``ChannelDefaults.open_share``."""
+    """Connect the shell of a session to a share. Return False if WMI cannot do it. Raises CommandFailed."""
     not_visible = f"a shell of {session.host} does not see {share}, which WMI has opened"
     reason = not_visible
     mapping: dict[str, str | bool] = {"RemotePath": share, "UserName": user, "Password": password, "Persistent": False}

@@ -51,7 +51,7 @@ class Difference(TypedDict):
 
 @cache
 def policy_data() -> _Policy:
-    """Return the facts about the maps (data/connector_maps.yml)."""
+    """Return where the directory has the maps (data/connector_maps.yml)."""
     table: _Policy = load_data("connector_maps.yml")
     return table
 

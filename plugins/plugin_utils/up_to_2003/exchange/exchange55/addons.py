@@ -158,9 +158,9 @@ class _AddonUpgrade:
         self.password = password
         self.service_timeout = service_timeout
         self.limit = limit
-        self.addon_facts: dict[str, Any] = exchange55_data()["addons"][name]
+        self.addon_data: dict[str, Any] = exchange55_data()["addons"][name]
         root = (source or rf"{session.run_path(update['id'])}\files").rstrip("\\")
-        self.folder = rf"{root}\{self.addon_facts['folder']}"
+        self.folder = rf"{root}\{self.addon_data['folder']}"
         self.source_given = source is not None
         self.setup_job = _setup_job(session, name)
         self.job_is_running = False
@@ -174,7 +174,7 @@ class _AddonUpgrade:
             running_installers := running_on(self.session, [*CONFLICTING, *self.update["processes"]])
         ):
             raise Refused(
-                f"{self.addon_facts['title']} Setup was not started: {', '.join(running_installers)} is running on "
+                f"{self.addon_data['title']} Setup was not started: {', '.join(running_installers)} is running on "
                 f"{self.session.host}",
                 remedy="Wait for it to finish.",
             )
@@ -184,11 +184,11 @@ class _AddonUpgrade:
         self, state: JobState, method: str, line: str | None, operator_options: OperatorOptions | None
     ) -> tuple[int | None, list[dict[str, str]]]:
         """Run the add-on's setup, and return its exit code (None if an operator ran it) and the problems."""
-        setup = f"{self.folder}\\{self.addon_facts['setup']}"
+        setup = f"{self.folder}\\{self.addon_data['setup']}"
         if state.phase in IDLE:
             command_line = None
             if method != "operator":
-                title = str(self.addon_facts["title"])
+                title = str(self.addon_data["title"])
                 command_line = fill_folder(line, self.folder, title, "mailops_exchange_addon_commands")
             self._unpack(setup)
             if command_line is None:
@@ -201,7 +201,7 @@ class _AddonUpgrade:
 
     def _run_by_operator(self, setup: str, operator_options: OperatorOptions | None) -> None:
         session = self.session
-        title = self.addon_facts["title"]
+        title = self.addon_data["title"]
         call = Call(
             about=("addon", str(self.update["id"])),
             computer=session.host,
@@ -224,7 +224,7 @@ class _AddonUpgrade:
             is_upgraded,
             self.limit,
             operator_options,
-            programs=[self.addon_facts["setup"]],
+            programs=[self.addon_data["setup"]],
         )
 
     # ---- files that are copied ------------------------------------------------------------------------
@@ -232,11 +232,11 @@ class _AddonUpgrade:
     def replace_files(self, service: str) -> None:
         """Stop the service, and replace its files with those in the service pack."""
         session = self.session
-        files = self.addon_facts["files"]
+        files = self.addon_data["files"]
         program = addon_programs(session, [self.name])[self.name]
         if program is None:
             raise Refused(
-                f"the installation folder of {self.addon_facts['title']} cannot be read from the service {service}",
+                f"the installation folder of {self.addon_data['title']} cannot be read from the service {service}",
                 remedy="Copy its files manually, or set mailops_exchange_addons to leave.",
             )
         self._unpack(f"{self.folder}\\{files[-1]}")
@@ -252,7 +252,7 @@ class _AddonUpgrade:
             origin = f"{self.folder}\\{file}"
             target = f"{install_folder}\\{file}"
             line = command("copy", Raw("/y"), Raw("/b"), quote(origin), quote(target))
-            session.change(line, f"copying {file} of {self.addon_facts['title']}")
+            session.change(line, f"copying {file} of {self.addon_data['title']}")
             if session.file_size(target) != session.file_size(origin):
                 raise CommandFailed(
                     f"{target} was not copied completely on {session.host}",
@@ -269,7 +269,7 @@ class _AddonUpgrade:
             self.setup_job.report(f"exit code {exit_code}")
 
     def _start(self, job: SetupJob, line: str) -> JobState:
-        purpose = f"to unpack the service pack, or to run the setup of {self.addon_facts['title']}"
+        purpose = f"to unpack the service pack, or to run the setup of {self.addon_data['title']}"
         check_account(self.account, self.password, purpose, _REQUIRED_RIGHTS)
         return job.start([line.replace("%", "%%")], self.account, self.password, rights=_REQUIRED_RIGHTS)
 
@@ -302,12 +302,13 @@ class _AddonUpgrade:
     def _require_file(self, file: str, expected: Expected | None = None) -> None:
         if self.session.file_size(file) is None:
             error = Refused(
-                f"{self.addon_facts['title']} on {self.session.host} was not upgraded: there is no {file} in the "
+                f"{self.addon_data['title']} on {self.session.host} was not upgraded: there is no {file} in the "
                 "unpacked"
                 f" {self.update['title']}",
                 remedy="Unpack the whole service pack on the host and set its folder (mailops_exchange_addon_source),"
                 " or set mailops_exchange_addons to leave, and upgrade it manually.",
             )
+            # Always ends the task. A user's task in check mode does not fail, but reports the expected state.
             self.session.caller.stop(error, expected)
 
 

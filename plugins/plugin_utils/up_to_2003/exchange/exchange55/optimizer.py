@@ -176,8 +176,8 @@ def restore(session: Session, timeout: float) -> ServiceChanges:
     elif _is_running(session) or setup_job.job.observe().phase in ("armed", "running"):
         session.progress("the Performance Optimizer is still running, and will start the services that it has stopped")
         return {"changed": False, "before": {}, "after": {}}
-    before, gone = services55.start_again(session, state_file["stopped"], timeout, OPTIMIZER_FILE)
-    after = {name: entry["state"] for name, entry in state_file["stopped"].items() if name not in gone}
+    before, missing_services = services55.start_again(session, state_file["stopped"], timeout, OPTIMIZER_FILE)
+    after = {name: entry["state"] for name, entry in state_file["stopped"].items() if name not in missing_services}
     return {"changed": before != after, "before": before, "after": after}
 
 
@@ -197,11 +197,11 @@ def _start_job(
             f"the Performance Optimizer was not started: it is already running on {session.host}",
             remedy="Wait for it to finish.",
         )
-    exchange_facts = exchange55_data()
+    exchange_data = exchange55_data()
     running = services55.services_to_stop(session)
     # The services of an earlier attempt count as well, because it may have left some of them stopped.
     to_restart = {**running, **state_file["stopped"]}
-    not_running = [name for name in exchange_facts["services"]["core"] if name not in to_restart]
+    not_running = [name for name in exchange_data["services"]["core"] if name not in to_restart]
     if not_running:
         raise Refused(
             f"the Performance Optimizer was not started: {', '.join(not_running)} on {session.host} is not running",
@@ -220,7 +220,7 @@ def _start_job(
         services55.start_again(
             session, {name: to_restart[name] for name in left_stopped}, service_timeout, OPTIMIZER_FILE
         )
-    key_management = exchange_facts["services"]["key_management"]
+    key_management = exchange_data["services"]["key_management"]
     if key_management in to_restart:
         session.progress(f"stopping {key_management}, which would make the Performance Optimizer hang (Q263718)")
         session.stop_service(key_management, service_timeout)
@@ -271,10 +271,10 @@ def _program_and_log_paths(session: Session) -> tuple[str, str | None]:
             f"the Exchange installation folder on {session.host} cannot be read from {SETUP_KEY}",
             remedy="Run the Performance Optimizer manually.",
         )
-    optimizer_facts = exchange55_data()["optimizer"]
+    optimizer_data = exchange55_data()["optimizer"]
     return (
-        f"{install_root}\\{optimizer_facts['program']}",
-        f"{system_root}\\{optimizer_facts['log']}" if system_root else None,
+        f"{install_root}\\{optimizer_data['program']}",
+        f"{system_root}\\{optimizer_data['log']}" if system_root else None,
     )
 
 

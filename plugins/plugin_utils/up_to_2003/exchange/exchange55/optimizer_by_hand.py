@@ -31,7 +31,7 @@ def mark(session: Session, update: str) -> bool:
 
 
 def observe(session: Session) -> dict[str, Any] | None:
-    """Return the ``update`` after which it is due, and whether it ``ran`` on this host since, or None if not due."""
+    """Return the ``update`` after which the optimizer is due, and whether it ``ran`` here since. None: not due."""
     state_file = _read_state_file(session)
     if state_file is None:
         return None

@@ -46,7 +46,7 @@ class Addon(TypedDict):
 
 @cache
 def exchange55_data() -> dict[str, Any]:
-    """Return the facts about Exchange 5.5 (data/exchange55.yml)."""
+    """Return the services, add-ons and optimizer of Exchange 5.5 as data/exchange55.yml describes them."""
     table: dict[str, Any] = load_data("exchange55.yml")
     return table
 
@@ -131,8 +131,8 @@ def newest_build(exchange: Exchange, updates: Sequence[Update]) -> int:
 
 def read_addons(session: Session, build: int, services: Mapping[str, Service] | None = None) -> dict[str, Addon]:
     """Return the installed add-ons by name. ``build``: that of the service pack; see data/exchange55.yml."""
-    addon_facts = exchange55_data()["addons"]
-    service_by_addon = {name: entry["service"] for name, entry in addon_facts.items()}
+    addon_data = exchange55_data()["addons"]
+    service_by_addon = {name: entry["service"] for name, entry in addon_data.items()}
     if services is None:
         services = session.services(list(service_by_addon.values()))
     installed_services = {service.casefold() for service in services}

@@ -137,10 +137,10 @@ def restore(session: Session, timeout: float) -> RestoredServices:
         return {"changed": False, "before": {}, "after": {}, "gone": []}
     _wait_for_installers(session, timeout)
     _wait_until_settled(session, timeout)
-    before, gone = start_again(session, saved, timeout, SERVICES_FILE)
+    before, missing_services = start_again(session, saved, timeout, SERVICES_FILE)
     remove_json(session, SERVICES_FILE)
-    after = {name: entry["state"] for name, entry in saved.items() if name not in gone}
-    return {"changed": True, "before": before, "after": after, "gone": gone}
+    after = {name: entry["state"] for name, entry in saved.items() if name not in missing_services}
+    return {"changed": True, "before": before, "after": after, "gone": missing_services}
 
 
 def start_again(
@@ -152,7 +152,7 @@ def start_again(
     not start.
     """
     services = session.services(list(saved))
-    gone = [name for name in saved if name not in services]
+    missing_services = [name for name in saved if name not in services]
 
     def start(name: str) -> None:
         session.progress(f"starting {name} again")
@@ -170,9 +170,9 @@ def start_again(
         f"{path_of(session, state_file)} lists the services that were running",
         saved,
     )
-    for name in gone:
+    for name in missing_services:
         session.progress(f"the service {name} no longer exists and is skipped")
-    return {name: _running_or_stopped(service) for name, service in services.items()}, gone
+    return {name: _running_or_stopped(service) for name, service in services.items()}, missing_services
 
 
 def current_states(session: Session, names: Iterable[str]) -> dict[str, str]:
@@ -194,20 +194,20 @@ def check_not_clustered(session: Session) -> None:
 
 def _stop_core(session: Session) -> None:
     """Repeat `net stop MSExchangeSA /yes` until the services are stopped, and wait for the directory in between."""
-    service_facts = exchange55_data()["services"]
-    core = service_facts["core"]
+    service_data = exchange55_data()["services"]
+    core = service_data["core"]
     last_output: Output | None = None
     for attempt in range(_NET_STOP_ATTEMPTS):
-        _wait_until_settled(session, service_facts["directory_seconds"])
+        _wait_until_settled(session, service_data["directory_seconds"])
         if not _running_services(session, core):
             return
         session.progress(
-            f"net stop {core[0]} /yes{', again' if attempt else ''}: {service_facts['directory']} can take 15 minutes"
+            f"net stop {core[0]} /yes{', again' if attempt else ''}: {service_data['directory']} can take 15 minutes"
         )
         # NET accepts /YES in every language of Windows [R]. Its output is not parsed.
         line = command("net", "stop", core[0], Raw("/yes"))
         last_output = session.run(line, changes=True, timeout=_NET_TIMEOUT)
-    _wait_until_settled(session, service_facts["directory_seconds"])
+    _wait_until_settled(session, service_data["directory_seconds"])
     running = _running_services(session, core)
     if running:
         raise CommandFailed(

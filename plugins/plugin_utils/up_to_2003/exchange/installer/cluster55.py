@@ -24,7 +24,7 @@ from ....formats.incoming import read_as
 from ....formats.results import GroupResult, ObjectState
 from ....formats.update import Update
 from ....hosts.caller import Expected
-from ....hosts.computer import computer_name
+from ....hosts.computer import CLUSTER_SERVICE, computer_name
 from ....hosts.errors import CommandFailed, HostError, Refused
 from ....hosts.jobs import Job
 from ....hosts.process_names import running_on
@@ -33,8 +33,8 @@ from ....updates.kinds import kind_of
 from ...cluster import operations
 from ...cluster.model import ClusterState
 from ...cluster.run_and_wait import TRANSIENT_ERRORS
-from ...cluster.state_reader import SERVICE, read_cluster, require_group
-from .virtual_server import Unmet
+from ...cluster.state_reader import read_cluster, require_group
+from .virtual_server import UnmetPrecondition
 
 GENERIC_SERVICE = "Generic Service"
 """Type of the resources for services of Exchange 5.5 [V, Q290651]. Later versions have their own types."""
@@ -42,7 +42,7 @@ INSTALLERS = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that must not run while a service pack is installed [V, KB 328839]."""
 _SERVICE_START_SECONDS = 300.0
 _SERVICE_RUNS = Expected("the Cluster service runs", "cluster_service")
-_KEPT_TYPES = frozenset(kind.lower() for kind in operations.STAY_ONLINE_TYPES)
+_STAY_ONLINE_TYPES = frozenset(kind.lower() for kind in operations.STAY_ONLINE_TYPES)
 
 
 def find_exchange_group(cluster: ClusterFacts) -> str | None:
@@ -51,6 +51,7 @@ def find_exchange_group(cluster: ClusterFacts) -> str | None:
     It is recognised by the service of one of its resources, not by a name.
     """
     for name, group in cluster["groups"].items():
+        # ``hold`` names the group's System Attendant resource.
         hold = group["hold"]
         if group["virtual_server"] and hold and cluster["resources"][hold["resource"]]["type"] == GENERIC_SERVICE:
             return name
@@ -99,7 +100,7 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
 
     ``peers``: current results of ``read_node`` on the other nodes.
     """
-    service = session.services([SERVICE]).get(SERVICE)
+    service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
     if service is None or (service.state == "stopped" and service.start_type == "disabled"):
         return
     this_node = computer_name(session)
@@ -118,12 +119,13 @@ def check_may_install(session: Session, update: Update, peers: Sequence[NodeRepo
             f"{update['id']} is not installed on {this_node}: {'; '.join(reason.what for reason in reasons)}",
             remedy=remedy,
         )
+        # Raises the error, unless a user's task in check mode may assume the expected state.
         session.caller.refuse(error, *(reason.expected for reason in reasons))
 
 
 def installation_obstacles(
     update: Update, this_node: str, own_view: ClusterFacts | None, peers: Sequence[NodeReport]
-) -> list[Unmet]:
+) -> list[UnmetPrecondition]:
     """Return the reasons why the update must not be installed on the node ``this_node`` now, each with a remedy.
 
     ``own_view``: the cluster as this node sees it, or None while its Cluster service is stopped. ``peers``: results of
@@ -136,11 +138,15 @@ def installation_obstacles(
     )
     if view is None:
         what = "no node reports the owner of the group with Exchange"
-        return [Unmet(what, "Start the Cluster service on the other node.", _SERVICE_RUNS if peers else None)]
+        return [
+            UnmetPrecondition(what, "Start the Cluster service on the other node.", _SERVICE_RUNS if peers else None)
+        ]
     group = find_exchange_group(view)
     if group is None:
         return [
-            Unmet("the cluster has no Exchange 5.5 group", "Make sure that the host is a node of the correct cluster.")
+            UnmetPrecondition(
+                "the cluster has no Exchange 5.5 group", "Make sure that the host is a node of the correct cluster."
+            )
         ]
     peer_by_name = {peer["node"].casefold(): peer for peer in peers}
     reasons = []
@@ -150,12 +156,14 @@ def installation_obstacles(
             continue
         if peer is None:
             reasons.append(
-                Unmet(f"it is unknown whether an installer is running on {node}", f"Check that {node} responds.")
+                UnmetPrecondition(
+                    f"it is unknown whether an installer is running on {node}", f"Check that {node} responds."
+                )
             )
         elif peer["installing"]:
             running_installers = ", ".join(peer["installing"])
             reasons.append(
-                Unmet(
+                UnmetPrecondition(
                     f"{running_installers} is running on {node}",
                     f"Let it finish on {node}: nodes are updated one by one.",
                 )
@@ -163,20 +171,21 @@ def installation_obstacles(
     owns_group = view["groups"][group]["owner"].casefold() == this_node.casefold()
     if owns_group and own_view is None:
         reasons.append(
-            Unmet(
+            UnmetPrecondition(
                 f"the node owns {group}, and its Cluster service is stopped",
                 "Start the Cluster service.",
                 _SERVICE_RUNS,
             )
         )
-    if kind_of(update).cluster55 == "in_place":
+    is_service_pack = kind_of(update).cluster55 == "in_place"
+    if is_service_pack:
         return reasons + _service_pack_obstacles(update, view, group, owns_group, peer_by_name)
     return reasons + _hotfix_obstacles(view, group, owns_group, own_view)
 
 
 def _service_pack_obstacles(
     update: Update, view: ClusterFacts, group: str, owns_group: bool, peer_by_name: Mapping[str, NodeReport]
-) -> list[Unmet]:
+) -> list[UnmetPrecondition]:
     group_facts = view["groups"][group]
     reasons = []
     if group_facts["state"] != "online":
@@ -185,7 +194,7 @@ def _service_pack_obstacles(
         not_online = _resources_in_other_states(view, group, ("online",))
     if not_online:
         online = Expected(f"{group} is online", "cluster_group")
-        reasons.append(Unmet(", ".join(not_online), f"Bring {group} online on its current node.", online))
+        reasons.append(UnmetPrecondition(", ".join(not_online), f"Bring {group} online on its current node.", online))
     owner_report = peer_by_name.get(group_facts["owner"].casefold())
     if (
         not owns_group
@@ -193,7 +202,7 @@ def _service_pack_obstacles(
         and not has_update(update, read_as(Exchange, owner_report["exchange"], owner_report["node"]))
     ):
         reasons.append(
-            Unmet(
+            UnmetPrecondition(
                 f"{group_facts['owner']}, which owns {group}, does not have it yet",
                 f"Update {group_facts['owner']} first; {group} is not moved for a service pack.",
                 Expected(f"{group_facts['owner']} has the update", "update_install"),
@@ -202,33 +211,35 @@ def _service_pack_obstacles(
     return reasons
 
 
-def _hotfix_obstacles(view: ClusterFacts, group: str, owns_group: bool, own_view: ClusterFacts | None) -> list[Unmet]:
+def _hotfix_obstacles(
+    view: ClusterFacts, group: str, owns_group: bool, own_view: ClusterFacts | None
+) -> list[UnmetPrecondition]:
     if not owns_group or own_view is None:
         what = f"{view['groups'][group]['owner']} owns {group} and the disks of Exchange"
         moved = Expected(f"{group} is offline and on this node", "cluster_group")
-        return [Unmet(what, f"Move {group}, which is offline, to this node first.", moved)]
+        return [UnmetPrecondition(what, f"Move {group}, which is offline, to this node first.", moved)]
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
-    not_offline = _resources_in_other_states(own_view, group, ("offline",), exchange=True)
+    not_offline = _resources_in_other_states(own_view, group, ("offline",), of_exchange=True)
     reasons = [
-        Unmet(what, f"Take the resources of {group} offline, except addresses, names and disks.", offline)
+        UnmetPrecondition(what, f"Take the resources of {group} offline, except addresses, names and disks.", offline)
         for what in not_offline
     ]
     reasons += [
-        Unmet(what, f"Bring the addresses, names and disks of {group} online on this node.", offline)
-        for what in _resources_in_other_states(own_view, group, ("online",), exchange=False)
+        UnmetPrecondition(what, f"Bring the addresses, names and disks of {group} online on this node.", offline)
+        for what in _resources_in_other_states(own_view, group, ("online",), of_exchange=False)
     ]
     return reasons
 
 
 def _resources_in_other_states(
-    view: ClusterFacts, group: str, states: Iterable[str], exchange: bool | None = None
+    view: ClusterFacts, group: str, states: Iterable[str], of_exchange: bool | None = None
 ) -> list[str]:
-    """Return the group's resources in other states. ``exchange``: only Exchange's own ones, or only all others."""
+    """Describe the group's resources in other states. ``of_exchange``: only Exchange's own, or only the others."""
     return [
         f"{name} is {_state_as_text(resource['state'])}"
         for name, resource in view["resources"].items()
         if resource["group"] == group
-        and (exchange is None or exchange == (resource["type"].lower() not in _KEPT_TYPES))
+        and (of_exchange is None or of_exchange == (resource["type"].lower() not in _STAY_ONLINE_TYPES))
         and resource["state"] not in states
     ]
 

@@ -245,6 +245,7 @@ def _command_lines(
                 remedy="Unpack it on the host and specify its folder ADC\\I386 in mailops_exchange_connector_source, or"
                 " use the operator method.",
             )
+            # Always ends the task. A user's task in check mode does not fail, but reports the expected state.
             session.caller.stop(error, package_copied(session, update) if update["extract"] else None)
         lines.append(fill(update["extract"], update, package, session.run_path(update["id"])))
     lines += [

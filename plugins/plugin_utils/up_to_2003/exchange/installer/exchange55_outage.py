@@ -18,14 +18,14 @@ from ....exchange.installer.virtual_server_troubles import explain_failures
 from ....formats.cluster import ServerEvent
 from ....formats.cluster_node import NodeReport
 from ....formats.update import Update
-from ....hosts.computer import computer_name
+from ....hosts.computer import CLUSTER_SERVICE, computer_name
 from ....hosts.errors import ConnectionLost, HostError, Unreachable, WaitTimeout
 from ....hosts.session import Session
 from ....updates.kinds import kind_of
 from ....updates.procedures import procedure_for
 from ...cluster import operations
 from ...cluster.run_and_wait import STABLE_READINGS, TRANSIENT_ERRORS
-from ...cluster.state_reader import SERVICE, read_cluster
+from ...cluster.state_reader import read_cluster
 from .cluster55 import find_exchange_group, read_when_ready, services_of
 
 
@@ -124,9 +124,10 @@ def install_on_node(
 
 def _outage_to_watch(session: Session, update: Update) -> Outage | None:
     """Return the outage to record if a service pack is installed on the node that owns the group, or else None."""
-    if procedure_for(update).needs_empty_node or kind_of(update).cluster55 != "in_place":
+    is_service_pack = kind_of(update).cluster55 == "in_place"
+    if procedure_for(update).needs_empty_node or not is_service_pack:
         return None
-    service = session.services([SERVICE]).get(SERVICE)
+    service = session.services([CLUSTER_SERVICE]).get(CLUSTER_SERVICE)
     if service is None or service.state == "stopped":
         return None
     state = read_when_ready(session)

@@ -55,13 +55,13 @@ _CONFIGURE_DIRECTORY = "Configure the directory (address, user, password)."
 
 
 @dataclass(frozen=True)
-class Unmet:
+class UnmetPrecondition:
     """A precondition of the upgrade that is not met, and how to meet it."""
 
     what: str
     remedy: str
     expected: Expected | None = None
-    """None if no module meets it."""
+    """The state that meets it, and the module that establishes this state. None if no module does."""
 
 
 class ServerDirectory(Protocol):
@@ -105,6 +105,7 @@ def upgrade(
         raise Refused(f"{method} is not a valid upgrade method", remedy="Use command or operator.")
     if not update["upgrades_virtual_server"]:
         raise Refused(f"{update['id']} does not require a virtual server upgrade", remedy="Omit this step.")
+    # "menu": by an entry of Cluster Administrator, as in Exchange 2003.
     if procedure_for(update).upgrade != "menu":
         raise Refused(
             f"an Exchange {update['product']} virtual server upgrades itself",
@@ -119,6 +120,7 @@ def upgrade(
         error = Refused(
             f"the Cluster service of this node is {state.service}", remedy="Start the Cluster service on the node."
         )
+        # Always ends the task. A user's task in check mode does not fail, but reports the expected state.
         session.caller.stop(error, expect_service_running(session, state))
     name = state.find_group(group)
     if name is None:
@@ -147,6 +149,7 @@ def upgrade(
         )
         if not _is_for_node(update, node_level):
             raise refusal
+        # Raises the error, unless a user's task in check mode may assume the expected state.
         session.caller.refuse(refusal, *(precondition.expected for precondition in preconditions))
     exit_code: int | None = None
     call = None if method == "command" else _operator_call(name, network_name, node, update, session.caller)
@@ -246,8 +249,8 @@ def verify(
     return {**observed, "version": {"service_pack": entry["service_pack"], "build": entry["build"]}}
 
 
-def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_updated: bool) -> list[Unmet]:
-    """Return those of the article's preconditions that are not met.
+def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_updated: bool) -> list[UnmetPrecondition]:
+    """Return the preconditions of KB 328839 that are not met.
 
     The virtual server has to be on an updated node, which is this one. In its group the IP Address, Network Name and
     Physical Disk resources have to be online, and all others offline, also the System Attendant. The Distributed
@@ -258,10 +261,10 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
     if current.owner.lower() != node.lower():
         moved = Expected(f"{group} is on {node}", "cluster_group")
         what = f"it is on {current.owner}, and this node is {node}"
-        missing.append(Unmet(what, f"Move {group} to {node} first.", moved))
+        missing.append(UnmetPrecondition(what, f"Move {group} to {node} first.", moved))
     if not node_is_updated:
         updated = Expected(f"{node} has the update", "update_install")
-        missing.append(Unmet(f"{node} is not updated", f"Install the update on {node} first.", updated))
+        missing.append(UnmetPrecondition(f"{node} is not updated", f"Install the update on {node} first.", updated))
     offline = Expected(f"only the addresses, names and disks of {group} are online", "cluster_resource")
     kept_types = {kind.lower() for kind in STAY_ONLINE_TYPES}
     members = state.resources_of(group)
@@ -269,13 +272,15 @@ def unmet_preconditions(state: ClusterState, group: str, node: str, node_is_upda
         wanted = "online" if resource.type.lower() in kept_types else "offline"
         if resource.state != wanted:
             what = f"{name} is {resource.state} but must be {wanted}"
-            missing.append(Unmet(what, f"{'Bring' if wanted == 'online' else 'Take'} {name} {wanted}.", offline))
+            missing.append(
+                UnmetPrecondition(what, f"{'Bring' if wanted == 'online' else 'Take'} {name} {wanted}.", offline)
+            )
     if not any(resource.type == SYSTEM_ATTENDANT for resource in members.values()):
-        missing.append(Unmet("it has no System Attendant", "Specify the group of a virtual server."))
+        missing.append(UnmetPrecondition("it has no System Attendant", "Specify the group of a virtual server."))
     if not any(resource.type == _DTC_TYPE and resource.state == "online" for resource in state.resources.values()):
         coordinators = [name for name, resource in state.resources.items() if resource.type == _DTC_TYPE]
         missing.append(
-            Unmet(
+            UnmetPrecondition(
                 "no Distributed Transaction Coordinator resource of the cluster is online",
                 f"Bring {coordinators[0]} online." if coordinators else "Create one in the cluster.",
                 Expected(f"{coordinators[0]} is online", "cluster_group") if coordinators else None,

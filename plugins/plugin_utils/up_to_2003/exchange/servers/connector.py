@@ -43,7 +43,7 @@ class ConnectorData(TypedDict):
 
 @cache
 def connector_data() -> ConnectorData:
-    """Return the facts about the connector (data/connector.yml)."""
+    """Return the service, files and versions of the connector as data/connector.yml describes them."""
     table: ConnectorData = load_data("connector.yml")
     return table
 

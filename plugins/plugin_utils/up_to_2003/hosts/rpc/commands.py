@@ -42,7 +42,7 @@ from .smb import Broken
 from .smb_errors import RpcFailed, SmbFailed
 
 if TYPE_CHECKING:
-    from .connection import Connected
+    from .connection import ConnectedSession
     from .link import Link
 
 FOLDER = "run"
@@ -82,7 +82,7 @@ class Run:
 
     def __init__(
         self,
-        session: Connected,
+        session: ConnectedSession,
         lines: Sequence[str],
         *,
         changes: bool,
@@ -321,17 +321,17 @@ def _cannot_run(host: str, message: str, code: int | None) -> Unreachable:
     return error
 
 
-def prepare_root(session: Connected, link: Link, root: str) -> None:
+def prepare_root(session: ConnectedSession, link: Link, root: str) -> None:
     """Make the folder of all runs, restricted to administrators, and clean it up once in a session."""
-    if session.swept:
+    if session.old_runs_removed:
         return
     folder_acl.make(session, link, root.rpartition("\\")[0])
     link.files.make_dir(root)
-    sweep(session, link, root)
-    session.swept = True
+    remove_old_runs(session, link, root)
+    session.old_runs_removed = True
 
 
-def sweep(session: Connected, link: Link, root: str) -> None:
+def remove_old_runs(session: ConnectedSession, link: Link, root: str) -> None:
     """Delete the files of interrupted runs, but not those of a run for which a process may still wait."""
     now: float | None = None
     for entry in link.files.list(root) or []:

@@ -36,7 +36,7 @@ class _TimeProbe(Wire):
         """Do nothing."""
 
 
-class Connected(Session):
+class ConnectedSession(Session):
     """A session that opens its SMB connection with the first call."""
 
     def __init__(
@@ -60,7 +60,7 @@ class Connected(Session):
             trace=trace,
         )
         self.endpoint = endpoint
-        self.swept = False
+        self.old_runs_removed = False
         self._link: Link | None = None
         self._code_page_is_known = False
         if isinstance(self.clock, RehearsalClock):
@@ -140,19 +140,21 @@ class Connected(Session):
                     ) from None
         raise AssertionError("unreachable")
 
-    def attempt_and_record(self, what: str, of: str | list[str] | None, action: Callable[[Link], T], **about: Any) -> T:
-        """Run ``attempt`` and record the result for a capture. ``what``, ``of`` and ``about`` describe the request."""
-        return recording.record_answer("calls", self, (what, of, about), self.attempt(action))
+    def attempt_and_record(
+        self, what: str, subject: str | list[str] | None, action: Callable[[Link], T], **details: Any
+    ) -> T:
+        """Run ``attempt``, and record its result for a capture. The other arguments describe the request."""
+        return recording.record_answer("calls", self, (what, subject, details), self.attempt(action))
 
-    def alter(self, what: str, action: Callable[[Link], T], *, again: bool = True) -> T:
-        """Run an action that changes the host. ``again``: it is idempotent, and is repeated after a broken connection.
+    def alter(self, what: str, action: Callable[[Link], T], *, idempotent: bool = True) -> T:
+        """Run an action that changes the host. If it is ``idempotent``, it is repeated after a broken connection.
 
         Raises ReadOnlyViolation, and ConnectionLost if it is unknown whether the action has worked.
         """
         if self.read_only:
             raise ReadOnlyViolation(f"{what} on {self.host}: nothing is changed in a read-only session")
         self.trace(f"CHANGE {what}")
-        tries = 2 if again else 1
+        tries = 2 if idempotent else 1
         for number in range(1, tries + 1):
             link = self._link_for_change(what, is_retry=number > 1)
             self.mutated = True

@@ -27,7 +27,7 @@ _REQUIRED_INTERFACES = (
 )
 
 
-def of_session(session: RpcSession) -> Iterator[Finding]:
+def check_channel(session: RpcSession) -> Iterator[Finding]:
     """Yield the result of each check. After a failure, the checks that depend on it are skipped."""
     endpoint = session.endpoint
     try:

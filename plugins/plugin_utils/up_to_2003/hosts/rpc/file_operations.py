@@ -26,7 +26,7 @@ from .smb_errors import EXISTS, NOT_FOUND, SmbFailed
 from .version import file_version
 
 if TYPE_CHECKING:
-    from .connection import Connected
+    from .connection import ConnectedSession
     from .link import Link
 
 _REPORT_INTERVAL_SECONDS = 30.0
@@ -47,7 +47,7 @@ def _successor(path: str) -> str:
     return f"{path}.whole"
 
 
-def content(session: Connected, path: str) -> bytes | None:
+def content(session: ConnectedSession, path: str) -> bytes | None:
     """Return the bytes of a file, or of its ``.whole`` successor, or None if neither exists."""
 
     with _as_command_failure(f"reading {path}"):
@@ -55,23 +55,23 @@ def content(session: Connected, path: str) -> bytes | None:
         return data if data is not None else bytes_of(session, _successor(path))
 
 
-def bytes_of(session: Connected, path: str) -> bytes | None:
+def bytes_of(session: ConnectedSession, path: str) -> bytes | None:
     """Return the bytes of the file with exactly this name, or None if it does not exist."""
     return session.attempt_and_record("text", path, lambda link: link.files.read_bytes(path))
 
 
-def read(session: Connected, path: str) -> str | None:
+def read(session: ConnectedSession, path: str) -> str | None:
     """Return the text of a file, or None if it does not exist."""
     data = content(session, path)
     return None if data is None else session.decode(data)
 
 
-def lines(session: Connected, path: str) -> list[str]:
+def lines(session: ConnectedSession, path: str) -> list[str]:
     """Return the lines of a text file, or an empty list if it does not exist."""
     return (read(session, path) or "").splitlines()
 
 
-def search(session: Connected, path: str, phrases: Sequence[str]) -> tuple[int, list[tuple[int, str]]]:
+def search(session: ConnectedSession, path: str, phrases: Sequence[str]) -> tuple[int, list[tuple[int, str]]]:
     """Return the number of lines of a file, and the numbered lines that contain one of the phrases in any case."""
     text = lines(session, path)
     wanted = [phrase.lower() for phrase in phrases]
@@ -79,7 +79,7 @@ def search(session: Connected, path: str, phrases: Sequence[str]) -> tuple[int, 
     return len(text), hits
 
 
-def write(session: Connected, path: str, text: Sequence[str]) -> None:
+def write(session: ConnectedSession, path: str, text: Sequence[str]) -> None:
     """Write the lines to a file, and replace an existing one."""
     session.check_text("\n".join(text))
     data = "".join(f"{line}\r\n" for line in text).encode(session.encoding)
@@ -100,7 +100,7 @@ def write(session: Connected, path: str, text: Sequence[str]) -> None:
         session.alter(f"write {path}", replace)
 
 
-def write_new(session: Connected, path: str, text: Sequence[str]) -> bool:
+def write_new(session: ConnectedSession, path: str, text: Sequence[str]) -> bool:
     """Write a new file, and return False if it exists. The rename fails if the name is taken."""
     session.check_text("\n".join(text))
     data = "".join(f"{line}\r\n" for line in text).encode(session.encoding)
@@ -124,7 +124,7 @@ def write_new(session: Connected, path: str, text: Sequence[str]) -> bool:
         return session.alter(f"write {path}", create)
 
 
-def delete(session: Connected, path: str) -> None:
+def delete(session: ConnectedSession, path: str) -> None:
     """Delete a file, and what an interrupted writer has left of it."""
 
     def remove(link: Link) -> None:
@@ -135,16 +135,16 @@ def delete(session: Connected, path: str) -> None:
         session.alter(f"delete {path}", remove)
 
 
-def make_dir(session: Connected, path: str) -> None:
+def make_dir(session: ConnectedSession, path: str) -> None:
     """Make a folder and its parents. The folder of the runs is restricted to administrators."""
     parts = path.rstrip("\\").split("\\")
-    is_own = session.is_own(path)
-    place = session.run_folder if is_own else ""
+    is_in_run_folder = session.is_in_run_folder(path)
+    run_folder = session.run_folder if is_in_run_folder else ""
 
     def make(link: Link) -> None:
-        if is_own:
-            folder_acl.make(session, link, place)
-        existing_depth = len(place.split("\\")) if is_own else 1
+        if is_in_run_folder:
+            folder_acl.make(session, link, run_folder)
+        existing_depth = len(run_folder.split("\\")) if is_in_run_folder else 1
         for count in range(existing_depth + 1, len(parts) + 1):
             link.files.make_dir("\\".join(parts[:count]))
 
@@ -152,19 +152,19 @@ def make_dir(session: Connected, path: str) -> None:
         session.alter(f"make folder {path}", make)
 
 
-def size(session: Connected, path: str) -> int | None:
+def size(session: ConnectedSession, path: str) -> int | None:
     """Return the size of a file in bytes, or None if there is no such file."""
     with _as_command_failure(f"checking {path}"):
         listed = entry(session, path)
     return None if listed is None or listed.is_dir else listed.size
 
 
-def entry(session: Connected, path: str) -> DirEntry | None:
+def entry(session: ConnectedSession, path: str) -> DirEntry | None:
     """Return the directory entry of a file or folder, or None if it does not exist."""
     return session.attempt_and_record("file", path, lambda link: link.files.entry(path))
 
 
-def digest(session: Connected, path: str, algorithm: str) -> str:
+def digest(session: ConnectedSession, path: str, algorithm: str) -> str:
     """Return the hash of a file, which is read over SMB. After a broken connection the reading continues."""
     if algorithm not in ("sha256", "sha1", "md5"):
         raise Refused(f"{algorithm} is not supported; expected sha256, sha1 or md5")
@@ -188,7 +188,7 @@ def digest(session: Connected, path: str, algorithm: str) -> str:
     return hashing.hexdigest()
 
 
-def version(session: Connected, path: str) -> str | None:
+def version(session: ConnectedSession, path: str) -> str | None:
     """Return the version of a program, or None if it has none or cannot be read."""
 
     def read_version(link: Link) -> str | None:
@@ -208,7 +208,7 @@ def _read_fully(files: Files, handle: Handle, offset: int, count: int) -> bytes:
     return data
 
 
-def move(session: Connected, path: str, to: str) -> None:
+def move(session: ConnectedSession, path: str, to: str) -> None:
     """Rename a file, and replace an existing one with the new name. It is idempotent."""
 
     def rename(link: Link) -> None:
@@ -222,7 +222,7 @@ def move(session: Connected, path: str, to: str) -> None:
         session.alter(f"rename {path} to {to}", rename)
 
 
-def put(session: Connected, local: str, remote: str) -> None:
+def put(session: ConnectedSession, local: str, remote: str) -> None:
     """Copy a file of the control node to the host."""
     try:
         source = Path(local).open("rb")  # noqa: SIM115  # closed by the block below
@@ -235,7 +235,7 @@ def put(session: Connected, local: str, remote: str) -> None:
         send(session, source, local, remote)
 
 
-def send(session: Connected, source: BinaryIO, name: str, remote: str) -> None:
+def send(session: ConnectedSession, source: BinaryIO, name: str, remote: str) -> None:
     """Copy an open file to the host. An incomplete copy there is resumed if its last part is equal to the source.
 
     The caller has to verify the complete file by ``file_hash``. ``name``: name of the file in messages.
@@ -268,7 +268,7 @@ def send(session: Connected, source: BinaryIO, name: str, remote: str) -> None:
         raise CommandFailed(f"copying {name} to {session.host} failed: {error.message}", remedy=error.remedy) from None
 
 
-def get(session: Connected, remote: str, local: str) -> None:
+def get(session: ConnectedSession, remote: str, local: str) -> None:
     """Copy a file of the host to the control node."""
     try:
         target = Path(local).open("wb")  # noqa: SIM115  # closed by the block below
@@ -298,7 +298,7 @@ def _resumable_size(files: Files, source: BinaryIO, remote: str, remote_size: in
 
 
 def _transfer(
-    session: Connected,
+    session: ConnectedSession,
     what: str,
     action: Callable[[Link, Callable[[int, int], None]], None],
     bytes_done: Callable[[], int],
@@ -324,7 +324,7 @@ def _transfer(
     while True:
         try:
             if alters:
-                session.alter(what, lambda link: action(link, report), again=False)
+                session.alter(what, lambda link: action(link, report), idempotent=False)
             else:
                 session.attempt(lambda link: action(link, report), tries=1)
             return

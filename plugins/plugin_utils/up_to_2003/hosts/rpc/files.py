@@ -414,7 +414,7 @@ class Files:
             with suppress(SmbFailed, Broken):
                 self.close(handle)
 
-    def make_with(self, path: str, descriptor: bytes) -> bytes | None:
+    def make_dir_with_rights(self, path: str, descriptor: bytes) -> bytes | None:
         """Make a folder with this owner and access list. Return its actual descriptor, or None if it already exists.
 
         NT_TRANSACT_CREATE [V, MS-CIFS 2.2.7.1] sets the rights from the first moment. The name must begin at an even

@@ -14,14 +14,14 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from ....hosts.errors import Refused
-from ....hosts.legacy_folder import AWAY, closed_away
+from ....hosts.legacy_folder import MOVED_PREFIX, moved_folders_restricted_key
 from ....hosts.rights import ADMINISTRATORS_ONLY, TRUSTED_UP_TO_2003, Rights
-from ....hosts.run_folder import Folder, closed_folder_key, secure_folder_advice, warn_no_file_rights
+from ....hosts.run_folder import Folder, folder_restricted_key, secure_folder_advice, warn_no_file_rights
 from .descriptors import descriptor, rights_of
 from .smb_errors import NOT_SUPPORTED, SmbFailed
 
 if TYPE_CHECKING:
-    from .connection import Connected
+    from .connection import ConnectedSession
     from .link import Link
 
 _FILE_ACL = tuple(replace(entry, flags=0) for entry in ADMINISTRATORS_ONLY)
@@ -47,39 +47,39 @@ def read_status(link: Link, path: str) -> Folder | None:
     return Folder(None if rights.why_untrusted() and not link.files.has_access_lists(path) else rights, is_link)
 
 
-def read_run_folder(link: Link, place: str) -> Folder | None:
+def read_run_folder(link: Link, run_folder: str) -> Folder | None:
     """Return who owns the folder of the runs, or None if it does not exist or is an empty one not yet restricted."""
-    status = read_status(link, place)
-    return None if status is not None and _is_unfinished(link, place, status) else status
+    status = read_status(link, run_folder)
+    return None if status is not None and _is_unfinished(link, run_folder, status) else status
 
 
-def _is_unfinished(link: Link, place: str, status: Folder) -> bool:
+def _is_unfinished(link: Link, run_folder: str, status: Folder) -> bool:
     rights = status.rights
     has_trusted_owner = not status.is_link and rights is not None and rights.owner.sid in rights.trusted
     return (
         has_trusted_owner
         and bool(rights and rights.why_untrusted(folder=True, adding=True))
-        and not link.files.list(place)
+        and not link.files.list(run_folder)
     )
 
 
-def make(session: Connected, link: Link, place: str) -> None:
+def make(session: ConnectedSession, link: Link, run_folder: str) -> None:
     """Make the folder of the runs, or restrict an existing one after checking it. Raises Refused, SmbFailed.
 
-    Folders that were put away there are restricted as well, unless an earlier run has done so.
+    Folders of earlier releases that were moved there are restricted as well, unless an earlier run has done so.
     """
-    is_new = _make_or_restrict(session, link, place)
-    fact_key = closed_away(session, place)
+    is_new = _make_or_restrict(session, link, run_folder)
+    fact_key = moved_folders_restricted_key(session, run_folder)
     if not session.run_facts.knows(fact_key):
-        entries = None if is_new else link.files.list(place)
+        entries = None if is_new else link.files.list(run_folder)
         for entry in entries or []:
-            if entry.is_dir and entry.name.startswith(AWAY):
-                restrict_put_away(session, link, f"{place}\\{entry.name}")
+            if entry.is_dir and entry.name.startswith(MOVED_PREFIX):
+                restrict_moved_folder(session, link, f"{run_folder}\\{entry.name}")
         session.run_facts.remember(fact_key)
 
 
-def restrict_put_away(session: Connected, link: Link, folder: str) -> None:
-    """Restrict a folder that was put away, with all of its content. Report what users can still read."""
+def restrict_moved_folder(session: ConnectedSession, link: Link, folder: str) -> None:
+    """Restrict an earlier release's moved folder, with all of its content. Report what users can still read."""
     try:
         status = read_status(link, folder)
         if status is None or status.is_link or status.rights is None or status.rights.is_administrators_only:
@@ -126,10 +126,10 @@ def _restrict_content(link: Link, folder: str) -> list[str]:
     return failed_paths
 
 
-def _make_or_restrict(session: Connected, link: Link, place: str) -> bool:
+def _make_or_restrict(session: ConnectedSession, link: Link, run_folder: str) -> bool:
     """Make or restrict the folder, and return whether it is new."""
-    data = link.files.make_with(place, descriptor())
-    fact_key = closed_folder_key(session, place)
+    data = link.files.make_dir_with_rights(run_folder, descriptor())
+    fact_key = folder_restricted_key(session, run_folder)
     is_new = data is not None
     is_restricted = (
         session.run_facts.knows(fact_key) if data is None else _parse_rights(link, data).is_administrators_only
@@ -137,29 +137,30 @@ def _make_or_restrict(session: Connected, link: Link, place: str) -> bool:
     if is_restricted:
         session.run_facts.remember(fact_key)
         return is_new
-    status = read_status(link, place)
+    status = read_status(link, run_folder)
     if status is not None and status.rights is None and is_new:
-        warn_no_file_rights(session, place)
+        warn_no_file_rights(session, run_folder)
     if status is not None and status.rights is not None and not status.rights.is_administrators_only:
         was_open = is_new or bool(status.rights.why_untrusted(folder=True, adding=True))
-        if was_open and not is_new and not _is_unfinished(link, place, status):
+        if was_open and not is_new and not _is_unfinished(link, run_folder, status):
             raise Refused(
-                f"{place} on {session.host} is not restricted to administrators", remedy=secure_folder_advice(place)
+                f"{run_folder} on {session.host} is not restricted to administrators",
+                remedy=secure_folder_advice(run_folder),
             )
-        before = link.files.descriptor(place)
-        if not _parse_rights(link, link.files.protect(place, descriptor())).is_administrators_only:
+        before = link.files.descriptor(run_folder)
+        if not _parse_rights(link, link.files.protect(run_folder, descriptor())).is_administrators_only:
             raise Refused(
-                f"{place} on {session.host} cannot be restricted to administrators, so nothing is written there",
+                f"{run_folder} on {session.host} cannot be restricted to administrators, so nothing is written there",
                 remedy="Check the properties of the server's Windows folder for what sets its permissions",
             )
-        if was_open and link.files.list(place):
+        if was_open and link.files.list(run_folder):
             # It was empty just now: an earlier run made it, or this one on a host that ignores the rights in that call.
             if before:
                 # The next run has to refuse the folder as well. In a restricted folder it would trust all files.
-                link.files.protect(place, before[0])
+                link.files.protect(run_folder, before[0])
             raise Refused(
-                f"files were placed in {place} on {session.host} before it was restricted to administrators",
-                remedy=secure_folder_advice(place),
+                f"files were placed in {run_folder} on {session.host} before it was restricted to administrators",
+                remedy=secure_folder_advice(run_folder),
             )
     session.run_facts.remember(fact_key)
     return is_new

@@ -17,12 +17,12 @@ from typing import TYPE_CHECKING
 from . import file_operations
 
 if TYPE_CHECKING:
-    from .connection import Connected
+    from .connection import ConnectedSession
 
 SUFFIX = ".proof"
 
 
-def save(session: Connected, path: str, digest: str) -> None:
+def save(session: ConnectedSession, path: str, digest: str) -> None:
     """Save the SHA-256 of a file in its current state."""
     if state := _size_and_time(session, path):
         size, written = state
@@ -30,7 +30,7 @@ def save(session: Connected, path: str, digest: str) -> None:
         file_operations.write(session, path + SUFFIX, [text])
 
 
-def read_hash(session: Connected, path: str) -> str | None:
+def read_hash(session: ConnectedSession, path: str) -> str | None:
     """Return the saved SHA-256, or None if there is no state file or the file has changed since."""
     text = file_operations.read(session, path + SUFFIX)
     if text is None:
@@ -46,13 +46,13 @@ def read_hash(session: Connected, path: str) -> str | None:
     return digest if is_sha256 and state == _size_and_time(session, path) else None
 
 
-def stamp(session: Connected, path: str) -> str | None:
+def stamp(session: ConnectedSession, path: str) -> str | None:
     """Return size and time of the last change of a file as text, or None if there is no such file."""
     state = _size_and_time(session, path)
     return None if state is None else f"{state[0]} {state[1]}"
 
 
-def _size_and_time(session: Connected, path: str) -> tuple[int, float] | None:
+def _size_and_time(session: ConnectedSession, path: str) -> tuple[int, float] | None:
     """Return size and time of the last change of a file, or None if there is no such file."""
     entry = file_operations.entry(session, path)
     return None if entry is None or entry.is_dir else (entry.size, entry.modified)

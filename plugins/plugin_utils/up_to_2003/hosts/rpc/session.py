@@ -35,7 +35,7 @@ from . import host as rpc_host
 from . import members as rpc_members
 from . import services as rpc_services
 from .commands import Run
-from .connection import Connected
+from .connection import ConnectedSession
 from .files import DirEntry
 from .link import Link
 from .share import Share
@@ -55,8 +55,8 @@ _STANDARD_LOGS = ("Application", "System", "Security")
 _OLD_LINE_LIMIT = 2047
 
 
-class RpcSession(Connected):
-    """A session by SMB 1 and MS-RPC. Its base class ``Connected`` manages the connection."""
+class RpcSession(ConnectedSession):
+    """A session by SMB 1 and MS-RPC. Its base class ``ConnectedSession`` manages the connection."""
 
     copies_files = True
     uses_console_programs = False
@@ -120,17 +120,17 @@ class RpcSession(Connected):
         """Prefetch nothing, because most requests are RPC calls and not command lines."""
 
     def registry_values(self, key: str) -> RegistryValues | None:
-        """Use the Remote Registry."""
+        """Return the values of a key by the Remote Registry, or None if it does not exist."""
         return self.attempt(lambda link: link.registry.values(key))
 
     def registry_many(self, keys: Sequence[str]) -> list[RegistryValues | None]:
-        """Use the Remote Registry."""
+        """Return the values of several keys by the Remote Registry."""
         return [self.registry_values(key) for key in keys]
 
     def registry_read(
         self, values: Sequence[str] = (), *, trees: Sequence[str] = (), subkeys: Sequence[str] = ()
     ) -> RegistryReading:
-        """Use the Remote Registry.
+        """Return values, trees and subkeys by the Remote Registry.
 
         A tree takes up to some thousand calls. A host may close a pipe several times meanwhile, so each key has its own
         attempts.
@@ -154,17 +154,17 @@ class RpcSession(Connected):
         return tree or None
 
     def _registry_key_and_subkeys(self, key: str) -> tuple[RegistryValues, list[str]] | None:
-        return self.attempt(lambda link: link.registry.whole(key))
+        return self.attempt(lambda link: link.registry.values_and_subkeys(key))
 
     def _registry_subkeys(self, key: str) -> list[str] | None:
         return self.attempt(lambda link: link.registry.subkeys(key))
 
     def registry_set(self, key: str, name: str, number: int | None) -> None:
-        """Use the Remote Registry."""
+        """Write a DWORD by the Remote Registry, or delete the value if ``number`` is None."""
         self.alter(f"registry {key} {name}: {number}", lambda link: link.registry.write(key, name, number))
 
     def services(self, names: Sequence[str]) -> dict[str, Service]:
-        """Use the service control manager."""
+        """Return those of the services that exist, from the service control manager."""
         return self.attempt_and_record("service", list(names), lambda link: rpc_services.read(link.pipes, names))
 
     def all_services(self) -> dict[str, Service]:
@@ -228,7 +228,7 @@ class RpcSession(Connected):
         limit: int = 50,
         errors: bool = False,
     ) -> list[Event]:
-        """Use the RPC interface of the event log."""
+        """Return entries of an event log by its RPC interface, newest first."""
         sources = names(source)
         numbers = None if ids is None else list(ids)
         if (source is not None and not sources) or numbers == []:
@@ -265,18 +265,18 @@ class RpcSession(Connected):
         return self._legacy_folder
 
     def rights(self, path: str) -> Rights:
-        """Use SMB. On a drive without access lists all files count as those of the runs; nothing proves otherwise."""
+        """Return a file's rights. On a drive without access lists it counts as ours: nothing proves otherwise."""
         status = self.attempt(lambda link: folder_acl.read_status(link, path))
         if status is None:
             raise Unreadable(f"there is no {path} on {self.host}")
         return status.rights or Rights(Account(ADMINISTRATORS), ADMINISTRATORS_ONLY)
 
     def folder(self, path: str) -> Folder | None:
-        """Use SMB."""
+        """Return the rights of the folder of the runs by SMB, or None if it does not exist."""
         return self.attempt(lambda link: folder_acl.read_run_folder(link, path))
 
     def is_link(self, path: str) -> bool:
-        """Use SMB."""
+        """Return whether a folder is a link to another one, by SMB."""
         status = self.attempt(lambda link: folder_acl.read_status(link, path))
         return status is not None and status.is_link
 
@@ -285,7 +285,7 @@ class RpcSession(Connected):
         return ""
 
     def find_files(self, folder: str, name: str) -> list[str]:
-        """Use SMB."""
+        """Return the full paths of all files of that name below a folder, by SMB."""
         paths = []
         for entry in self.list_dir(folder) or []:
             path = f"{folder}\\{entry.name}"
@@ -296,46 +296,46 @@ class RpcSession(Connected):
         return paths
 
     def move_folder(self, path: str, to: str) -> None:
-        """Use SMB, and restrict the folder to administrators afterwards, because it keeps its earlier rights."""
+        """Move a folder by SMB, then restrict it to administrators, because it keeps its earlier rights."""
 
         def move(link: Link) -> None:
             link.files.rename(path, to)
-            folder_acl.restrict_put_away(self, link, to)
+            folder_acl.restrict_moved_folder(self, link, to)
 
         self.alter(f"move {path} to {to}", move)
 
     # ---- files -----------------------------------------------------------------------------------------
 
     def read_text(self, path: str) -> str | None:
-        """Use SMB."""
+        """Return the text of a file, or None if it does not exist. The host itself reads one on another server."""
         return super().read_text(path) if _is_on_other_server(path) else file_operations.read(self, path)
 
     def read_texts(self, paths: Sequence[str]) -> list[str | None]:
-        """Use SMB."""
+        """Return the texts of several files, with None for a missing one."""
         return [self.read_text(path) for path in paths]
 
     def write_text(self, path: str, lines: Sequence[str]) -> None:
-        """Use SMB."""
+        """Write a text file by SMB, and replace an existing one."""
         file_operations.write(self, path, lines)
 
     def write_new(self, path: str, lines: Sequence[str]) -> bool:
-        """Use SMB."""
+        """Create a text file by SMB. Return False if it exists."""
         return file_operations.write_new(self, path, lines)
 
     def count_lines(self, paths: Sequence[str]) -> list[int]:
-        """Use SMB."""
+        """Return the number of lines of each file, or 0 if it does not exist."""
         return [len(file_operations.lines(self, path)) for path in paths]
 
     def search_lines(self, path: str, phrases: Sequence[str]) -> tuple[int, list[tuple[int, str]]]:
-        """Use SMB."""
+        """Return the number of lines of a file, and the numbered lines that contain a phrase."""
         return file_operations.search(self, path, phrases)
 
     def delete(self, path: str) -> None:
-        """Use SMB."""
+        """Delete a file by SMB, if it exists."""
         file_operations.delete(self, path)
 
     def make_dir(self, path: str) -> None:
-        """Use SMB."""
+        """Create a folder and its parents by SMB."""
         file_operations.make_dir(self, path)
 
     def list_dir(self, path: str) -> list[DirEntry] | None:
@@ -343,12 +343,12 @@ class RpcSession(Connected):
         return self.attempt_and_record("folder", path, lambda link: link.files.list(path))
 
     def file_names(self, folder: str) -> list[str] | None:
-        """Use SMB."""
+        """Return the names of the files in a folder, or None if it does not exist."""
         entries = self.list_dir(folder)
         return None if entries is None else [entry.name for entry in entries if not entry.is_dir]
 
     def file_size(self, path: str) -> int | None:
-        """Use SMB. The size of a file on another server's share is read by the host."""
+        """Return a file's size, or None if it does not exist. The host itself reads that of one on another server."""
         return super().file_size(path) if _is_on_other_server(path) else file_operations.size(self, path)
 
     def file_hash(self, path: str, algorithm: str = "sha256") -> str | None:
@@ -410,7 +410,7 @@ class RpcSession(Connected):
         return self.attempt_and_record("start", None, lambda link: rpc_host.boot_time(link.pipes))
 
     def free_space(self, drive: str) -> int | None:
-        """Use SMB, with the administrative share of the drive."""
+        """Return the free bytes of a drive by its administrative share, or None if it does not exist."""
         return self.attempt_and_record("drive", drive, lambda link: link.files.free_space(drive))
 
     def local_time(self) -> float:
@@ -436,9 +436,11 @@ class RpcSession(Connected):
         return self.attempt_and_record("rights", None, lambda link: rpc_services.may_create(link.pipes))
 
     def restart(self, delay: int, reason: str) -> None:
-        """Use the shutdown interface. The host shows the reason (at most 127 characters)."""
+        """Request a restart by the shutdown interface. The host shows the reason (at most 127 characters)."""
         self.alter(
-            f"restart in {int(delay)} s", lambda link: rpc_host.restart(link.pipes, delay, reason[:127]), again=False
+            f"restart in {int(delay)} s",
+            lambda link: rpc_host.restart(link.pipes, delay, reason[:127]),
+            idempotent=False,
         )
 
     def starter(self, folder: str, name: str) -> Starter:
@@ -447,7 +449,7 @@ class RpcSession(Connected):
 
     def diagnose(self) -> Iterator[diagnosis.Finding]:
         """Yield the results of the doctor's checks of this channel."""
-        yield from rpc_diagnosis.of_session(self)
+        yield from rpc_diagnosis.check_channel(self)
 
 
 def open_files(

@@ -17,7 +17,7 @@ from .commands import PREFIX, command_line
 from .smb_errors import RpcFailed, SmbFailed
 
 if TYPE_CHECKING:
-    from .connection import Connected
+    from .connection import ConnectedSession
     from .link import Link
 
 _LOGON_FAILED = 1069
@@ -35,9 +35,9 @@ class ServiceStarter(Starter):
     of every service, until the service is deleted.
     """
 
-    session: Connected
+    session: ConnectedSession
 
-    def __init__(self, session: Connected, folder: str, name: str) -> None:
+    def __init__(self, session: ConnectedSession, folder: str, name: str) -> None:
         """Create the starter; nothing is sent yet."""
         super().__init__(session, folder, name)
         # Replace letters that the name of a service must not contain, or that cause problems.
@@ -131,7 +131,7 @@ class ServiceStarter(Starter):
             rpc_services.start(link.pipes, self._service_name, session.clock.sleep)
 
         try:
-            session.alter(f"starting the service {self._service_name}", start, again=False)
+            session.alter(f"starting the service {self._service_name}", start, idempotent=False)
         except ConnectionLost as error:
             # The renamed file shows whether the job has started, even without the response.
             session.trace(f"still checking after: {error}")

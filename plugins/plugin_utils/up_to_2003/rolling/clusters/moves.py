@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Chooses the node that takes over a group, and the order of the nodes if they can carry any number of groups."""
+"""Chooses the node that takes over a group, and the order of the nodes if they can carry any number of groups.
+
+A group's home is the node on which it belongs after the update. A node's turn is its update.
+"""
 
 from __future__ import annotations
 
@@ -110,7 +113,7 @@ def choose_target(
 def turn_order(
     cluster: Cluster,
     waiting: Sequence[str],
-    done: Iterable[str],
+    updated_nodes: Iterable[str],
     homes: Mapping[str, str],
     old_targets: Mapping[str, Sequence[str]],
 ) -> list[str]:
@@ -124,7 +127,7 @@ def turn_order(
     before they are updated.
     """
     nodes = sorted(waiting, key=lambda node: _load_key(cluster, node))
-    already_updated = frozenset(done)
+    already_updated = frozenset(updated_nodes)
     owned = {node: cluster.virtual_servers_on(node) for node in nodes}
 
     def extra_outages(group: Group, node: str, updated: frozenset[str]) -> int:

@@ -2,7 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reads a cluster from the data of its nodes, and refuses states with which no plan may begin."""
+"""Reads a cluster from the facts of its nodes, and refuses states with which no plan may begin.
+
+The last argument of ``problems.add`` is the released name of the rule that is broken. ``seen``: every server has to be
+read. ``one-away``: only one node may be out of service. A virtual server is PARKED while only its IP Address, Network
+Name and Physical Disk are online, and MIXED while some resources of Exchange are online, too.
+"""
 
 from __future__ import annotations
 
@@ -19,12 +24,12 @@ from ....updates.problems import Problems
 from ....updates.procedures import PROCEDURES
 from ....updates.updates import Target, Updates
 
-STAYING_TYPES = frozenset({"IP Address", "Network Name", "Physical Disk"})
+STAY_ONLINE_TYPES = frozenset({"IP Address", "Network Name", "Physical Disk"})
 """Types of resources that stay online while a virtual server is upgraded [V, KB 328839]. All other resources in its
 group belong to Exchange or depend on it. The names of their types are not used."""
 STORE_TYPE = "Microsoft Exchange Information Store"
 CORE_TYPES = frozenset({STORE_TYPE, "Microsoft Exchange System Attendant"})
-"""Types without which a virtual server cannot serve [V, the types' names]; others: protocols, search, routing."""
+"""Types without which a virtual server is not in service [V, the types' names]; others: protocols, search, routing."""
 MENU_HINT = ' ("Upgrade Exchange Virtual Server", KB 842427)'
 COORDINATOR_TYPE = "Distributed Transaction Coordinator"
 NODE_STATES = frozenset({"up", "down", "paused", "joining", "unknown"})
@@ -207,7 +212,9 @@ def _read_state_file(
 def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], state_file: SavedOwners | None) -> Group:
     """Return a group. ``state_file``: the original owners of the groups, and their resources that were offline."""
     row = view["groups"][name]
-    resources = {key: resource for key, resource in view["resources"].items() if resource["group"] == name}
+    resources = {
+        resource_name: resource for resource_name, resource in view["resources"].items() if resource["group"] == name
+    }
     saved_owners = state_file["possible_owners"].get(name) if state_file else None
     left_offline = (
         _left_offline(resources) if state_file is None else tuple((state_file.get("offline") or {}).get(name, ()))
@@ -220,6 +227,7 @@ def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], stat
     if not possible and not resources:
         # A group without resources can be on any node.
         possible = tuple(sorted(spelling.values()))
+    # The System Attendant resource, by whose possible owners a run keeps a virtual server off unsuitable nodes.
     hold = row["hold"]
     resource_owners = tuple(sorted(known_nodes(hold["possible_owners"]))) if hold else ()
     original_owners = tuple(sorted(known_nodes(saved_owners))) if saved_owners is not None else resource_owners
@@ -227,14 +235,16 @@ def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], stat
         # The update restricts the group by this resource. Its other resources show the original possible owners.
         owner_sets = [
             set(known_nodes(resource["possible_owners"]))
-            for key, resource in resources.items()
-            if key != hold["resource"]
+            for resource_name, resource in resources.items()
+            if resource_name != hold["resource"]
         ]
         possible = tuple(node for node in original_owners if all(node in owner_set for owner_set in owner_sets))
     return Group(
         name=name,
         owner=spelling.get(str(row["owner"]).upper(), str(row["owner"])),
-        state=_group_state(row, [resource for key, resource in resources.items() if key not in left_offline]),
+        state=_group_state(
+            row, [resource for resource_name, resource in resources.items() if resource_name not in left_offline]
+        ),
         virtual_server=bool(row.get("virtual_server")),
         quorum=bool(row.get("quorum")),
         network_name=row["network_name"],
@@ -248,14 +258,18 @@ def _read_group(name: str, view: ClusterFacts, spelling: Mapping[str, str], stat
 
 
 def _left_offline(resources: Mapping[str, ResourceFacts]) -> tuple[str, ...]:
-    """Return resources that are offline on purpose while the virtual server serves, such as unused protocols."""
+    """Return resources that are offline on purpose while the virtual server is in service, such as unused protocols."""
     core_states = {
         resource["type"]: resource["state"] for resource in resources.values() if resource["type"] in CORE_TYPES
     }
     if STORE_TYPE not in core_states or set(core_states.values()) != {"online"}:
         return ()
-    others = {key: resource for key, resource in resources.items() if resource["type"] not in STAYING_TYPES}
-    return tuple(sorted(key for key, resource in others.items() if resource["state"] == "offline"))
+    others = {
+        resource_name: resource
+        for resource_name, resource in resources.items()
+        if resource["type"] not in STAY_ONLINE_TYPES
+    }
+    return tuple(sorted(resource_name for resource_name, resource in others.items() if resource["state"] == "offline"))
 
 
 def _group_state(row: GroupFacts, resources: list[ResourceFacts]) -> str:
@@ -270,15 +284,17 @@ def _group_state(row: GroupFacts, resources: list[ResourceFacts]) -> str:
         return "pending"
     if state != "partially_online" or not row.get("virtual_server"):
         return state
-    staying_are_online = [resource["state"] == "online" for resource in resources if resource["type"] in STAYING_TYPES]
-    others_are_online = [
-        resource["state"] == "online" for resource in resources if resource["type"] not in STAYING_TYPES
+    base_resources_online = [
+        resource["state"] == "online" for resource in resources if resource["type"] in STAY_ONLINE_TYPES
     ]
-    if not staying_are_online or not all(staying_are_online):
+    other_resources_online = [
+        resource["state"] == "online" for resource in resources if resource["type"] not in STAY_ONLINE_TYPES
+    ]
+    if not base_resources_online or not all(base_resources_online):
         return state
-    if all(others_are_online):
+    if all(other_resources_online):
         return ONLINE
-    return MIXED if any(others_are_online) else PARKED
+    return MIXED if any(other_resources_online) else PARKED
 
 
 def _with_version(

@@ -53,18 +53,20 @@ class Stage:
 
 
 def find_route(
-    model: Model, name: str, waiting: Sequence[str], done: Sequence[str], homes: Mapping[str, str], limit: int
+    model: Model, name: str, waiting: Sequence[str], updated_nodes: Sequence[str], homes: Mapping[str, str], limit: int
 ) -> list[Stage] | None:
     """Return the stages of the nodes in ``waiting``, or None if no route keeps to ``limit``.
 
-    A node that is already out of the cluster comes first. limit: maximum number of virtual servers on a node, or 0 for
-    no limit. A node that initially carries more keeps them, but gets no others. Raises NoWay if a virtual server cannot
-    leave its node in any order, whatever the limit.
+    ``name``: the cluster. ``homes``: virtual server -> the node on which it belongs at the end. ``limit``: maximum
+    number of virtual servers on a node, or 0 for no limit. A node that initially carries more keeps them, but gets no
+    others. A node that is already out of the cluster comes first. Raises NoRoute if a virtual server cannot leave its
+    node in any order, whatever the limit.
     """
     cluster = model.clusters[name]
     down = sorted(node for node in waiting if node not in cluster.up)
     up = [node for node in waiting if node in cluster.up]
-    ready = [*done, *down]
+    ready = [*updated_nodes, *down]
+    # Virtual server -> the nodes to which it can move before they are updated.
     old_targets = {
         group.name: [
             node
@@ -88,7 +90,7 @@ def find_route(
 def _stages_for_order(
     cluster: Cluster,
     order: Sequence[str],
-    done: Sequence[str],
+    updated_nodes: Sequence[str],
     homes: Mapping[str, str],
     old_targets: Mapping[str, Sequence[str]],
     limit: int,
@@ -96,7 +98,7 @@ def _stages_for_order(
     """Return the stages for a given order of nodes, with every virtual server moving to its best node."""
     stages = []
     for number, node in enumerate(order):
-        ready = [*done, *order[:number]]
+        ready = [*updated_nodes, *order[:number]]
         to_updated = []
         to_not_updated = []
         for group in cluster.virtual_servers_on(node):
@@ -122,19 +124,19 @@ class _Search:
         self,
         cluster: Cluster,
         order: Sequence[str],
-        done: Sequence[str],
+        updated_nodes: Sequence[str],
         homes: Mapping[str, str],
         old_targets: Mapping[str, Sequence[str]],
         limit: int,
     ) -> None:
         self.order = order
         self.limit = limit
-        self.initially_updated = frozenset(done)
+        self.initially_updated = frozenset(updated_nodes)
         self.groups = {group.name: group for group in cluster.virtual_servers}
         self.names = list(self.groups)
         self.owners = tuple(group.owner for group in self.groups.values())
         self.old_targets = {name: frozenset(nodes) for name, nodes in old_targets.items()}
-        nodes = [*done, *order]
+        nodes = [*updated_nodes, *order]
         self.targets = {
             # The owner is included, because a virtual server may return to it after its update.
             name: rank_targets(cluster, replace(group, owner=""), nodes, homes[name], order)

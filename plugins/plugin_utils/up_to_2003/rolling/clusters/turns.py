@@ -2,7 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The turns of a cluster: the order of its nodes, and the virtual servers that are moved in each turn."""
+"""The turns of a cluster: the order of its nodes, and the virtual servers that are moved in each turn.
+
+A turn is the update of one node. The draft is the plan in the making: it simulates each step that is added, so
+``draft.cluster`` returns the cluster as it will be at that point. ``waiting`` are the nodes that still need their turn.
+
+A virtual server is PARKED while only its IP Address, Network Name and Physical Disk are online, and MIXED while some
+resources of Exchange are online, too. Its home is the node on which it belongs after the update. To restrict it is to
+limit its possible owners to the nodes that support its version.
+"""
 
 from __future__ import annotations
 
@@ -88,72 +96,73 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
             )
 
 
-def cluster_turns(draft: Draft, name: str) -> list[Turn]:
+def cluster_turns(draft: Draft, cluster_name: str) -> list[Turn]:
     """Return the turns of a cluster in their order. Each is simulated after the previous one.
 
     The route of the virtual servers (``routes``) is searched for once, and again after an offline one had to be moved
     out of turn. Raises NoPlan if the possible owners or the limit allow no route.
     """
-    cluster = draft.cluster(name)
-    waiting = [node for node in cluster.nodes if needs_turn(draft.model.host_of(name, node), cluster)]
-    done = [node for node in cluster.nodes if node not in waiting]
-    updated_before = list(done)
+    cluster = draft.cluster(cluster_name)
+    waiting = [node for node in cluster.nodes if needs_turn(draft.model.host_of(cluster_name, node), cluster)]
+    updated_nodes = [node for node in cluster.nodes if node not in waiting]
+    updated_before = list(updated_nodes)
     turns: list[Turn] = []
-    offline = _moves_of_offline_servers(draft, name, done)
-    stages = [] if offline else _find_stages(draft, name, waiting, done)
-    unrestricted = _servers_to_restrict(draft, name, waiting)
+    offline = _moves_of_offline_servers(draft, cluster_name, updated_nodes)
+    stages = [] if offline else _find_stages(draft, cluster_name, waiting, updated_nodes)
+    unrestricted = _servers_to_restrict(draft, cluster_name, waiting)
     # One that waits for its upgrade is restricted in the turn of the next node, because the turn of an updated node
     # would upgrade it.
     upgraded = [group for group in unrestricted if cluster.groups[group].upgraded]
-    if offline or (upgraded and done) or (stages and stages[0].to_updated):
-        turn, stages = _first_turn(draft, name, offline, stages, upgraded, done)
+    if offline or (upgraded and updated_nodes) or (stages and stages[0].to_updated):
+        turn, stages = _first_turn(draft, cluster_name, offline, stages, upgraded, updated_nodes)
         turns.append(turn)
         unrestricted = [group for group in unrestricted if group not in upgraded]
     while stages:
         stage = stages.pop(0)
-        turn = _node_turn(draft, name, stage, [later.node for later in stages], done, unrestricted)
+        turn = _node_turn(draft, cluster_name, stage, [later.node for later in stages], updated_nodes, unrestricted)
         unrestricted = []
         waiting.remove(stage.node)
-        done.append(stage.node)
-        offline = _moves_of_offline_servers(draft, name, done)
-        turn["virtual_servers"] = _bring_offline_servers(draft, name, turn["host"], offline, done)
+        updated_nodes.append(stage.node)
+        offline = _moves_of_offline_servers(draft, cluster_name, updated_nodes)
+        turn["virtual_servers"] = _bring_offline_servers(draft, cluster_name, turn["host"], offline, updated_nodes)
         if offline:
-            stages = _find_stages(draft, name, waiting, done)
-        turn["virtual_servers"] += _bring_servers_of_next_node(draft, name, turn["host"], stages)
+            stages = _find_stages(draft, cluster_name, waiting, updated_nodes)
+        turn["virtual_servers"] += _bring_servers_of_next_node(draft, cluster_name, turn["host"], stages)
         turn["after"] = closing_steps(draft, turn["host"])
         if draft.options.canary:
+            # The state in which this turn leaves the groups.
             turn["leads_to"] = {
                 group.name: {"owner": group.owner, "state": group.reported_state}
-                for group in draft.cluster(name).groups.values()
+                for group in draft.cluster(cluster_name).groups.values()
             }
         turns.append(turn)
-    return leftover_turns(draft, name, updated_before) + turns
+    return leftover_turns(draft, cluster_name, updated_before) + turns
 
 
-def leftover_turns(draft: Draft, name: str, nodes: Sequence[str]) -> list[Turn]:
+def leftover_turns(draft: Draft, cluster_name: str, nodes: Sequence[str]) -> list[Turn]:
     """Return the turns of updated nodes on which an earlier run has left something to restore."""
-    hosts = [draft.cluster(name).hosts[node] for node in nodes]
+    hosts = [draft.cluster(cluster_name).hosts[node] for node in nodes]
     return [leftover_turn(draft, host) for host in hosts if has_leftover_work(draft, draft.model.hosts[host])]
 
 
-def _find_stages(draft: Draft, name: str, waiting: Sequence[str], done: Sequence[str]) -> list[Stage]:
+def _find_stages(draft: Draft, cluster_name: str, waiting: Sequence[str], updated_nodes: Sequence[str]) -> list[Stage]:
     """Return a route that keeps to the limits. Raises NoPlan with a change that would allow one.
 
     Exchange's rule of one virtual server on a node is ignored if there is no other way. The operator's limit is not.
     """
-    cluster = draft.cluster(name)
+    cluster = draft.cluster(cluster_name)
     operator_limit = draft.options.max_virtual_servers
-    homes = {group.name: draft.home(name, group) for group in cluster.virtual_servers}
+    homes = {group.name: draft.home(cluster_name, group) for group in cluster.virtual_servers}
 
     def find(limit: int) -> list[Stage] | None:
-        return find_route(draft.model, name, waiting, done, homes, limit)
+        return find_route(draft.model, cluster_name, waiting, updated_nodes, homes, limit)
 
     try:
         route = find(1) if cluster.one_virtual_server_per_node else None
         if route is None:
             route = find(operator_limit)
     except NoRoute as error:
-        raise _no_route_error(draft, name, error.group, error.node) from error
+        raise _no_route_error(draft, cluster_name, error.group, error.node) from error
     if route is not None:
         return route
     sufficient_limit = next(
@@ -172,18 +181,22 @@ def _find_stages(draft: Draft, name: str, waiting: Sequence[str], done: Sequence
         f"No update order was found that keeps every node within {operator_limit} virtual servers, the limit set by "
         "max_virtual_servers."
     )
-    raise NoPlan(f"No plan can be made. {name}: {what}", f"{remedy}.", [problem(name, what, f"{remedy}.", "limit")])
+    raise NoPlan(
+        f"No plan can be made. {cluster_name}: {what}",
+        f"{remedy}.",
+        [problem(cluster_name, what, f"{remedy}.", "limit")],
+    )
 
 
-def _no_route_error(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
+def _no_route_error(draft: Draft, cluster_name: str, group: Group, node: str) -> NoPlan:
     """Return the refusal for a group that cannot leave a node whose turn has come, with the owner list to change."""
-    cluster = draft.cluster(name)
+    cluster = draft.cluster(cluster_name)
     owner_texts = []
     for other in group.possible_owners:
         if other == node:
             continue
-        host = draft.model.host_of(name, other)
-        owner_host = draft.model.host_of(name, group.owner)
+        host = draft.model.host_of(cluster_name, other)
+        owner_host = draft.model.host_of(cluster_name, group.owner)
         if other not in cluster.up:
             owner_texts.append(f"{other} (out of the cluster)")
         elif group.virtual_server and not can_move_without_upgrade(group, owner_host, host):
@@ -197,10 +210,12 @@ def _no_route_error(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
         remedy = (
             f"Bring the possible owners of {group.name} to the same level, or manually move it to one where it starts"
         )
-    target = draft.target(name)
+    target = draft.target(cluster_name)
     up_owners = [other for other in group.possible_owners if other in cluster.up and other != node]
     other_version_nodes = [
-        other for other in up_owners if draft.model.host_of(name, other).lacks_virtual_server_update is group.upgraded
+        other
+        for other in up_owners
+        if draft.model.host_of(cluster_name, other).lacks_virtual_server_update is group.upgraded
     ]
     if group.virtual_server and other_version_nodes and target and len(draft.updates.specified) > 1:
         # It may be upgraded on a newer node, but not while that node still has to be freed for the next update. An
@@ -211,12 +226,12 @@ def _no_route_error(draft: Draft, name: str, group: Group, node: str) -> NoPlan:
         f"No possible owner of the group {group.name} can take it over from {node} at that point; besides {node} its "
         f"possible owners are {', '.join(owner_texts) or 'none'}."
     )
-    where = f"{name}/{group.name}"
+    where = f"{cluster_name}/{group.name}"
     remedy = f"{remedy}."
     return NoPlan(f"No plan can be made. {where}: {what}", remedy, [problem(where, what, remedy, "possible-owner")])
 
 
-def _servers_to_restrict(draft: Draft, name: str, waiting: Sequence[str]) -> list[str]:
+def _servers_to_restrict(draft: Draft, cluster_name: str, waiting: Sequence[str]) -> list[str]:
     """Return the virtual servers whose possible owners have to be changed now.
 
     These are online, and an earlier run has not restricted them, so the cluster could move them to a node that is too
@@ -224,8 +239,8 @@ def _servers_to_restrict(draft: Draft, name: str, waiting: Sequence[str]) -> lis
     may be upgraded although the directory does not show it, so that this is checked first.
     """
     to_restrict = []
-    for group in draft.cluster(name).virtual_servers:
-        wanted = set(draft.safe_resource_owners(name, group))
+    for group in draft.cluster(cluster_name).virtual_servers:
+        wanted = set(draft.safe_resource_owners(cluster_name, group))
         too_wide = set(group.resource_owners) - wanted
         too_narrow = wanted - set(group.resource_owners) and group.owner in waiting
         is_restricted = group.resource is None or not (too_wide or too_narrow)
@@ -236,85 +251,92 @@ def _servers_to_restrict(draft: Draft, name: str, waiting: Sequence[str]) -> lis
 
 def _first_turn(
     draft: Draft,
-    name: str,
+    cluster_name: str,
     offline: list[Move],
     stages: list[Stage],
     unrestricted: Sequence[str],
-    done: Sequence[str],
+    updated_nodes: Sequence[str],
 ) -> tuple[Turn, list[Stage]]:
     """Return the turn of an updated node that has to get virtual servers before the first update, and the other stages.
 
     The same turn restricts those in ``unrestricted`` to some nodes. It is preferably the turn of a node that owns one
     of them, unless that node still has its own turn.
     """
-    owners = [draft.cluster(name).groups[group].owner for group in unrestricted]
+    owners = [draft.cluster(cluster_name).groups[group].owner for group in unrestricted]
     first_targets = [node for unused, node in stages[0].to_updated] if stages else []
     receiving_nodes = [node for unused, node in offline] + first_targets
-    updated_owners = [owner for owner in owners if owner in done]
-    candidates = [*receiving_nodes, *updated_owners, *done]
+    updated_owners = [owner for owner in owners if owner in updated_nodes]
+    candidates = [*receiving_nodes, *updated_owners, *updated_nodes]
     node = candidates[0]
-    host = draft.cluster(name).hosts[node]
+    host = draft.cluster(cluster_name).hosts[node]
     reason = f"{node} is updated already; virtual servers are moved to it."
     if not receiving_nodes and node not in owners:
         reason = f"{node} is updated already; from there virtual servers on other nodes are kept on suitable nodes."
     turn = make_turn(draft, host, False, upgrade_connector(draft, host), reason)
     turn["virtual_servers"] = [
-        _bring_server(draft, name, host, group, draft.cluster(name).groups[group].owner, "") for group in unrestricted
+        _bring_server(draft, cluster_name, host, group, draft.cluster(cluster_name).groups[group].owner, "")
+        for group in unrestricted
     ]
-    turn["virtual_servers"] += _bring_offline_servers(draft, name, host, offline, done)
+    turn["virtual_servers"] += _bring_offline_servers(draft, cluster_name, host, offline, updated_nodes)
     if offline:
-        waiting = [node for node in draft.cluster(name).nodes if node not in done]
-        stages = _find_stages(draft, name, waiting, done)
-    turn["virtual_servers"] += _bring_servers_of_next_node(draft, name, host, stages)
+        waiting = [node for node in draft.cluster(cluster_name).nodes if node not in updated_nodes]
+        stages = _find_stages(draft, cluster_name, waiting, updated_nodes)
+    turn["virtual_servers"] += _bring_servers_of_next_node(draft, cluster_name, host, stages)
     turn["after"] = closing_steps(draft, host)
     return turn, stages
 
 
-def _moves_of_offline_servers(draft: Draft, name: str, done: Sequence[str]) -> list[Move]:
+def _moves_of_offline_servers(draft: Draft, cluster_name: str, updated_nodes: Sequence[str]) -> list[Move]:
     """Return the offline virtual servers that can be brought online on an updated node now."""
     moves = []
-    for group in draft.cluster(name).virtual_servers:
-        waits_on_updated_node = group.owner in done and (not group.upgraded or group.state != ONLINE)
-        if waits_on_updated_node or (group.owner not in done and group.state != ONLINE):
-            target = _updated_target(draft, name, group, done)
+    for group in draft.cluster(cluster_name).virtual_servers:
+        waits_on_updated_node = group.owner in updated_nodes and (not group.upgraded or group.state != ONLINE)
+        if waits_on_updated_node or (group.owner not in updated_nodes and group.state != ONLINE):
+            target = _updated_target(draft, cluster_name, group, updated_nodes)
             if target:
                 moves.append((group.name, target))
     return moves
 
 
-def _updated_target(draft: Draft, name: str, group: Group, done: Sequence[str]) -> str | None:
+def _updated_target(draft: Draft, cluster_name: str, group: Group, updated_nodes: Sequence[str]) -> str | None:
     """Return the updated node for a virtual server: its current one if that is updated, or else the best other one."""
-    if group.owner in done:
+    if group.owner in updated_nodes:
         return group.owner
-    cluster = draft.cluster(name)
-    return choose_target(cluster, group, done, draft.home(name, group), limit=draft.virtual_server_limit(name))
+    cluster = draft.cluster(cluster_name)
+    return choose_target(
+        cluster, group, updated_nodes, draft.home(cluster_name, group), limit=draft.virtual_server_limit(cluster_name)
+    )
 
 
 def _bring_offline_servers(
-    draft: Draft, name: str, host: str, offline: list[Move], done: Sequence[str]
+    draft: Draft, cluster_name: str, host: str, offline: list[Move], updated_nodes: Sequence[str]
 ) -> list[VirtualServerSteps]:
     """Add the steps of the offline virtual servers (KB 822582: one after the other, never two upgrades)."""
     sequences: list[VirtualServerSteps] = []
     for group, unused in offline:
-        current = draft.cluster(name).groups[group]
-        target = str(_updated_target(draft, name, current, done))
+        current = draft.cluster(cluster_name).groups[group]
+        target = str(_updated_target(draft, cluster_name, current, updated_nodes))
         reason = f"{group} is offline already: it comes first."
-        if current.owner in done:
+        if current.owner in updated_nodes:
             reason = f"{group} is offline and waits on the updated node {current.owner}."
-        sequences.append(_bring_server(draft, name, host, group, target, reason))
+        sequences.append(_bring_server(draft, cluster_name, host, group, target, reason))
     return sequences
 
 
-def _bring_server(draft: Draft, name: str, host: str, group: str, target: str, reason: str) -> VirtualServerSteps:
+def _bring_server(
+    draft: Draft, cluster_name: str, host: str, group: str, target: str, reason: str
+) -> VirtualServerSteps:
     """Move a virtual server to ``target``. ``back`` is its previous node if it could come online there again."""
-    current = draft.cluster(name).groups[group]
-    node_is_old = draft.model.host_of(name, current.owner).lacks_virtual_server_update
-    can_return = draft.target(name) is None or current.upgraded != node_is_old
+    current = draft.cluster(cluster_name).groups[group]
+    node_is_old = draft.model.host_of(cluster_name, current.owner).lacks_virtual_server_update
+    can_return = draft.target(cluster_name) is None or current.upgraded != node_is_old
     back = current.owner if current.owner != target and can_return else None
-    return {"group": group, "back": back, "steps": draft.bring_over(host, name, group, target, reason)}
+    return {"group": group, "back": back, "steps": draft.bring_over(host, cluster_name, group, target, reason)}
 
 
-def _bring_servers_of_next_node(draft: Draft, name: str, host: str, stages: list[Stage]) -> list[VirtualServerSteps]:
+def _bring_servers_of_next_node(
+    draft: Draft, cluster_name: str, host: str, stages: list[Stage]
+) -> list[VirtualServerSteps]:
     """Add the steps of the virtual servers that leave the node whose turn is next, or make room for those.
 
     The others stay on their nodes, so that each is offline only once, and as late as possible.
@@ -323,17 +345,22 @@ def _bring_servers_of_next_node(draft: Draft, name: str, host: str, stages: list
     if not stages:
         return sequences
     for group, target in stages[0].to_updated:
-        owner = draft.cluster(name).groups[group].owner
+        owner = draft.cluster(cluster_name).groups[group].owner
         node = stages[0].node
         reason = f"{group} leaves {node}, which is updated next."
         if owner != node:
             reason = f"{group} makes room on {owner} for the virtual servers of {node}, which is updated next."
-        sequences.append(_bring_server(draft, name, host, group, target, reason))
+        sequences.append(_bring_server(draft, cluster_name, host, group, target, reason))
     return sequences
 
 
 def _node_turn(
-    draft: Draft, name: str, stage: Stage, later: list[str], done: list[str], unrestricted: Sequence[str] = ()
+    draft: Draft,
+    cluster_name: str,
+    stage: Stage,
+    later: list[str],
+    updated_nodes: list[str],
+    unrestricted: Sequence[str] = (),
 ) -> Turn:
     """Return the turn of a node: free it, stop its Cluster service, install, restart, start the service, verify.
 
@@ -341,21 +368,21 @@ def _node_turn(
     cluster can do that only after it has joined again.
     """
     node = stage.node
-    host = draft.cluster(name).hosts[node]
+    host = draft.cluster(cluster_name).hosts[node]
     installs = bool(draft.model.hosts[host].missing_updates)
     steps: list[Step] = []
     groups_left: list[GroupLeft] = []
-    if node in draft.cluster(name).up:
+    if node in draft.cluster(cluster_name).up:
         # The operator who reads the plan sees the current nodes of the virtual servers, not those at that time.
         reason = f"{node} has no virtual server when it is updated."
-        if draft.cluster(name).count_virtual_servers(node):
+        if draft.cluster(cluster_name).count_virtual_servers(node):
             reason = f"{node} is freed first: its groups move to other nodes."
         for virtual_server in unrestricted:
             step_reason = "It stays on nodes that can carry its version: the cluster must not try another one."
             steps += draft.add_owner_restriction(
-                "limit_owners", host, name, virtual_server, "free", step_reason, turn=host
+                "limit_owners", host, cluster_name, virtual_server, "free", step_reason, turn=host
             )
-        moves, groups_left = _free_node(draft, name, stage, later, done)
+        moves, groups_left = _free_node(draft, cluster_name, stage, later, updated_nodes)
         steps += moves
         steps += stop_services(draft, host)
         steps.append(
@@ -368,7 +395,7 @@ def _node_turn(
     steps.append(draft.add_cluster_service_step("start_cluster_service", host, "The node joins the cluster again."))
     steps.append(verify_host(draft, host))
     steps += upgrade_connector(draft, host)
-    for group in draft.cluster(name).virtual_servers:
+    for group in draft.cluster(cluster_name).virtual_servers:
         step_reason = f"{node} is updated: it may own {group.name} again."
         if (
             group.upgraded
@@ -376,13 +403,13 @@ def _node_turn(
             and (group.resource_owners != group.original_resource_owners or group.name in unrestricted)
         ):
             steps += draft.add_owner_restriction(
-                "restore_owners", host, name, group.name, "update", step_reason, turn=host
+                "restore_owners", host, cluster_name, group.name, "update", step_reason, turn=host
             )
     return {**make_turn(draft, host, installs, steps, reason), "left": groups_left}
 
 
 def _free_node(
-    draft: Draft, name: str, stage: Stage, later: list[str], done: list[str]
+    draft: Draft, cluster_name: str, stage: Stage, later: list[str], updated_nodes: list[str]
 ) -> tuple[list[Step], list[GroupLeft]]:
     """Move all groups away from a node.
 
@@ -393,19 +420,21 @@ def _free_node(
     node = stage.node
     steps: list[Step] = []
     groups_left: list[GroupLeft] = []
-    host = draft.cluster(name).hosts[node]
-    for group in [group for group in draft.cluster(name).other_groups if group.owner == node]:
-        home = draft.home(name, group)
-        cluster = draft.cluster(name)
+    host = draft.cluster(cluster_name).hosts[node]
+    for group in [group for group in draft.cluster(cluster_name).other_groups if group.owner == node]:
+        home = draft.home(cluster_name, group)
+        cluster = draft.cluster(cluster_name)
         order = [node, *later]
-        target = choose_target(cluster, group, done, home) or choose_target(cluster, group, later, home, order)
+        target = choose_target(cluster, group, updated_nodes, home) or choose_target(cluster, group, later, home, order)
         reason = f"The group leaves {node} before its Cluster service stops."
         if group.quorum:
             reason = "The group of the quorum resource goes first: it shows that another node takes groups over."
         if target:
-            steps.append(draft.add_group_move("move_group", host, name, group.name, target, "free", reason, turn=host))
+            steps.append(
+                draft.add_group_move("move_group", host, cluster_name, group.name, target, "free", reason, turn=host)
+            )
         elif group.quorum:
-            raise _no_route_error(draft, name, group, node)
+            raise _no_route_error(draft, cluster_name, group, node)
         else:
             groups_left.append(
                 {
@@ -415,13 +444,17 @@ def _free_node(
                 }
             )
     for virtual_server, target in stage.to_not_updated:
-        owner = draft.cluster(name).groups[virtual_server].owner
+        owner = draft.cluster(cluster_name).groups[virtual_server].owner
         reason = f"{virtual_server} leaves {node} before its update; none of its possible owners is updated yet."
         if owner != node:
             reason = f"{virtual_server} makes room on {owner} for the virtual servers of {node}."
-        elif any(other in done for other in draft.cluster(name).groups[virtual_server].possible_owners):
+        elif any(
+            other in updated_nodes for other in draft.cluster(cluster_name).groups[virtual_server].possible_owners
+        ):
             reason = (
                 f"{virtual_server} leaves {node} before its update; no updated node that may own it has room for it."
             )
-        steps.append(draft.add_group_move("move_group", host, name, virtual_server, target, "free", reason, turn=host))
+        steps.append(
+            draft.add_group_move("move_group", host, cluster_name, virtual_server, target, "free", reason, turn=host)
+        )
     return steps, groups_left

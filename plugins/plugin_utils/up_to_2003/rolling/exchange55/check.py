@@ -5,7 +5,11 @@
 """Reads the state of an Exchange 5.5 cluster, and refuses states with which no plan may begin.
 
 Such a cluster has one group with Exchange, and no virtual server that is upgraded. It needs no entry in Active
-Directory, because the group has the version of the node that owns it.
+Directory, because the group has the version of the node that owns it. The group is PARKED while only its IP Address,
+Network Name and Physical Disk are online, and MIXED while some resources of Exchange are online, too.
+
+``kind_of(update).cluster55`` is ``in_place`` for a service pack, and ``offline`` for a hotfix. The last argument of
+``problems.add`` is the released name of the rule that is broken; ``one-away``: only one node may be out of service.
 """
 
 from __future__ import annotations
@@ -20,7 +24,7 @@ from ....updates.levels import describe_service_pack
 from ....updates.problems import Problems
 from ....updates.saved_progress import BEGUN_PHASES
 from ....updates.updates import Updates
-from .rules import STATES_DURING_SETUP, nodes_without_hotfix, nodes_without_pack
+from .rules import STATES_DURING_SETUP, nodes_without_hotfix, nodes_without_service_pack
 from .state import PRODUCT
 
 
@@ -32,7 +36,7 @@ def read_group(where: str, group: Group, owner: Host | None, updates: Updates, p
     return replace(group, service_pack=owner.level.service_pack, build=owner.level.build, version_known=True)
 
 
-def stopped_for_pack(node: str, nodes: Mapping[str, str], hosts: Mapping[str, Host], owners: set[str]) -> bool:
+def stopped_for_service_pack(node: str, nodes: Mapping[str, str], hosts: Mapping[str, Host], owners: set[str]) -> bool:
     """Return whether a run has stopped the Cluster service of a 5.5 node for a service pack that all others have.
 
     nodes: node -> inventory name. owners: the nodes that own virtual servers, in upper case.
@@ -72,29 +76,29 @@ def check_cluster(draft: Draft, cluster: Cluster, problems: Problems) -> None:
 def _check_updates_fit(draft: Draft, cluster: Cluster, problems: Problems) -> None:
     """Refuse updates and restarts that do not fit into the order of a 5.5 cluster."""
     updates = draft.updates
-    without_pack = nodes_without_pack(draft.model, cluster, draft.updates)
-    if without_pack and nodes_without_hotfix(draft.model, cluster, updates):
-        packs = [
+    without_service_pack = nodes_without_service_pack(draft.model, cluster, draft.updates)
+    if without_service_pack and nodes_without_hotfix(draft.model, cluster, updates):
+        service_packs = [
             str(update["id"]) for update in updates.for_product(PRODUCT) if kind_of(update).cluster55 == "in_place"
         ]
         hotfixes = updates.hotfixes(PRODUCT)
         problems.add(
             cluster.name,
-            f"An Exchange 5.5 cluster cannot get a service pack ({', '.join(packs)}) and a hotfix "
+            f"An Exchange 5.5 cluster cannot get a service pack ({', '.join(service_packs)}) and a hotfix "
             f"({', '.join(hotfixes)}) in one run: the hotfix moves the group, and the service pack must not.",
-            f"Use two runs for this cluster: {', '.join(packs)} first, then {', '.join(hotfixes)}.",
+            f"Use two runs for this cluster: {', '.join(service_packs)} first, then {', '.join(hotfixes)}.",
             "stays-on-node",
         )
     for host in (draft.model.hosts[name] for name in cluster.hosts.values()):
-        for key in host.missing_updates:
-            update = updates.by_id[key]
+        for update_id in host.missing_updates:
+            update = updates.by_id[update_id]
             if not kind_of(update).cluster55 or update["restart"] == "always":
                 problems.add(
                     host.name,
-                    f"{key} cannot be installed automatically on an Exchange 5.5 cluster node: "
+                    f"{update_id} cannot be installed automatically on an Exchange 5.5 cluster node: "
                     f"{'it restarts the node' if kind_of(update).cluster55 else 'it is for Windows'}, and the "
                     "group must not leave its node for it.",
-                    f"Install {key} manually when downtime of {cluster.name} is acceptable, or remove it "
+                    f"Install {update_id} manually when downtime of {cluster.name} is acceptable, or remove it "
                     "from this run.",
                     "stays-on-node",
                 )
@@ -143,8 +147,8 @@ def _check_levels(draft: Draft, cluster: Cluster, group: Group, problems: Proble
 
 def _hotfix_runs(host: Host, updates: Updates) -> bool:
     return any(
-        phase == "running" and kind_of(updates.by_id[key]).cluster55 == "offline"
-        for key, phase in host.installation_phases.items()
+        phase == "running" and kind_of(updates.by_id[update_id]).cluster55 == "offline"
+        for update_id, phase in host.installation_phases.items()
     )
 
 
@@ -168,7 +172,7 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             f"Start the Cluster service on {group.owner} (net start clussvc), and check that the group is online.",
             "one-away",
         )
-    without_pack = nodes_without_pack(draft.model, cluster, draft.updates)
+    without_service_pack = nodes_without_service_pack(draft.model, cluster, draft.updates)
     without_hotfix = nodes_without_hotfix(draft.model, cluster, draft.updates)
     non_owners = [node for node in without_hotfix if node not in group.possible_owners]
     if non_owners:
@@ -195,10 +199,12 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
             "Wait until it is online, or check the cluster if it stays pending.",
             "group-state",
         )
-    elif without_pack or not cluster.has_saved_owners:
+    elif without_service_pack or not cluster.has_saved_owners:
         condition = "completely offline" if group.state == OFFLINE else "only partly online"
         ended_setups = [
-            key for key in owner.missing_updates if owner.installation_phases.get(key) in ("finished", "interrupted")
+            update_id
+            for update_id in owner.missing_updates
+            if owner.installation_phases.get(update_id) in ("finished", "interrupted")
         ]
         cause = f"the setup of {ended_setups[0]} left it that way" if ended_setups else "this update did not cause that"
         problems.add(where, f"The group {group.name} is {condition}, and {cause}.", bring_online, "group-state")
@@ -213,9 +219,11 @@ def _check_group(draft: Draft, cluster: Cluster, group: Group, problems: Problem
 
 def _is_caused_by_setup(owner: Host, group: Group, updates: Updates) -> bool:
     """Return whether the setup of a service pack, running on the group's owner, has caused the group's state."""
-    packs = [key for key in owner.missing_updates if kind_of(updates.by_id[key]).cluster55 == "in_place"]
+    service_packs = [
+        update_id for update_id in owner.missing_updates if kind_of(updates.by_id[update_id]).cluster55 == "in_place"
+    ]
     return group.state in STATES_DURING_SETUP and any(
-        owner.installation_phases.get(key) in ("armed", "running") for key in packs
+        owner.installation_phases.get(update_id) in ("armed", "running") for update_id in service_packs
     )
 
 

@@ -14,7 +14,7 @@ EXCHANGE55 = Planner(
     cluster.cluster_turns,
     cluster.finish_cluster,
     saves_owners=cluster.saves_owners,
-    stopped_by_run=check.stopped_for_pack,
+    stopped_by_run=check.stopped_for_service_pack,
     read_group=check.read_group,
     read_state=state.read_state,
     prepare=server.save_tuning,

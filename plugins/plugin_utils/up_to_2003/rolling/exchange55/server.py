@@ -19,12 +19,12 @@ from ....rolling.draft import Draft
 from ....rolling.model import Host
 from ....updates.kinds import kind_of
 from ....updates.procedures import ADDONS
-from .state import BEGUN, BY_SETUP, PRODUCT, State55, state_of
+from .state import ADDONS_WITH_SETUP, BEGUN, PRODUCT, State55, state55_of
 
 
 def service_packs_in(draft: Draft, chain: Sequence[str]) -> list[str]:
-    """Return the service packs of a chain."""
-    return [key for key in chain if kind_of(draft.updates.by_id[key]).needs_services_stopped]
+    """Return the service packs among the ids of updates in ``chain``."""
+    return [update_id for update_id in chain if kind_of(draft.updates.by_id[update_id]).needs_services_stopped]
 
 
 def has_leftover_work(draft: Draft, host: Host) -> bool:
@@ -36,90 +36,105 @@ def has_leftover_work(draft: Draft, host: Host) -> bool:
 def further_packages(draft: Draft, host: Host) -> list[str]:
     """Return packages that are not installed but still needed: add-ons are upgraded from the service pack."""
     state = _state_outside_cluster(host)
-    pack = draft.updates.service_pack(PRODUCT)
-    if state is None or pack is None or not _addons_to_upgrade(draft, state) or pack["id"] in host.missing_updates:
+    service_pack = draft.updates.service_pack(PRODUCT)
+    if (
+        state is None
+        or service_pack is None
+        or not _addons_to_upgrade(draft, state)
+        or service_pack["id"] in host.missing_updates
+    ):
         return []
-    return [str(pack["id"])]
+    return [str(service_pack["id"])]
 
 
-def save_tuning(draft: Draft, name: str) -> list[Step]:
+def save_tuning(draft: Draft, host_name: str) -> list[Step]:
     """Save the values that the Performance Optimizer overwrites, unless it has already started."""
-    host = draft.model.hosts[name]
+    host = draft.model.hosts[host_name]
     state = _state_outside_cluster(host)
-    missing_packs = service_packs_in(draft, host.missing_updates)
-    if state is None or state.saved or state.optimizer == BEGUN or not (missing_packs or state.optimizer):
+    missing_service_packs = service_packs_in(draft, host.missing_updates)
+    if (
+        state is None
+        or state.tuning_saved
+        or state.optimizer == BEGUN
+        or not (missing_service_packs or state.optimizer)
+    ):
         return []
     reason = "The Performance Optimizer overwrites manually tuned values. They can be restored from the file."
-    update = missing_packs[-1] if missing_packs else None
+    update = missing_service_packs[-1] if missing_service_packs else None
     before = {"saved": False}
     after = {"saved": True}
-    return [draft.add_host_step("save_tuning", name, "prepare", reason, before, after, update=update)]
+    return [draft.add_host_step("save_tuning", host_name, "prepare", reason, before, after, update=update)]
 
 
-def resume_optimizer(draft: Draft, name: str) -> list[Step]:
+def resume_optimizer(draft: Draft, host_name: str) -> list[Step]:
     """Wait for the end of an optimizer that an earlier run has started, or start it again."""
-    state = _state_outside_cluster(draft.model.hosts[name])
+    state = _state_outside_cluster(draft.model.hosts[host_name])
     if state is None or state.optimizer != BEGUN:
         return []
-    return [_optimizer_step(draft, name, "An earlier run started it, and it may not have finished.")]
+    return [_optimizer_step(draft, host_name, "An earlier run started it, and it may not have finished.")]
 
 
-def stop_exchange(draft: Draft, name: str) -> list[Step]:
+def stop_exchange(draft: Draft, host_name: str) -> list[Step]:
     """Stop Exchange before a service pack, unless the installer is already running."""
-    host = draft.model.hosts[name]
+    host = draft.model.hosts[host_name]
     state = _state_outside_cluster(host)
-    missing_packs = [
-        key for key in service_packs_in(draft, host.missing_updates) if host.installation_phases.get(key) != "running"
+    missing_service_packs = [
+        update_id
+        for update_id in service_packs_in(draft, host.missing_updates)
+        if host.installation_phases.get(update_id) != "running"
     ]
-    if state is None or not state.running or not missing_packs:
+    if state is None or not state.running or not missing_service_packs:
         return []
     reason = "The setup replaces files that the services hold; the directory service may take 15 minutes to stop."
     before = {"services": dict.fromkeys(state.running, "running")}
     after = {"services": dict.fromkeys(state.running, "stopped")}
-    return [draft.add_host_step("stop_exchange", name, "update", reason, before, after, turn=name)]
+    return [draft.add_host_step("stop_exchange", host_name, "update", reason, before, after, turn=host_name)]
 
 
-def start_exchange(draft: Draft, name: str, *, between: bool = False) -> list[Step]:
+def start_exchange(draft: Draft, host_name: str, *, between: bool = False) -> list[Step]:
     """Start the stopped services again when no service pack is left to install.
 
     ``between``: another update of the chain may follow. Before another service pack the services stay stopped.
     """
-    host = draft.model.hosts[name]
+    host = draft.model.hosts[host_name]
     state = _state_outside_cluster(host)
     if state is None or state.saved_services is None or (between and service_packs_in(draft, host.missing_updates)):
         return []
     reason = "Their original start types are restored, and those that ran are started."
     before = {"services": dict.fromkeys(state.saved_services, "stopped")}
     after = {"services": dict(state.saved_services)}
-    return [draft.add_host_step("start_exchange", name, "update", reason, before, after, turn=name)]
+    return [draft.add_host_step("start_exchange", host_name, "update", reason, before, after, turn=host_name)]
 
 
-def optimize_and_upgrade_addons(draft: Draft, name: str) -> list[Step]:
+def optimize_and_upgrade_addons(draft: Draft, host_name: str) -> list[Step]:
     """Run the Performance Optimizer if it is due, and upgrade the add-ons."""
     steps: list[Step] = []
-    state = _state_outside_cluster(draft.model.hosts[name])
+    state = _state_outside_cluster(draft.model.hosts[host_name])
     if state is not None and state.optimizer:
         reason = "It is always run after a service pack; files stay where they are."
-        steps.append(_optimizer_step(draft, name, reason))
-    return steps + _update_addons(draft, name)
+        steps.append(_optimizer_step(draft, host_name, reason))
+    return steps + _update_addons(draft, host_name)
 
 
-def leftover_steps(draft: Draft, name: str) -> list[Step]:
+def leftover_steps(draft: Draft, host_name: str) -> list[Step]:
     """Return the steps that an interrupted run has left on an updated server."""
-    steps = resume_optimizer(draft, name)
-    return steps + start_exchange(draft, name) + optimize_and_upgrade_addons(draft, name)
+    steps = resume_optimizer(draft, host_name)
+    return steps + start_exchange(draft, host_name) + optimize_and_upgrade_addons(draft, host_name)
 
 
-def follow_up_tasks(draft: Draft, host: Host, working: Sequence[str]) -> list[str]:
-    """Return the follow-up tasks as sentences. ``host``: its initial state. ``working``: clusters with work."""
+def follow_up_tasks(draft: Draft, host: Host, clusters_with_work: Sequence[str]) -> list[str]:
+    """Return the follow-up tasks as sentences. ``host``: its initial state."""
     tasks: list[str] = []
-    state = state_of(host)
-    pack = draft.updates.service_pack(PRODUCT)
-    if pack is None:
+    state = state55_of(host)
+    service_pack = draft.updates.service_pack(PRODUCT)
+    if service_pack is None:
         return tasks
-    title = str(pack["title"] or pack["id"])
-    installs_pack = pack["id"] in host.missing_updates or host.installation_phases.get(str(pack["id"])) == "finished"
-    if host.cluster and host.cluster in working and installs_pack:
+    title = str(service_pack["title"] or service_pack["id"])
+    installs_service_pack = (
+        service_pack["id"] in host.missing_updates
+        or host.installation_phases.get(str(service_pack["id"])) == "finished"
+    )
+    if host.cluster and host.cluster in clusters_with_work and installs_service_pack:
         tasks.append(manual_optimizer_task(host.name, title))
     for addon in state.addons:
         version = (state.versions or {}).get(addon)
@@ -145,44 +160,44 @@ def manual_optimizer_task(host: str, title: str) -> str:
 
 def _state_outside_cluster(host: Host) -> State55 | None:
     """Return the state of a server outside a cluster, or None for a cluster node."""
-    return None if host.cluster else state_of(host)
+    return None if host.cluster else state55_of(host)
 
 
 def _addons_to_upgrade(draft: Draft, state: State55) -> tuple[str, ...]:
     return state.addons if draft.options.addons == "upgrade" else ()
 
 
-def _optimizer_step(draft: Draft, name: str, reason: str) -> Step:
-    pack = draft.updates.service_pack(PRODUCT)
+def _optimizer_step(draft: Draft, host_name: str, reason: str) -> Step:
+    service_pack = draft.updates.service_pack(PRODUCT)
     before = {"optimized": False}
     after = {"optimized": True}
-    update = str(pack["id"]) if pack else None
-    return draft.add_host_step("optimize", name, "update", reason, before, after, turn=name, update=update)
+    update = str(service_pack["id"]) if service_pack else None
+    return draft.add_host_step("optimize", host_name, "update", reason, before, after, turn=host_name, update=update)
 
 
-def _update_addons(draft: Draft, name: str) -> list[Step]:
+def _update_addons(draft: Draft, host_name: str) -> list[Step]:
     steps: list[Step] = []
-    state = _state_outside_cluster(draft.model.hosts[name])
-    pack = draft.updates.service_pack(PRODUCT)
-    if state is None or pack is None:
+    state = _state_outside_cluster(draft.model.hosts[host_name])
+    service_pack = draft.updates.service_pack(PRODUCT)
+    if state is None or service_pack is None:
         return steps
     for addon in _addons_to_upgrade(draft, state):
         title = ADDONS.get(addon, addon)
         reason = f"The service pack does not upgrade {title}, which has a setup of its own."
-        if addon not in BY_SETUP:
+        if addon not in ADDONS_WITH_SETUP:
             reason = f"The service pack does not upgrade {title}, whose files are copied from the package."
         steps.append(
             draft.add_host_step(
                 "update_addon",
-                name,
+                host_name,
                 "update",
                 reason,
                 {"due": True},
                 {"due": False},
                 addon,
-                turn=name,
-                update=str(pack["id"]),
-                by_hand=addon in BY_SETUP and addon not in draft.options.addon_commands,
+                turn=host_name,
+                update=str(service_pack["id"]),
+                by_hand=addon in ADDONS_WITH_SETUP and addon not in draft.options.addon_commands,
             )
         )
     return steps

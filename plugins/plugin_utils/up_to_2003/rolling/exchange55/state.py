@@ -15,7 +15,7 @@ from ....updates.problems import Problems
 from ....updates.updates import Updates
 
 PRODUCT = "5.5"
-BY_SETUP = frozenset({"mailbox_manager"})
+ADDONS_WITH_SETUP = frozenset({"mailbox_manager"})
 """Add-ons with a setup program. The files of the other one are copied [V, Q238573]."""
 DUE = "due"
 BEGUN = "begun"
@@ -31,7 +31,7 @@ class State55:
     """Services that an earlier run has stopped -> their state before."""
     optimizer: str | None = None
     """State of the Performance Optimizer in its state file: due, begun (an earlier run has started it), or None."""
-    saved: bool = False
+    tuning_saved: bool = False
     """True if the values that the optimizer overwrites were saved."""
     addons: tuple[str, ...] = ()
     """Add-ons that are older than the service pack of the run."""
@@ -76,6 +76,7 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
             f"The Performance Optimizer's state file on the host has the unknown value {optimizer!r}.",
             "Check mailops\\roll in the host's Windows folder, and delete the state file once the optimizer has run.",
         )
+    # ``note`` is the state file with the services that an earlier run has stopped.
     state_file = exchange55.get("note")
     saved_services = None
     if state_file is not None:
@@ -86,12 +87,12 @@ def read_state(name: str, facts: HostFacts, updates: Updates, problems: Problems
         running=tuple(sorted(exchange55.get("running") or {})),
         saved_services=saved_services,
         optimizer=optimizer,
-        saved=bool(exchange55.get("tuning_saved")),
+        tuning_saved=bool(exchange55.get("tuning_saved")),
         addons=outdated_addons,
         versions=versions,
     )
 
 
-def state_of(host: Host) -> State55:
+def state55_of(host: Host) -> State55:
     """Return the data on Exchange 5.5 on a host."""
     return host.product_state if isinstance(host.product_state, State55) else State55()
