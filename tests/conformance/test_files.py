@@ -100,7 +100,7 @@ def test_two_dots_in_a_path_over_smb(session: Session, folder: str, tmp_path: Pa
     assert (session.file_size(rf"{folder}\x.txt"), session.file_size(rf"{folder}\below\x.txt")) == (1, None)
 
 
-@relied_on_by(folder_acl.closing, rights)
+@relied_on_by(folder_acl.restrict_command, rights)
 @in_the_state_folder
 def test_the_state_folder_is_closed(session: Session) -> None:
     """A new state folder belongs to Administrators, and only they and SYSTEM have rights to it and to its files."""
@@ -113,7 +113,7 @@ def test_the_state_folder_is_closed(session: Session) -> None:
     assert {each.account.sid for each in file.entries} == {SYSTEM, ADMINISTRATORS}
 
 
-@relied_on_by(run_folder.prove, rights)
+@relied_on_by(run_folder.verify_permissions, rights)
 @in_the_state_folder
 def test_a_state_folder_that_users_can_change(session: Session, connect: Callable[..., Session]) -> None:
     """WMI shows that users may write to a folder, and the collection then refuses it."""
@@ -123,7 +123,7 @@ def test_a_state_folder_that_users_can_change(session: Session, connect: Callabl
         connect().run_path("roll")
 
 
-@relied_on_by(run_folder.prove)
+@relied_on_by(run_folder.verify_permissions)
 @in_the_state_folder
 def test_a_state_folder_that_is_a_link(session: Session, connect: Callable[..., Session], folder: str) -> None:
     """The attribute L of dir shows a junction, and the collection then refuses it."""

@@ -18,7 +18,7 @@ from ...formats.update import unknown_update
 from ...hosts.computer import computer_name
 from ...hosts.errors import Refused, Unreadable, WaitTimeout
 from ...hosts.jobs import Job
-from ...hosts.legacy_folder import AWAY, ROOT
+from ...hosts.legacy_folder import MOVED_PREFIX, ROOT
 from ...hosts.session import Session
 from ..catalogue import security_updates
 from ..catalogue.cumulative_updates import builtin_entries
@@ -113,7 +113,7 @@ def _started_updates(session: Session) -> list[str]:
         for path in session.find_files(place, _STARTED_FILE):
             # Without the names of the update and of the file, the folder of the runs remains.
             parent_folder, name, _file = path.rsplit("\\", 2)
-            if parent_folder.casefold() == place.casefold() and not name.startswith(AWAY):
+            if parent_folder.casefold() == place.casefold() and not name.startswith(MOVED_PREFIX):
                 yield name
 
     known_updates = {*builtin_entries(), *security_updates.builtin_entries()}

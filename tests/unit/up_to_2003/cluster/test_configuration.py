@@ -13,12 +13,12 @@ import pytest
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.errors import Unreadable
 from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.registry_fields import keys_of
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.configuration import (
-    KEY,
+    CLUSTER_KEY,
     Configuration,
-    attendant_of,
     is_virtual_server,
     network_name_of,
     read_configuration,
+    system_attendant_of,
 )
 
 
@@ -31,7 +31,7 @@ def multi(*texts: str) -> tuple[str, list[str]]:
 
 
 def read(tree: dict[str, Any]) -> Configuration:
-    return read_configuration(keys_of(KEY, "n1", tree))
+    return read_configuration(keys_of(CLUSTER_KEY, "n1", tree))
 
 
 def tree() -> dict[str, Any]:
@@ -82,8 +82,8 @@ def test_the_network_name_is_the_private_one_behind_the_system_attendant() -> No
     members = {name: entry for name, entry in found.resources.items() if entry.group == "EVS 1"}
     assert network_name_of(members) == "MAIL1"
     assert is_virtual_server(members)
-    assert attendant_of(members) == "SA"
-    assert attendant_of({"Disk Q:": found.resources["Disk Q:"]}) is None
+    assert system_attendant_of(members) == "SA"
+    assert system_attendant_of({"Disk Q:": found.resources["Disk Q:"]}) is None
     assert not is_virtual_server({"Disk Q:": found.resources["Disk Q:"]})
     assert network_name_of({"Disk Q:": found.resources["Disk Q:"]}) is None
 

@@ -18,8 +18,8 @@ from ansible_collections.mailops.exchange.plugins.plugin_utils.hosts.models impo
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster import operations
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.configuration import (
     ResourceConfiguration,
-    attendant_of,
     network_name_of,
+    system_attendant_of,
 )
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.cluster.state_reader import read_cluster
 from ansible_collections.mailops.exchange.plugins.plugin_utils.up_to_2003.exchange.installer.cluster55 import (
@@ -110,10 +110,10 @@ def test_the_network_name_is_the_one_that_the_attendant_depends_on() -> None:
         "Exchange Name": resource("Network Name", name="MAIL55"),
         "SA": resource("Generic Service", ["Exchange Name"], servicename="msexchangesa"),
     }
-    assert (attendant_of(members), network_name_of(members)) == ("SA", "MAIL55")
+    assert (system_attendant_of(members), network_name_of(members)) == ("SA", "MAIL55")
 
 
 @given(name=st.text(max_size=20), service=st.sampled_from([*SERVICES, "Spooler", ""]))
 def test_a_group_is_told_by_the_service_and_not_by_names(name: str, service: str) -> None:
     members = {name or "R": resource("Generic Service", servicename=service)}
-    assert (attendant_of(members) is not None) == (service == "MSExchangeSA")
+    assert (system_attendant_of(members) is not None) == (service == "MSExchangeSA")
