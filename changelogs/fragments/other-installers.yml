@@ -9,4 +9,5 @@ bugfixes:
     apply, maintenance - if the installer of another product does not end within ten minutes, a server whose Exchange services are
     running returns to service with a warning. It is not restarted.
   - >-
-    preflight - the check ``setup_running`` names every installer for which ``apply`` would wait.
+    preflight - the check ``setup_running`` names every installer for which ``apply`` would wait, and fails while Windows Installer
+    applies a patch.

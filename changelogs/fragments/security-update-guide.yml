@@ -1,7 +1,7 @@
 bugfixes:
   - >-
-    catalogue - a complete document whose date has gone back, two cumulative updates with swapped builds, and a Windows build with
-    two dots or a hotpatch of the same build are read correctly.
+    catalogue - the playbook copes with more mistakes in Microsoft's documents. These are a date before Patch Tuesday, two cumulative
+    updates with swapped builds, a Windows build with two dots, and a hotpatch with the build of the month's update.
   - >-
     catalogue - a row that cannot be understood no longer keeps the file from being written. It is named, and ``verify`` reports
     the servers that it may concern as not known (``unclear_row``).

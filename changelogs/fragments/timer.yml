@@ -20,7 +20,7 @@ bugfixes:
     subject has that date. Typed commands name the timer's date.
   - >-
     timer - the answer "no" no longer overrides the check ``backup_system_state``. A rerun of the playbook removes such an
-    override.
+    override, so you then have to confirm the backup before each window, or give a reason.
   - >-
     timer - a mail is sent again after a temporary error of the relay, and the service waits for a ``sendmail`` that delivers in
     the background.
@@ -35,5 +35,5 @@ security_fixes:
     timer - the vault's password file is added to ``.gitignore``. Rerun the playbook in a folder of release 1.4.0, which also
     warns if Git already has that file.
   - >-
-    timer - a proxy's password with a character such as ``#`` no longer gets into the unit, and no mail has it, or a line that
-    Ansible quotes from a broken YAML file.
+    timer - a proxy's password with a character such as ``#`` no longer gets into the unit or a mail. Mails also leave out the lines
+    that Ansible quotes from a broken YAML file, which may have a password.

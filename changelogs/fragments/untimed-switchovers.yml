@@ -1,5 +1,5 @@
 ---
 bugfixes:
   - >-
-    apply - a database's downtime says if a switchover was not measured, and the terminal no longer announces a switchover that
+    apply - the change record says how many of a database's switchovers were not measured, and the terminal no longer announces a switchover that
     the DAG has already made.
