@@ -21,7 +21,7 @@ with contextlib.suppress(ImportError):  # reported by require(), when a shell is
     import requests
     from pypsrp.exceptions import AuthenticationError, WinRMTransportError
 
-TIED_BY_HTTPS = (
+USE_HTTPS_REMEDY = (
     "set scheme: https (port 443): the server identifies a client's shell by a cookie that cannot be sent over http"
 )
 """Remedy if a shell is not found because the client must not send that cookie."""
@@ -36,7 +36,7 @@ NO_SUCH_PARAMETER = "ParameterBindingException"
 _TOO_MANY_SHELLS = "maximum number of connections"
 # Response of Exchange's front end itself: plain text instead of a message [V, quoted by administrators].
 _FRONT_END_FAILURE = re.compile(
-    r"(?:BackEndServer=(?P<behind>[\w.-]+)[^\]]*\]\s*)?\[FailureCategory=(?P<category>Cafe-\w+)\](?P<said>[^<]*)"
+    r"(?:BackEndServer=(?P<back_end>[\w.-]+)[^\]]*\]\s*)?\[FailureCategory=(?P<category>Cafe-\w+)\](?P<explanation>[^<]*)"
 )
 _ADD_ROLE = (
     "add the account to a role group that has the cmdlet, such as Organization Management (or View-Only "
@@ -186,8 +186,8 @@ def _forbidden_error(endpoint: Endpoint, server: str) -> HostError:
 def _front_end_error(match: re.Match[str], server: str, may_have_run: bool) -> HostError:
     """Return the error for a healthy server that has handed the shell to an unreachable one."""
     error_class = ConnectionLost if may_have_run else Unreachable
-    back_end = match["behind"] or "another server"
-    explanation = " ".join(match["said"].split())[:200]
+    back_end = match["back_end"] or "another server"
+    explanation = " ".join(match["explanation"].split())[:200]
     return error_class(
         f"{server} proxies remote PowerShell to {back_end}, which does not accept it: "
         f"{explanation or match['category']}",

@@ -4,7 +4,7 @@
 r"""Cmdlets in the Exchange Management Shell of the server itself, for servers without remote PowerShell.
 
 A scheduled task starts ``data/exchange_cmdlets.ps1``, which runs one named cmdlet for each request. Requests and
-results are files in a folder below ``C:\Windows\mailops\cmdlets``. A result lies there until it is read, so a
+results are files in a folder below ``C:\Windows\mailops\cmdlets``. A result stays there until it is read, so a
 lost connection neither loses a result nor repeats a cmdlet.
 
 An open PowerShell keeps Exchange's setup from starting. So the script ends with the session of its task, and after some
@@ -127,7 +127,7 @@ class LocalShell(Runner):
                     f"the Exchange Management Shell on {self.server} ended while it was running {cmdlet}",
                     remedy="the next run first checks what was done",
                 )
-            self.say("opening a new shell, because the last one ended")
+            self.trace("opening a new shell, because the last one ended")
 
     def _open(self) -> WindowsTask:
         """Start the script, and wait until Exchange's cmdlets are loaded. Raises Unreachable if they are not."""
@@ -238,7 +238,7 @@ class LocalShell(Runner):
             if task is not None:
                 _end_shell(self._session, task)
         except HostError as error:
-            self.say(f"the Exchange Management Shell on {self.server} could not be ended: {error}")
+            self.trace(f"the Exchange Management Shell on {self.server} could not be ended: {error}")
         self._session.close()
 
 
@@ -265,14 +265,14 @@ def remove_dead_shells(session: WindowsSession) -> None:
         _remove_shell(session, task)
 
 
-def listing(session: Session) -> str:
+def list_shells_command(session: Session) -> str:
     """Return the command line that lists the folders of shells."""
     return f"dir /b /a:d {quote(session.run_path(FOLDER))} 2>nul"
 
 
 def _shell_names(session: WindowsSession) -> list[str]:
     """Return the names of the folders that shells have on a host."""
-    output = session.run(listing(session), changes=False)
+    output = session.run(list_shells_command(session), changes=False)
     return re.findall(r"^[0-9a-f]{8}$", output.stdout, re.MULTILINE)
 
 

@@ -33,7 +33,7 @@ _DONE = "CommandState/Done"
 class RemoteShell(Runner):
     """Runs cmdlets on the first of ``endpoints`` that answers."""
 
-    new_shells: ClassVar[Mapping[str, int]] = {NO_SUCH_PARAMETER: 4, NO_SUCH_CMDLET: 2}
+    attempts_by_reason: ClassVar[Mapping[str, int]] = {NO_SUCH_PARAMETER: 4, NO_SUCH_CMDLET: 2}
     """The front end may have handed the shell to a server with an older Exchange, and may hand the next one to another.
     It knows the client by a cookie, which is dropped with the connection. An account without the role for a cmdlet gets
     the same error in each shell."""
@@ -50,11 +50,11 @@ class RemoteShell(Runner):
         if not endpoints:
             raise Refused("no Exchange server is specified for remote PowerShell", remedy="specify at least one")
         super().__init__(clock, limit, trace)
-        self._pool = PoolConnection(endpoints, self.clock, limit, self.say)
+        self._pool = PoolConnection(endpoints, self.clock, limit, self.trace)
 
     @property
     def server(self) -> str:
-        """The server that is asked, as it was named."""
+        """The server that runs the cmdlets, as the operator specified it."""
         return self._pool.server
 
     def another(self) -> RemoteShell:
@@ -76,7 +76,7 @@ class RemoteShell(Runner):
                 )
             except Unreachable as error:
                 if attempt == 1 and fault_code(error) in NOT_EXECUTED:
-                    self.say(f"new shell after: {error}")
+                    self.trace(f"new shell after: {error}")
                     self._pool.leave()
                     continue
                 raise

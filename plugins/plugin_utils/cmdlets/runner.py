@@ -31,7 +31,7 @@ class Outcome:
 class Runner(ABC):
     """Runs the cmdlets of one ExchangeShell. Nothing is sent before the first one."""
 
-    new_shells: ClassVar[Mapping[str, int]] = {}
+    attempts_by_reason: ClassVar[Mapping[str, int]] = {}
     """Reason of an error -> how many shells are tried before it counts, because the next one may differ."""
 
     def __init__(self, clock: Clock | None, limit: float, trace: Progress | None) -> None:
@@ -65,7 +65,7 @@ class Runner(ABC):
         """Return a runner with a shell of its own on the same servers, or None if there can only be this one."""
         return None
 
-    def say(self, text: str) -> None:
+    def trace(self, text: str) -> None:
         """Trace a detail."""
         if self._trace is not None:
             self._trace(text)

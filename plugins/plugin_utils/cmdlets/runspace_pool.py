@@ -20,7 +20,7 @@ from ..hosts.clock import Clock
 from ..hosts.errors import LOGON_REFUSED, ConnectionLost, HostError, Unreachable
 from ..hosts.winrm.transport import Connection, Endpoint
 from ..hosts.winrm.winrm_errors import OPERATION_TIMEOUT, SHELL_GONE, fault_code
-from .cmdlet_errors import TIED_BY_HTTPS, from_connection_error, is_shell_limit, may_have_taken_effect
+from .cmdlet_errors import USE_HTTPS_REMEDY, from_connection_error, is_shell_limit, may_have_taken_effect
 from .psrp import Conversation, IncompleteMessage
 from .runner import Outcome
 
@@ -72,12 +72,12 @@ class PoolTransport(Connection):
 class PoolConnection:
     """The pool, and the connection to it. ``limit``: seconds for its opening."""
 
-    def __init__(self, endpoints: Sequence[Endpoint], clock: Clock, limit: float, say: Callable[[str], None]) -> None:
+    def __init__(self, endpoints: Sequence[Endpoint], clock: Clock, limit: float, trace: Callable[[str], None]) -> None:
         """Nothing is sent yet."""
         self._endpoints = list(endpoints)
         self._clock = clock
         self._limit = limit
-        self._trace = say
+        self._trace = trace
         self._link: PoolTransport | None = None
         self._abandoned_pools: dict[Endpoint, list[str]] = {}
         self._last_request_may_have_run = False
@@ -88,7 +88,7 @@ class PoolConnection:
 
     @property
     def server(self) -> str:
-        """The server that is asked, as it was named."""
+        """The server that runs the cmdlets, as the operator specified it."""
         return self._endpoints[0].address
 
     @property
@@ -241,7 +241,7 @@ class PoolConnection:
                 error, self._endpoints[0], self.server, may_have_run=may_have_run and link.sent
             )
             if fault_code(translated) == SHELL_GONE and link.needs_https_for_cookies:
-                translated.remedy = TIED_BY_HTTPS
+                translated.remedy = USE_HTTPS_REMEDY
             self._last_request_may_have_run = link.sent and may_have_taken_effect(
                 error, self._endpoints[0], self.server
             )

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Exchange's cmdlets as the rest of the collection uses them: names and parameters there, plain data back, no script.
 
-How a cmdlet gets to a server is the matter of a ``Runner``: ``RemoteShell`` or ``LocalShell``.
+How a cmdlet gets to a server is up to a ``Runner``: ``RemoteShell`` or ``LocalShell``.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ class ExchangeShell:
         """
         answers, ignored = parse_results(cmdlet, self.server, self.ask(cmdlet, **parameters))
         if ignored:
-            self._runner.say(f"{ignored} objects from {cmdlet} have no identity and are ignored")
+            self._runner.trace(f"{ignored} objects from {cmdlet} have no identity and are ignored")
         return answers
 
     def one(self, cmdlet: str, /, **parameters: Any) -> Answer:
@@ -104,7 +104,7 @@ class ExchangeShell:
                 try:
                     results.update((name, read(shell, name)) for name in share if not ended.is_set())
                 except NoAnswer as error:
-                    runner.say(f"continuing with one shell fewer after: {error}")
+                    runner.trace(f"continuing with one shell fewer after: {error}")
             return shell.warnings
 
         with ThreadPoolExecutor(_MAX_SHELLS) as threads:
@@ -119,7 +119,7 @@ class ExchangeShell:
         return {name: results[name] if name in results else read(self, name) for name in servers}
 
     def ask(self, cmdlet: str, /, **parameters: Any) -> list[dict[str, Any]]:
-        """Return the objects of a reading cmdlet as they come; ``read`` is for those who use them.
+        """Return the objects of a reading cmdlet as plain data, without the checks of ``read``.
 
         The cmdlet is run again if its output gets lost. Raises CmdletFailed for an error of the cmdlet, and NoAnswer
         if no server answers.
@@ -133,7 +133,7 @@ class ExchangeShell:
         try:
             return self._run(cmdlet, parameters, changes=False)
         except ConnectionLost as error:
-            self._runner.say(f"retrying after: {error}")
+            self._runner.trace(f"retrying after: {error}")
         try:
             return self._run(cmdlet, parameters, changes=False)
         except ConnectionLost as error:
@@ -182,8 +182,8 @@ class ExchangeShell:
         self.warnings += [warning for warning in outcome.warnings if warning not in self.warnings]
         if outcome.errors or outcome.failed:
             failure = from_error_records(outcome.errors, cmdlet, self.server)
-            if shells < self._runner.new_shells.get(failure.reason, 1):
-                self._runner.say(f"another shell after: {failure}")
+            if shells < self._runner.attempts_by_reason.get(failure.reason, 1):
+                self._runner.trace(f"another shell after: {failure}")
                 self._runner.close()
                 return self._run(cmdlet, parameters, changes=changes, shells=shells + 1)
             raise failure

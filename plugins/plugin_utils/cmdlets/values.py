@@ -110,8 +110,8 @@ def version(text: Any) -> str | None:
     return ".".join(match.groups()) if match else None
 
 
-def words(text: Any) -> list[str]:
-    """Return the words of a list such as ``IIS, SMTP``, which is the text ``None`` if it is empty."""
+def split_list(text: Any) -> list[str]:
+    """Return the items of a list such as ``IIS, SMTP``, which is the text ``None`` if it is empty."""
     return [word.strip() for word in str(text or "").split(",") if word.strip() not in ("", "None")]
 
 
@@ -140,7 +140,7 @@ def seconds(value: Any) -> float | None:
     return -total if sign else total
 
 
-def span(seconds: float) -> str:
+def format_time_span(seconds: float) -> str:
     """Format seconds as a cmdlet expects them: ``7.00:00:00``."""
     days, rest = divmod(round(seconds), 86400)
     return f"{days}.{rest // 3600:02}:{rest // 60 % 60:02}:{rest % 60:02}"

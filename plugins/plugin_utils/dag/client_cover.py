@@ -5,6 +5,9 @@
 
 Only what the server serves now can be lost. A loss is a reason to keep it in service only if a partner lacks the
 service through a fault. What could not be read counts as cover, because it proves nothing.
+
+Keys of a server: ``inactive`` maps each inactive component to its requesters, ``errors`` each failing health page to
+its response, ``optional`` lists which of IMAP and POP are in use, and ``accepts`` the health checks that may fail.
 """
 
 from __future__ import annotations
@@ -19,7 +22,7 @@ from .manual_commands import set_state_command
 class Service(NamedTuple):
     """A client protocol, or a step of incoming mail."""
 
-    words: str
+    title: str
     component: str
 
 
@@ -148,7 +151,7 @@ def describe_services(services: Iterable[str]) -> str:
     names = dict.fromkeys(services)
     has_all_pages = names.keys() >= WEB_SERVICES.keys()
     words = [
-        SERVICES[name].words for name in SERVICES if name in names and not (has_all_pages and name in WEB_SERVICES)
+        SERVICES[name].title for name in SERVICES if name in names and not (has_all_pages and name in WEB_SERVICES)
     ]
     return ", ".join(["Outlook and all web clients", *words] if has_all_pages else words)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from ..formats.rules import Name
 from ..wording.commands import list_setting
 from . import remedies
-from .activation import Obstacle, activation_block_reason, activation_obstacle_reason, obstacle, targets
+from .activation import Obstacle, activation_block_reason, activation_obstacle_reason, obstacle, switchover_targets
 from .names import quote
 from .state import HEALTHY, UNRESTRICTED, Copy, Dag, Database, Member
 
@@ -29,16 +29,16 @@ class Objection(NamedTuple):
 def objections(dag: Dag, member: str, copies_left: int | None = None, beside: Collection[str] = ()) -> list[Objection]:
     """Return why a member must not be put into maintenance now. The list is empty if it may.
 
-    ``beside``: other members that are out of service at the same time, as the operator allows. They count as away even
+    ``beside``: other members that are out of service at the same time, as the operator allows. They count as down even
     if they are still in service, so that the order does not matter.
 
     ``copies_left``: how many usable copies each database keeps at least. None: one if at most two copies may be
     activated, otherwise two. 0: databases without another copy may be unavailable; all others keep one.
     """
     return [
-        *members_away(dag, member, *beside),
-        *no_majority(dag, member, *beside),
-        *few_copies(dag, member, copies_left, beside),
+        *unavailable_member_objections(dag, member, *beside),
+        *quorum_objections(dag, member, *beside),
+        *copy_objections(dag, member, copies_left, beside),
     ]
 
 
@@ -59,13 +59,15 @@ def after_maintenance(dag: Dag, members: Collection[str]) -> Dag:
     return replace(dag, databases=databases)
 
 
-def few_copies(dag: Dag, member: str, copies_left: int | None = None, beside: Collection[str] = ()) -> list[Objection]:
-    """Return an objection for each database that would keep too few usable copies; see ``objections``.
+def copy_objections(
+    dag: Dag, member: str, copies_left: int | None = None, beside: Collection[str] = ()
+) -> list[Objection]:
+    """Return an objection for each database that would keep too few usable copies.
 
-    Databases that serve no users are ignored.
+    Databases that serve no users are ignored. ``objections`` explains the arguments.
     """
     objections: list[Objection] = []
-    with_standby = replace(dag, standby_copies=True).beyond_preferred(dag.members)
+    with_standby = replace(dag, standby_copies=True).with_preferred_limit_lifted(dag.members)
     for database in dag.databases_in_use.values():
         if member not in database.copies:
             continue
@@ -78,7 +80,7 @@ def few_copies(dag: Dag, member: str, copies_left: int | None = None, beside: Co
 
 
 def copies_needed(dag: Dag, database: Database, copies_left: int | None) -> int:
-    """Return how many usable copies a database has to keep while a member is away."""
+    """Return how many usable copies a database has to keep while a member is unavailable."""
     if copies_left is not None:
         return max(1, copies_left)
     activatable = [member for member in database.copies if activation_block_reason(dag, database.name, member) is None]
@@ -86,7 +88,7 @@ def copies_needed(dag: Dag, database: Database, copies_left: int | None) -> int:
 
 
 def copies_without(dag: Dag, database: Database, *out: str) -> list[str]:
-    """Return the members that still have a usable copy of a database when the members ``out`` are away."""
+    """Return the members that still have a usable copy of a database when the members ``out`` are unavailable."""
     return [
         other
         for other in database.copies
@@ -129,23 +131,27 @@ def _has_majority(dag: Dag, voters: Sequence[Member], out: Sequence[str]) -> boo
     return 2 * votes > possible_votes
 
 
-def members_away(dag: Dag, *ignored: str) -> list[Objection]:
+def unavailable_member_objections(dag: Dag, *ignored: str) -> list[Objection]:
     """Return an objection for each member that is out of service, except for ``ignored`` and for lost members.
 
-    Each of them prevents the turn of another member, and a restart of the witness server.
+    Each of them prevents the update of another member, and a restart of the witness server.
     """
     return [
-        Objection(f"{other.name} is out of service: {other.away}.", missing_member_advice(dag, other.name), "one-away")
+        Objection(
+            f"{other.name} is out of service: {other.why_unavailable}.",
+            missing_member_advice(dag, other.name),
+            "one-away",
+        )
         for other in dag.members.values()
-        if other.name not in ignored and other.away and not other.is_lost
+        if other.name not in ignored and other.why_unavailable and not other.is_lost
     ]
 
 
 def missing_member_advice(dag: Dag, member: str) -> str:
     """Return what to do about a member that is out of service, also if it will never return."""
     missing = dag.members[member]
-    if dag.at_work:
-        return f"Wait until that has finished: {dag.at_work}."
+    if dag.work_in_progress:
+        return f"Wait until that has finished: {dag.work_in_progress}."
     if missing.is_lost:
         return member_removal_advice([member], dag.name)
     remedy = remedies.back_in_service(missing)
@@ -163,7 +169,7 @@ def missing_member_advice(dag: Dag, member: str) -> str:
     return f"{remedy} If it never comes back: {member_removal_advice([member], dag.name)}"
 
 
-def no_majority(dag: Dag, member: str, *beside: str) -> list[Objection]:
+def quorum_objections(dag: Dag, member: str, *beside: str) -> list[Objection]:
     """Return an objection if the cluster would lose its majority without a member and those ``beside`` it."""
     if keeps_majority(dag, member, *beside):
         return []
@@ -177,7 +183,7 @@ def no_majority(dag: Dag, member: str, *beside: str) -> list[Objection]:
     elif down:
         remedy = " ".join(missing_member_advice(dag, other) for other in down)
     elif not all(other.votes for other in dag.members.values()):
-        remedy = remedies.VOTES
+        remedy = remedies.RESTORE_VOTES
     elif dag.witness is None:
         remedy = (
             f"Configure a witness server for {dag.name}, outside the DAG and always online "
@@ -236,7 +242,7 @@ def _database_objections(
         kept = f"{len(usable)} of the {needed} required copies" if usable else "no copy that can be activated"
         what = f"{database.name} would keep {kept} ({reasons})." if reasons else f"{database.name} would keep {kept}."
         return [Objection(what, _too_few_copies_advice(dag, database, obstacles, len(usable)), "last-copy")]
-    if database.active == member and not set(targets(dag, database.name)) - set(beside):
+    if database.active == member and not set(switchover_targets(dag, database.name)) - set(beside):
         what = f"{database.name} is active on {member}, and {', '.join(usable)} cannot take more active databases."
         return [Objection(what, remedies.raise_database_limit(dag, usable), "limit")]
     return []
@@ -244,8 +250,8 @@ def _database_objections(
 
 def _too_few_copies_advice(dag: Dag, database: Database, obstacles: Mapping[str, Obstacle], usable_count: int) -> str:
     """Return what to do about too few usable copies. ``obstacles``: the obstacle of each other copy."""
-    if dag.at_work:
-        return f"Wait until that has finished: {dag.at_work}."
+    if dag.work_in_progress:
+        return f"Wait until that has finished: {dag.work_in_progress}."
     advice = []
     for member, (unused_why, remedy) in obstacles.items():
         # A copy on a lost member never becomes usable: either it is removed, or it needs a substitute.

@@ -38,6 +38,7 @@ def end_maintenance_commands(
     saved = saved or {}
     first_commands = service_commands(services or {})
     if saved.get("apart") and not saved.get("offline"):
+        # ``apart``: the member is out of maintenance mode, but has not joined its cluster.
         return [*first_commands, "Start-Service ClusSvc", f"Resume-ClusterNode {name}"]
     saved_member = saved.get("member") or ({"policy": USUAL_POLICY} if member else None)
     saved_states = saved.get("components") or {}

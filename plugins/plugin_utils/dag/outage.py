@@ -16,10 +16,10 @@ from .state import BLOCKED, Dag
 
 
 def is_drained(dag: Dag, name: str) -> bool:
-    """Return whether a member has given away the databases that it can, and something keeps them from coming back."""
+    """Return whether a member has switched over every database that it can, and none can fail back to it."""
     member = dag.members[name]
     has_databases = any(len(dag.databases[database].copies) > 1 for database in dag.active_on(name))
-    return not has_databases and bool(member.away or member.policy == BLOCKED or member.move_now)
+    return not has_databases and bool(member.why_unavailable or member.policy == BLOCKED or member.move_now)
 
 
 def has_quorum_without(voters: Mapping[str, str], members: Collection[str], *, witness_works: bool) -> bool:
@@ -28,7 +28,7 @@ def has_quorum_without(voters: Mapping[str, str], members: Collection[str], *, w
     return 2 * votes > len(voters) or (2 * votes == len(voters) and witness_works)
 
 
-def lost_databases(dag: Dag, members: Collection[str], *, accepts_single_copies: bool) -> list[Objection]:
+def database_loss_objections(dag: Dag, members: Collection[str], *, accepts_single_copies: bool) -> list[Objection]:
     """Return an objection for each database that is active on these members, and that no other one can take over."""
     objections = []
     for name, database in dag.databases_in_use.items():

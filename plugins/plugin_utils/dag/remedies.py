@@ -25,7 +25,7 @@ USE_STANDBY = (
     "Or keep that setting, and agree that users are served from there during the update "
     "(mailops_exchange_standby_copies: true)."
 )
-VOTES = (
+RESTORE_VOTES = (
     "Check which nodes have a vote (Get-ClusterNode | Format-Table Name, State, NodeWeight, DynamicWeight), and "
     "restore the missing votes."
 )
@@ -34,11 +34,13 @@ VOTES = (
 def back_in_service(member: Member) -> str:
     """Return the advice for a member that is out of service, depending on the reason."""
     name = quote(member.name)
-    requests = [(component, "Maintenance") for component in sorted(member.held)]
+    components_in_maintenance = sorted(member.held)
+    requests = [(component, "Maintenance") for component in components_in_maintenance]
     commands = end_maintenance_commands(member.name, requests=requests, member=True)
     if member.held_by_run:
+        # An earlier run has put it into maintenance mode.
         return f"{member.name} has to return to service first, but --limit excludes it."
-    if member.node == "paused" and not member.held and member.policy != BLOCKED:
+    if member.node == "paused" and not components_in_maintenance and member.policy != BLOCKED:
         return (
             f"Ask who is working on {member.name}; if nobody is, resume it from any member (Resume-ClusterNode {name})."
         )
@@ -95,7 +97,8 @@ def raise_database_limit(dag: Dag, members: Sequence[str]) -> str:
 def add_copy(dag: Dag, database: Database) -> str:
     """Return the advice for a database that needs one more copy, or "" if every usable member already has one."""
     target = next(
-        (name for name, member in dag.members.items() if name not in database.copies and not member.away), None
+        (name for name, member in dag.members.items() if name not in database.copies and not member.why_unavailable),
+        None,
     )
     if target is None:
         return ""

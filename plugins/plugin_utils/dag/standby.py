@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import NamedTuple
 
-from .activation import is_at_database_limit, targets
+from .activation import is_at_database_limit, switchover_targets
 from .maintenance_checks import Objection
 from .state import BLOCKED, Dag
 
@@ -25,9 +25,12 @@ class StandbyTarget(NamedTuple):
 
 def find_standby_target(dag: Dag, database: str, away: Collection[str]) -> StandbyTarget | None:
     """Return the standby copy for a database, or None if Exchange finds a target by itself, or if there is none."""
-    if set(targets(replace(dag, standby_copies=False), database)) - set(away):
+    if set(switchover_targets(replace(dag, standby_copies=False), database)) - set(away):
         return None
-    for member in (*targets(dag, database), *targets(dag.beyond_preferred(dag.members), database)):
+    for member in (
+        *switchover_targets(dag, database),
+        *switchover_targets(dag.with_preferred_limit_lifted(dag.members), database),
+    ):
         if member not in away:
             return StandbyTarget(member, is_at_database_limit(dag, member))
     return None
@@ -39,7 +42,7 @@ def leaves_all_blocked(dag: Dag, member: str) -> bool:
     return dag.standby_copies and bool(others) and all(other.policy == BLOCKED for other in others)
 
 
-def no_client_access(dag: Dag, member: str, build: str) -> list[Objection]:
+def client_access_objections(dag: Dag, member: str, build: str) -> list[Objection]:
     """Return an objection if clients would not find their databases [V, the reference of Set-MailboxServer]."""
     version = tuple(int(part) for part in build.split(".") if part.isdecimal())
     if not leaves_all_blocked(dag, member) or version >= _EXCHANGE_2013_CU7:

@@ -35,6 +35,7 @@ class Copy:
     lag: float = 0.0
     """Seconds by which the copy deliberately delays the replay of its logs."""
     index: str = "NotApplicable"
+    """The state of its content index."""
 
 
 @dataclass(frozen=True)
@@ -51,7 +52,7 @@ class Database:
     """True if the database holds data restored from a backup. Then it can have neither users nor copies [V]."""
 
     @property
-    def idle(self) -> str:
+    def why_unused(self) -> str:
         """The reason why the database is left alone, or "" if it serves users or its state is unknown."""
         if self.recovery:
             return "a recovery database"
@@ -65,7 +66,7 @@ class Database:
 
 @dataclass(frozen=True)
 class Member:
-    """A member of a DAG."""
+    """A member of a DAG. The fields are read from the keys of the same names in the facts."""
 
     name: str
     """The computer name in capitals."""
@@ -75,10 +76,13 @@ class Member:
     """State of its cluster node: up, paused, down, joining or unknown."""
     site: str | None = None
     policy: str = UNRESTRICTED
+    """Its DatabaseCopyAutoActivationPolicy."""
     move_now: bool = False
+    """Its DatabaseCopyActivationDisabledAndMoveNow: it switches over every database that becomes active there."""
     max_active: int | None = None
+    """Its MaximumActiveDatabases."""
     max_preferred: int | None = None
-    """``policy``, ``move_now``, ``max_active`` and ``max_preferred`` limit which databases the member takes over."""
+    """Its MaximumPreferredActiveDatabases."""
     held: Mapping[str, str] = field(default_factory=dict)
     """Components that are inactive for maintenance, with their state."""
     dead: bool = False
@@ -93,7 +97,7 @@ class Member:
     """True if switchovers to the member skip the check of ``max_preferred``."""
 
     @property
-    def most(self) -> int | None:
+    def database_limit(self) -> int | None:
         """The limit of active databases for moves to this member, or None if there is none."""
         if self.exceeds_preferred:
             return self.max_active
@@ -106,7 +110,7 @@ class Member:
         return self.dead and self.node == "down"
 
     @property
-    def away(self) -> str | None:
+    def why_unavailable(self) -> str | None:
         """The reason why the member is out of service, or None if it is in service."""
         if self.node != "up" and self.quarantined_until:
             return f"its cluster has quarantined it until {self.quarantined_until}"
@@ -133,8 +137,8 @@ class Dag:
     witness_works: bool | None = None
     """None if the DAG needs no witness or has none."""
     moves_home_every: float | None = None
-    """Seconds after which the DAG moves databases back to their preferred copy by itself, or None for never."""
-    at_work: str = ""
+    """Seconds between two automatic failbacks to the preferred copies (PreferenceMoveFrequency), or None for never."""
+    work_in_progress: str = ""
     """Other work in progress in the DAG. Members that are out of service because of it return by themselves."""
     standby_copies: bool = False
     """True if the operator agrees to use a copy that Exchange would not choose, where a database has no other."""
@@ -171,6 +175,7 @@ class Dag:
 
         A member that an interrupted run has blocked for its switchovers has its own policy, which a rerun restores.
         """
+        # ``at_work`` is the lock of another run: ``words`` describes it, and ``over`` says whether that run has ended.
         other_work = (
             run["words"]
             for host in hosts
@@ -185,7 +190,7 @@ class Dag:
             for name, member in self.members.items()
         }
         for host in hosts:
-            saved = host["dag_note"]
+            saved = host["dag_note"]  # the DAG's entry in the state file
             own_policy = saved.get("policy") if saved else host.get("policy_before_block")
             member = members.get(member_name(host))
             if own_policy and member and member.policy == BLOCKED:
@@ -196,32 +201,36 @@ class Dag:
             name = member_name(facts)
             if facts.get("manual_maintenance") and name in members and nodes.get(name) == "paused":
                 members[name] = replace(members[name], node="paused")
-        return replace(self, at_work=next(other_work, ""), members=members)
+        return replace(self, work_in_progress=next(other_work, ""), members=members)
 
     @property
     def databases_in_use(self) -> dict[str, Database]:
         """The databases that serve users. All others are neither moved nor waited for."""
-        return {name: database for name, database in self.databases.items() if not database.idle}
+        return {name: database for name, database in self.databases.items() if not database.why_unused}
 
     @property
     def recovery_databases(self) -> str:
-        """The recovery databases as text, each with this reason."""
-        return ", ".join(f"{name} ({database.idle})" for name, database in self.databases.items() if database.recovery)
+        """The recovery databases as text: "RDB1 (a recovery database)"."""
+        return ", ".join(
+            f"{name} ({database.why_unused})" for name, database in self.databases.items() if database.recovery
+        )
 
     @property
     def dismounted_databases(self) -> list[str]:
         """The databases whose users have no mail, because they are mounted nowhere."""
-        return [name for name, database in self.databases.items() if database.idle and not database.recovery]
+        return [name for name, database in self.databases.items() if database.why_unused and not database.recovery]
 
     def active_on(self, member: str) -> list[str]:
         """Return the databases that are active on a member, apart from those that serve no users."""
-        return [name for name, database in self.databases.items() if database.active == member and not database.idle]
+        return [
+            name for name, database in self.databases.items() if database.active == member and not database.why_unused
+        ]
 
     def change_member(self, name: str, **changes: Any) -> Dag:
         """Return the DAG with changed fields of one member."""
         return replace(self, members={**self.members, name: replace(self.members[name], **changes)})
 
-    def beyond_preferred(self, names: Collection[str]) -> Dag:
+    def with_preferred_limit_lifted(self, names: Collection[str]) -> Dag:
         """Return the DAG in which these members take more active databases than their preferred maximum."""
         exceeding = {name: replace(self.members[name], exceeds_preferred=True) for name in names}
         return replace(self, members={**self.members, **exceeding})

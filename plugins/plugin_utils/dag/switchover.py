@@ -29,7 +29,7 @@ def moving_databases(states: Mapping[str, Collection[str]]) -> set[str]:
     return {name for name, statuses in states.items() if not TRANSIENT_STATES.isdisjoint(statuses)}
 
 
-def states_of(dag: Dag) -> dict[str, set[str]]:
+def copy_states(dag: Dag) -> dict[str, set[str]]:
     """Return the states of all copies of each database."""
     return {name: {copy.status for copy in database.copies.values()} for name, database in dag.databases.items()}
 

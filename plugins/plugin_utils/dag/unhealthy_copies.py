@@ -31,6 +31,7 @@ def find_unhealthy_copies(dag: Dag, members: Mapping[str, HostFacts]) -> tuple[s
     service_remedies = []
     copy_remedies = []
     for member, facts in members.items():
+        # ``unwell`` is what has not recovered since an update, and ``not_ready`` what was unhealthy before it.
         saved = facts["unwell"].get("member") if facts["unwell"] else None
         if not saved:
             continue

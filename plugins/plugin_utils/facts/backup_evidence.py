@@ -58,7 +58,10 @@ def _system_state_words() -> frozenset[str]:
 
 
 def database_backups(events: Iterable[Event], now: float) -> EngineBackups:
-    """Return the backups that the engine's events prove. ``now``: the host's own time (epoch seconds)."""
+    """Return the backups that the engine's events prove. ``now``: the host's own time (epoch seconds).
+
+    A backup is ``spoiled`` if its storage group has had a failed one since.
+    """
     groups: dict[str, _GroupBackups] = {}
     for event in sorted(events, key=lambda event: event.time):
         if event.source.casefold() in _casefold_names(ENGINE_SOURCES):

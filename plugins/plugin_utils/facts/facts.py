@@ -15,7 +15,7 @@ from typing import TypeVar
 from ..cmdlets import local_shell
 from ..exchange.catalogue import modern_exchange
 from ..exchange.directory.nearest_controller import NETWORK_KEY
-from ..exchange.installer.package_sources import NAME_KEY, SHARES_KEY, shared_here
+from ..exchange.installer.package_sources import NAME_KEY, SHARES_KEY, packages_on_own_shares
 from ..exchange.maintenance.running_installers import read_installer
 from ..exchange.servers import certificates
 from ..exchange.servers.exchange_info import (
@@ -250,7 +250,10 @@ def _packages_on_shares(
     if registry is None:
         return {}
     hashes = role != "server" or not session.copies_files
-    return _read_or_report("packages", problems, lambda: shared_here(session, updates, registry, hashes=hashes)) or {}
+    return (
+        _read_or_report("packages", problems, lambda: packages_on_own_shares(session, updates, registry, hashes=hashes))
+        or {}
+    )
 
 
 def _with_registry_facts(facts: PreflightFacts, registry: RegistryReading) -> PreflightFacts:
@@ -334,7 +337,7 @@ def _lost_web_certificates(registry: RegistryReading) -> list[str]:
         thumbprint = certificates.thumbprint_of(binding.value("SslCertHash"))
         # The default store is MY [V, HTTP_SERVICE_CONFIG_SSL_PARAM].
         store = stores.get((binding.value("SslCertStoreName") or "MY").lower())
-        if thumbprint and store is not None and thumbprint not in certificates.usable(store):
+        if thumbprint and store is not None and thumbprint not in certificates.usable_thumbprints(store):
             lost.append(name)
     return sorted(lost)
 

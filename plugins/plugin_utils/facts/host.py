@@ -4,6 +4,10 @@
 """All facts that the preflight checks and the planner need from a host, read in few round trips. Nothing is changed.
 
 Each part has the same form as in the result of the module that reads only that part.
+
+Some keys have older names: ``at_work`` is the lock of another run, ``gate_facts`` are the facts of the preflight
+checks, ``dag_note`` is the DAG's entry in the state file, ``unwell`` is what has not recovered since an update, and
+``against_harm`` are the workarounds for harmful updates.
 """
 
 from __future__ import annotations
@@ -22,7 +26,7 @@ from ..exchange.servers import certificates, setup_prerequisites
 from ..exchange.servers.exchange_info import read_exchange
 from ..exchange.servers.other_roles import other_work
 from ..exchange.state_files import backups_due, json_files, lock_file, pending_hooks, restart_marks, server_record
-from ..exchange.state_files.server_record import GROUP, MAINTENANCE, MISSING, OTHER_SERVICES, TRACKS_HOOKS
+from ..exchange.state_files.server_record import DAG_LAYOUT, MAINTENANCE, OTHER_SERVICES, TRACKS_HOOKS, UNRECOVERED
 from ..formats.host import Exchange, HostFacts, Installation, Rotation, TaskUpdate, no_facts
 from ..formats.update import Update
 from ..gates.concurrent_work import HARMLESS_FILE_RENAMES
@@ -116,11 +120,11 @@ def read_host(
     exchange = retry(lambda: read_exchange(session))
     facts: HostFacts = {**no_facts(), "exchange": exchange, **read_updates(session, exchange, request.updates, None)}
     is_modern = _is_modern(exchange)
-    saved = obsolete_state.judge(session) if is_modern else obsolete_state.Judged({})
+    saved = obsolete_state.evaluate_record(session) if is_modern else obsolete_state.EvaluatedRecord({})
     facts["maintenance"] = saved.maintenance
     if request.reinstalls:
         facts["reinstall"] = {"jobs": install.find_reinstallations(session, request.updates, facts["installations"])}
-    facts["dag_note"] = saved.entries.get(GROUP) if exchange["member"] else None
+    facts["dag_note"] = saved.entries.get(DAG_LAYOUT) if exchange["member"] else None
     if exchange["member"] and saved.expired_block:
         facts["policy_before_block"] = saved.expired_block
     facts[task_updates.KEY] = _updates_without_package(session, request, facts["installations"])
@@ -149,8 +153,9 @@ def read_host(
         facts["pending_hooks"] = [*facts["pending_hooks"], *(f"after_installation {key}" for key in started_updates)]
     facts = without_leftovers(facts, list(request.updates.values()), list(saved.obsolete), jobs)
     if facts["leftovers"]:
+        # ``told``: the notices for the operator.
         facts["leftovers"]["told"] = obsolete_state.describe(session, saved.obsolete)
-        facts["leftovers"]["dag"] = saved.obsolete.get(GROUP, {}).get("dag", "")
+        facts["leftovers"]["dag"] = saved.obsolete.get(DAG_LAYOUT, {}).get("dag", "")
     return facts, lock
 
 
@@ -300,10 +305,10 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
     state_files = (backups_due.STATE_FILE, lock_file.STATE_FILE, pending_hooks.STATE_FILE)
     commands = [json_files.read_command(session, name) for name in state_files]
     if _is_modern(exchange):
-        commands += server_record.questions(session, OTHER_SERVICES, MISSING)
-        commands += ended_jobs.questions(session)
+        commands += server_record.commands_to_prefetch(session, OTHER_SERVICES, UNRECOVERED)
+        commands += ended_jobs.commands_to_prefetch(session)
     else:
-        commands += server_record.questions(session, OTHER_SERVICES)
+        commands += server_record.commands_to_prefetch(session, OTHER_SERVICES)
     legacy = legacy_for_host(session)
     connector = legacy.connector_queries() if legacy else {"values": [], "services": []}
     keys = list(connector["values"])
@@ -313,12 +318,12 @@ def _ask_ahead(session: Session, facts: HostFacts, request: HostRequest) -> None
         of_preflight = registry_keys_of_facts()
         keys += of_preflight["values"]
         trees += of_preflight["trees"]
-        if setup_prerequisites.are_due(list(request.updates.values()), exchange):
-            of_setup = setup_prerequisites.questions()
+        if setup_prerequisites.are_needed(list(request.updates.values()), exchange):
+            of_setup = setup_prerequisites.queries_to_prefetch()
             commands += of_setup["lines"]
             keys += of_setup["values"]
         if _is_modern(exchange):
-            commands += [drives.QUEUE_PATH_COMMAND, running_installers.mark_question(session)]
+            commands += [drives.QUEUE_PATH_COMMAND, running_installers.in_progress_command(session)]
             keys.append(running_installers.IN_PROGRESS_KEY)
         if exchange["role"] == EDGE:
             trees.append(certificates.STORE_KEY)
@@ -340,10 +345,10 @@ def _add_preflight_facts(
     updates = list(request.updates.values())
     lookback_hours = request.lookback_hours or 0
     preflight = read_facts(session, "server", lookback_hours, services=services, processes=processes, updates=updates)
-    if request.reinstalls or setup_prerequisites.are_due(updates, exchange):
+    if request.reinstalls or setup_prerequisites.are_needed(updates, exchange):
         preflight["setup"] = _read_or_none(lambda: setup_prerequisites.read(session, exchange, updates))
     if exchange["role"] == EDGE:
-        preflight["store"] = _read_or_none(lambda: certificates.in_store(session))
+        preflight["store"] = _read_or_none(lambda: certificates.read_store(session))
     facts["gate_facts"] = preflight
     facts["against_harm"] = preflight.get("against_harm", {})
 
@@ -407,4 +412,4 @@ def read_rotation(session: Session, pool: str, method: str, hook_state: str | No
         return {"set": pool, "method": method, "state": hook_state if method == "hook" else nlb.IN}
     balancing = nlb.read(session)
     nlb.check_present(session, balancing, pool)
-    return balancing.place(pool)
+    return balancing.as_rotation(pool)

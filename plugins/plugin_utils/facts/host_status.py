@@ -12,7 +12,7 @@ from ..cmdlets.shell import ExchangeShell
 from ..exchange.catalogue.modern_exchange import (
     MAIL,
     ON_DEMAND_SERVICES,
-    REPLICATION,
+    REPLICATION_SERVICE,
     ROLE_KEYS,
     SETUP_KEY,
     TOOLS,
@@ -22,7 +22,7 @@ from ..exchange.catalogue.modern_exchange import (
 from ..exchange.maintenance import interfering_services, maintenance_status
 from ..exchange.servers.exchange_info import exchange_services
 from ..exchange.state_files.json_files import read_command
-from ..exchange.state_files.server_record import OTHER_SERVICES, questions
+from ..exchange.state_files.server_record import OTHER_SERVICES, commands_to_prefetch
 from ..formats.state_files import SavedService
 from ..hosts.computer import CLUSTER_SERVICE, computer_name
 from ..hosts.errors import HostError, Unreachable, Unreadable
@@ -97,7 +97,7 @@ def read_host_status(
 
 def _add_services_and_cluster(session: Session, status: HostStatus, pool: str | None, method: str) -> None:
     legacy = legacy_for_host(session)
-    state_files = questions(session, OTHER_SERVICES)
+    state_files = commands_to_prefetch(session, OTHER_SERVICES)
     if legacy:
         state_files = [*state_files, read_command(session, legacy.saved_services_file)]
     session.ask_ahead(state_files, values=[SETUP_KEY, *ROLE_KEYS])
@@ -134,7 +134,7 @@ def _add_services_and_cluster(session: Session, status: HostStatus, pool: str | 
 def _is_legacy_cluster_node(services: Mapping[str, Service]) -> bool:
     """Return whether Exchange runs in virtual servers here. A DAG has a cluster too, but Exchange runs on each node."""
     cluster = services.get(CLUSTER_SERVICE)
-    if cluster is None or REPLICATION in services:
+    if cluster is None or REPLICATION_SERVICE in services:
         return False
     return not (cluster.state == "stopped" and cluster.start_type == "disabled")
 
@@ -146,7 +146,7 @@ def _read_services(session: Session) -> dict[str, Service]:
     except Unreadable as error:
         if "fault" not in error.details:
             raise
-        return session.services([CLUSTER_SERVICE, *{*exchange_services(), *MAIL, REPLICATION}])
+        return session.services([CLUSTER_SERVICE, *{*exchange_services(), *MAIL, REPLICATION_SERVICE}])
 
 
 def has_modern_exchange(session: Session) -> bool:

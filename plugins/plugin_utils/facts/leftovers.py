@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from ..exchange.catalogue.modern_exchange import TOOLS
 from ..exchange.installer.ended_jobs import EndedJobs
-from ..exchange.state_files.server_record import MISSING, OTHER_SERVICES
+from ..exchange.state_files.server_record import OTHER_SERVICES, UNRECOVERED
 from ..formats.host import HostFacts, Installation, Leftovers
 from ..formats.update import Update
 from ..updates.chain import find_needs
@@ -31,9 +31,10 @@ def without_leftovers(
       ``stale_state`` deletes, or None.
     """
     facts = facts.copy()
+    # ``note`` is the state file of the stopped services, and ``unwell`` what has not recovered since an update.
     if OTHER_SERVICES in obsolete_entries:
         facts["interfering"] = {**facts["interfering"], "note": None}
-    if MISSING in obsolete_entries:
+    if UNRECOVERED in obsolete_entries:
         facts["unwell"] = None
     installations = facts["installations"]
     needed_updates = _needed_updates_if_in_service(facts, updates)

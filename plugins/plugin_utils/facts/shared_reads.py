@@ -11,7 +11,7 @@ from typing import Any, TypedDict
 
 from ..exchange.catalogue.modern_exchange import describe_version
 from ..exchange.installer import install, package
-from ..exchange.installer.outcome import shown_at_once
+from ..exchange.installer.outcome import shows_exchange_update
 from ..exchange.maintenance import interfering_services
 from ..exchange.servers.exchange_info import read_version_facts
 from ..exchange.state_files import backups_due
@@ -38,6 +38,7 @@ class UpdateProgress(TypedDict):
     packages: dict[str, StagedPackage]
     installations: dict[str, Installation]
     note: SavedOwners | None
+    """The state file of a cluster of Exchange 2003 or earlier, with the original owners."""
 
 
 def describe_exchange(exchange: Exchange) -> str:
@@ -138,7 +139,7 @@ def read_backup_due(
 
     def is_installed(key: str) -> bool:
         # An update that is missing in the catalogue cannot be checked. An unnecessary backup does less harm.
-        return key not in catalogue or shown_at_once(catalogue[key], read_version_facts(session))
+        return key not in catalogue or shows_exchange_update(catalogue[key], read_version_facts(session))
 
     return backups_due.observe(session, is_installed, newest_backups, partial(engine_events, session), elsewhere)
 

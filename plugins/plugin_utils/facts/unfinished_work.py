@@ -36,7 +36,7 @@ def read(
     the marks that have survived the last restart. Whether it may be made now is left to ``host_restart``.
     """
     obstacles = read_obstacles(session)
-    if obstacles["installing"] or not obsolete_state.judge(session).was_taken_offline:
+    if obstacles["installing"] or not obsolete_state.evaluate_record(session).was_taken_offline:
         return obstacles
     jobs = {key: installation for key, installation in installations.items() if "folder" in installation}
     for key in _job_keys(session):
@@ -99,5 +99,5 @@ def _describe_running(session: Session, jobs: Jobs) -> str:
             f"the installer of {', '.join(running)} is still running. If it seems to hang, read its log in {folders}."
         )
     if update_progress.is_windows_installing(session):
-        return f"{update_progress.INSTALLING}. {update_progress.WHAT_ENDS_IT}"
+        return f"{update_progress.INSTALLING_MESSAGE}. {update_progress.INSTALLING_REMEDY}"
     return ""

@@ -106,7 +106,7 @@ def parse_serial(text: str) -> Serial | None:
     )
 
 
-def store_difference(
+def store_version_mismatch(
     product: str, service_pack: int, hotfixes: Iterable[str], version: str, build: int | None = None
 ) -> str | None:
     """Return why the version of ``store.exe`` contradicts a level, or None if it fits.

@@ -24,7 +24,16 @@ from ...files.text import decode, read_text
 from ...files.yaml_text import Content, YamlMistake, parse, plain_name
 from ...formats.update import Update
 from ...hosts.errors import Refused
-from .check import DEFAULTS, ENTRY, LOG, PACKAGE, RESULT, TASK_FILES, WHOLE_FILE, CatalogueError
+from .check import (
+    DEFAULTS,
+    LOG_DEFAULTS,
+    PACKAGE_DEFAULTS,
+    REQUIRED_KEYS,
+    RESULT_KEYS,
+    TASK_FILES,
+    WHOLE_FILE,
+    CatalogueError,
+)
 
 GUIDE = "security_update_guide"
 """Key of Microsoft's published builds, which ``guide_file.py`` parses. It cannot be the id of an update."""
@@ -130,8 +139,8 @@ def _read_id(file: CatalogueFile, written: str, known: tuple[str, ...], *, new: 
 
 def _read_entry(file: CatalogueFile, key: str, written: Mapping[Any, Any]) -> dict[str, Any]:
     """Return an entry with its keys and values in their normal spelling."""
-    entry = _rename_keys(file, key, written, (*ENTRY, *DEFAULTS, *TASK_FILES), package_keys=PACKAGE)
-    for name, keys in (("package", PACKAGE), ("log", LOG), ("result", RESULT)):
+    entry = _rename_keys(file, key, written, (*REQUIRED_KEYS, *DEFAULTS, *TASK_FILES), package_keys=PACKAGE_DEFAULTS)
+    for name, keys in (("package", PACKAGE_DEFAULTS), ("log", LOG_DEFAULTS), ("result", RESULT_KEYS)):
         if isinstance(entry.get(name), dict):
             entry[name] = _rename_keys(file, f"{key}.{name}", entry[name], tuple(keys))
     if isinstance(entry.get("exit_codes"), dict):
@@ -293,7 +302,7 @@ def with_task_file(
     *,
     needed: bool,
 ) -> Update:
-    """Return an update with the full path of one of its task files. ``needed``: see ``with_files``."""
+    """Return an update with the full path of one of its task files. ``needed``: the file has to exist."""
     search_folders = _with_folder_of(file, folders)
     written_path = str(update[name])
     if not (needed or exists(written_path, search_folders)):

@@ -42,7 +42,7 @@ EDITIONS = (None, "small_business")
 _SUITE_PARTS = frozenset({"windows_service_pack", "suite_service_pack"})
 """Other service packs that the service pack of a suite contains."""
 
-ENTRY = ("id", "title", "kind", "product", "from", "result", "package", "exit_codes", "log")
+REQUIRED_KEYS = ("id", "title", "kind", "product", "from", "result", "package", "exit_codes", "log")
 """Keys of an entry without a default."""
 DEFAULTS: dict[str, Any] = {
     "kb": None,
@@ -71,7 +71,7 @@ TASK_FILES: Final = ("check", "prepare", "tasks", "client")
 """Keys of an update that is a task file. ``client``: the bare call of win_updates, which the lab plays."""
 _KEYS_WITHOUT_PACKAGE = ("title", "kind", "product", "kb", "applies", "restart", "minutes", "afterwards", "notes")
 """The other keys that such an update may have."""
-PACKAGE: dict[str, Any] = {
+PACKAGE_DEFAULTS: dict[str, Any] = {
     "file": None,
     "path": None,
     "sha256": None,
@@ -79,7 +79,7 @@ PACKAGE: dict[str, Any] = {
     "languages": ["en"],
     "verify": "sha256",
 }
-LOG: dict[str, Any] = {
+LOG_DEFAULTS: dict[str, Any] = {
     "path": None,
     "folder": None,
     "success": [],
@@ -89,7 +89,7 @@ LOG: dict[str, Any] = {
     "ignore": None,
 }
 """``folder``: where an installer writes a log whose name it chooses itself. Messages name it instead of ``path``."""
-RESULT = ("service_pack", "build", "hotfix", *sorted(_SUITE_PARTS))
+RESULT_KEYS = ("service_pack", "build", "hotfix", *sorted(_SUITE_PARTS))
 WHOLE_FILE = "(file)"
 """Key of a mistake that concerns the whole file."""
 
@@ -125,7 +125,7 @@ def as_update(entry: Mapping[str, object]) -> Update:
 
 
 def _is_complete(entry: Mapping[str, object]) -> TypeGuard[Update]:
-    return entry.keys() >= {*ENTRY, *DEFAULTS}
+    return entry.keys() >= {*REQUIRED_KEYS, *DEFAULTS}
 
 
 def check(key: str, update: dict[str, Any]) -> None:

@@ -15,7 +15,7 @@ from ...updates.cumulative import CHOICES
 from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.security import build_numbers
 from .builds import load_data
-from .directory_levels import key_of
+from .directory_levels import cumulative_update_key
 from .modern_exchange import product_of
 
 _SOURCE = "Microsoft's table of build numbers"
@@ -28,7 +28,7 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
     entries = {}
     for number, setup in load_data("cumulative_setup.yml")["updates"].items():
         row = table[number]
-        entries[key_of(row)] = {
+        entries[cumulative_update_key(row)] = {
             "title": setup["title"],
             "kind": "cumulative_update",
             "product": row["product"],
@@ -43,7 +43,7 @@ def builtin_entries() -> dict[str, dict[str, Any]]:
     return entries
 
 
-def is_new(build: str) -> bool:
+def is_newer_than_table(build: str) -> bool:
     """Return whether a build is a cumulative update newer than the table, of a product that still gets some."""
     product = product_of(build)
     number = build_numbers(build)[2:3]
@@ -51,7 +51,7 @@ def is_new(build: str) -> bool:
     return product in load_data("cumulative_setup.yml")["new"] and number > last_known
 
 
-def new(build: str, name: str | None = None) -> dict[str, Any]:
+def new_entry(build: str, name: str | None = None) -> dict[str, Any]:
     """Return an entry for an update that is newer than the table, from its build. ``name``: short name, such as CU2.
 
     No file says what the update requires of Active Directory and Windows, so ``directory`` is missing, and a preflight
@@ -83,7 +83,7 @@ def complete_new_entry(key: str, entry: Mapping[str, Any]) -> Mapping[str, Any]:
         return entry
     build = str(entry["result"]["build"])
     name = re.search(r"-(cu\d+)$", key, re.IGNORECASE)
-    return {**new(build, name[1].upper() if name else None), **entry} if is_new(build) else entry
+    return {**new_entry(build, name[1].upper() if name else None), **entry} if is_newer_than_table(build) else entry
 
 
 def site_choices(files: Iterable[Mapping[str, Any]]) -> dict[str, Any]:

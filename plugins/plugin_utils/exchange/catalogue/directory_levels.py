@@ -18,7 +18,7 @@ from ...updates.security import build_numbers
 from .builds import load_data
 
 
-def key_of(entry: Mapping[str, Any]) -> str:
+def cumulative_update_key(entry: Mapping[str, Any]) -> str:
     """Return the name of a cumulative update in the catalogue: ``exchange2019-cu15``."""
     return f"exchange{entry['product']}-{str(entry['name']).lower()}"
 
@@ -33,4 +33,4 @@ def prepared_for(numbers: Mapping[str, int | None]) -> list[str]:
         entry for entry in table.values() if "directory" in entry and not unprepared_parts(entry["directory"], numbers)
     ]
     prepared.sort(key=lambda entry: build_numbers(entry["build"]))
-    return [key_of(entry) for entry in prepared if entry["directory"] == prepared[-1]["directory"]]
+    return [cumulative_update_key(entry) for entry in prepared if entry["directory"] == prepared[-1]["directory"]]

@@ -22,11 +22,11 @@ from typing import NamedTuple
 from ...updates.guide import PublishedUpdate, UnclearRow
 from ...updates.security import MODERN_PRODUCTS, build_numbers
 from .builds import load_data
-from .cumulative_updates import is_new
+from .cumulative_updates import is_newer_than_table
 from .guide_document import Document, document_id
 from .guide_file import published_update
-from .modern_exchange import level, product_of
-from .package_texts import CUMULATIVE, PRODUCT, builds_in, names_exchange
+from .modern_exchange import product_and_cu, product_of
+from .package_texts import CU_PATTERN, PRODUCT_PATTERN, builds_in, names_exchange
 from .security_updates import builtin_entries
 
 _KnownBuilds = dict[str, str | None]
@@ -83,7 +83,7 @@ def exchange_updates(documents: Sequence[Document], since: date) -> ExchangeUpda
     valid_rows = [row for row in rows if row not in faults]
     last_months = {(row.product, row.cu): row.month for row in valid_rows}
     # A new CU is also listed under its predecessor.
-    new_cus = {(row.kb, row.build) for row in valid_rows if is_new(row.build)}
+    new_cus = {(row.kb, row.build) for row in valid_rows if is_newer_than_table(row.build)}
     unclear: set[UnclearRow] = set()
     notes = []
     for row, fault in faults.items():
@@ -110,12 +110,12 @@ def _rows(document: Document) -> list[_Row]:
 def _correct_swapped_builds(rows: Sequence[_Row]) -> Iterator[_Row]:
     """Yield the rows of a document. Those of a KB article that have each other's builds get the CU of their build."""
     complete = [row for row in rows if row.kb and row.build]
-    levels_of_builds = {(row.kb, *level(row.build)) for row in complete}
+    levels_of_builds = {(row.kb, *product_and_cu(row.build)) for row in complete}
     by_label: dict[tuple[str | None, ...], _Row] = {
         (row.kb, row.product, _known_cu(row)): row for row in sorted(complete)
     }
     for row in rows:
-        row_with_that_label = by_label.get((row.kb, *level(row.build))) if row.build else None
+        row_with_that_label = by_label.get((row.kb, *product_and_cu(row.build))) if row.build else None
         if row_with_that_label and not _fits_product(row) and (row.kb, row.product, _known_cu(row)) in levels_of_builds:
             yield replace(row_with_that_label, build=row.build)
         else:
@@ -123,7 +123,7 @@ def _correct_swapped_builds(rows: Sequence[_Row]) -> Iterator[_Row]:
 
 
 def _product(name: str) -> str:
-    match = PRODUCT.search(name)
+    match = PRODUCT_PATTERN.search(name)
     if match is None:
         return ""
     # All products except the last one are named after a year.
@@ -131,7 +131,7 @@ def _product(name: str) -> str:
 
 
 def _cu(name: str) -> str:
-    if number := CUMULATIVE.search(name):
+    if number := CU_PATTERN.search(name):
         return f"CU{int(number[1])}"
     return "RTM" if "RTM" in name.upper() else ""
 
@@ -150,11 +150,11 @@ def _is_newer(build: str, known: _KnownBuilds) -> bool:
     if not product_of(build):
         return False
     builds_of_its_cu = [build_numbers(other) for other in known if build_numbers(other)[:3] == build_numbers(build)[:3]]
-    return build_numbers(build) > max(builds_of_its_cu) if builds_of_its_cu else is_new(build)
+    return build_numbers(build) > max(builds_of_its_cu) if builds_of_its_cu else is_newer_than_table(build)
 
 
 def _fits_product(row: _Row) -> bool:
-    product, cu = level(row.build)
+    product, cu = product_and_cu(row.build)
     if row.product not in ("", product):
         return False
     return row.cu in ("", cu) if cu else (product, row.cu) not in _cus_in_table()

@@ -18,7 +18,7 @@ from ...updates.unclear_rows import may_concern
 from .guide_document import Document, document_id
 from .guide_exchange import exchange_updates
 from .guide_windows import has_windows, unclear_windows, windows_builds
-from .modern_exchange import level
+from .modern_exchange import product_and_cu
 from .security_updates import builtin_entries
 
 
@@ -80,7 +80,7 @@ def keep_unclear_builds(old: Guide, new: Guide) -> Guide:
     exchange = [
         update
         for update in old.exchange
-        if update.build not in listed and any(may_concern(row, *level(update.build)) for row in new.unclear)
+        if update.build not in listed and any(may_concern(row, *product_and_cu(update.build)) for row in new.unclear)
     ]
     windows = dict(new.windows)
     for name in (row.product for row in new.unclear if row.product in old.windows):

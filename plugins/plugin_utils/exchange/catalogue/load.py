@@ -21,7 +21,17 @@ from ...hosts.errors import Refused
 from ...updates.kinds import has_four_part_build
 from .builds import DATA, load_data
 from .catalogue_file import CatalogueFile, listed_hash, normalise_content, read, suggest_key, with_files, with_task_file
-from .check import DEFAULTS, LOG, PACKAGE, TASK_FILES, CatalogueError, Mistake, as_update, check, without_package
+from .check import (
+    DEFAULTS,
+    LOG_DEFAULTS,
+    PACKAGE_DEFAULTS,
+    TASK_FILES,
+    CatalogueError,
+    Mistake,
+    as_update,
+    check,
+    without_package,
+)
 from .cumulative_updates import apply_site_choices, complete_new_entry, site_choices
 from .cumulative_updates import builtin_entries as cumulative_updates
 from .cumulative_updates import with_defaults as with_cumulative_defaults
@@ -31,7 +41,7 @@ from .security_updates import with_defaults
 
 __all__ = [
     "CatalogueError",
-    "fill",
+    "fill_command_line",
     "fill_folder",
     "load",
     "log_path",
@@ -54,7 +64,7 @@ def load(
     ``paths``: YAML mappings of update ids, merged over the built-in file in their order: mappings key by key,
     everything else as a whole. A folder among them contains packages. ``folders``: base folders of relative paths.
     ``needed``: updates of the run, whose packages have to exist if they are given by a relative path.
-    ``unusable``: see ``read_folder``.
+    ``unusable``: collects the error of each package that cannot be used, instead of raising it.
     """
     folders = folders or Folders()
     sources = [_builtin_file()]
@@ -191,8 +201,8 @@ def log_path(update: Update, folder: str) -> str | None:
     return path.format(folder=folder, exchange=exchange, drive=exchange[:2]) if path else None
 
 
-def fill(template: str, update: Update, package: str, folder: str) -> str:
-    """Return a command line of the catalogue with its placeholders filled in. ``folder``: see ``log_path``."""
+def fill_command_line(template: str, update: Update, package: str, folder: str) -> str:
+    """Return a command line of the catalogue with its placeholders filled in. ``folder``: the update's own."""
     try:
         return template.format(package=package, folder=folder, log=log_path(update, folder) or "")
     except (KeyError, IndexError, ValueError, AttributeError) as error:
@@ -234,7 +244,7 @@ def _complete(key: str, entry: Mapping[str, Any], known: set[str]) -> Update:
         entry = merge({**load_data("msu.yml"), **result}, entry)
     entry = with_cumulative_defaults(with_defaults(entry))
     update = {**copy.deepcopy(DEFAULTS), **entry, "id": key}
-    for name, defaults in (("package", PACKAGE), ("log", LOG)):
+    for name, defaults in (("package", PACKAGE_DEFAULTS), ("log", LOG_DEFAULTS)):
         given = update.get(name)
         if given is not None and not isinstance(given, dict):
             raise Mistake(f"{key}.{name}", "a mapping is expected")

@@ -23,7 +23,7 @@ ROLES_KEY = r"HKLM\SOFTWARE\Microsoft\ExchangeServer\v15"
 """Key with a subkey for each installed role."""
 SETUP_KEY = rf"{ROLES_KEY}\Setup"
 _BUILD_VALUES = ("MsiProductMajor", "MsiProductMinor", "MsiBuildMajor", "MsiBuildMinor")
-REPLICATION = "MSExchangeRepl"
+REPLICATION_SERVICE = "MSExchangeRepl"
 """Service that replicates databases. Every Mailbox server has it, and no server with Exchange 2003 or earlier [V]."""
 ROLES = (
     "AdminTools",
@@ -121,7 +121,7 @@ def product_of(build: str) -> str | None:
     return "se" if product == "2019" and parts[2] >= _FIRST_SE else product
 
 
-def level(build: str | None) -> tuple[str | None, str | None]:
+def product_and_cu(build: str | None) -> tuple[str | None, str | None]:
     """Return product and cumulative update of ``15.2.1748.10``. The update is None if the table does not contain it."""
     product = product_of(build or "")
     table: dict[int, dict[str, str]] = load_data("cumulative_updates.yml")
@@ -135,7 +135,7 @@ def describe_cumulative_update(build: str) -> str:
 
 def cumulative_update_name(build: str) -> str:
     """Return the name of a build's cumulative update, or its number if it is newer than the table."""
-    return level(build)[1] or build.rpartition(".")[0]
+    return product_and_cu(build)[1] or build.rpartition(".")[0]
 
 
 def build_of_serial(text: str) -> str:
@@ -164,7 +164,7 @@ def stopped_by_installers(services: Mapping[str, Service]) -> dict[str, Service]
     return own_services(services) | {name: services[name] for name in _ALSO_STOPPED if name in services}
 
 
-def folder_of(setup: Key) -> str:
+def installation_folder(setup: Key) -> str:
     """Return Exchange's folder from its ``SETUP_KEY``, or "" if the key has none."""
     folder: str = setup.value("MsiInstallPath", "").rstrip("\\")
     return folder
@@ -181,7 +181,7 @@ def read_installed(session: Session) -> Installed | None:
     security updates.
     """
     setup, *roles = session.registry_keys(INSTALLED_KEYS)
-    folder = folder_of(setup)
+    folder = installation_folder(setup)
     version = session.file_version(f"{folder}\\Bin\\ExSetup.exe") if folder else None
     build = version or _registry_build(setup)
     product = product_of(build)

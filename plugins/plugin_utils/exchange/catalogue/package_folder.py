@@ -11,6 +11,8 @@ Microsoft signs the metadata, but anybody who can write to the folder can name a
 metadata lacks, and never changes what the catalogue says. It never makes a file an update: that takes the signed
 metadata (``package_texts.py``), or a hash in a catalogue file.
 
+Of an examined file, ``labels`` are the texts of its metadata, and ``unsound`` is what is wrong with its signature.
+
 A package of Exchange that cannot be used is an error, and is never skipped in silence: the run would choose an older
 update, and report success.
 """
@@ -38,12 +40,18 @@ from ...updates.security import build_numbers
 from . import cumulative_updates, security_updates
 from .catalogue_file import CatalogueFile
 from .check import WHOLE_FILE, CatalogueError
-from .directory_levels import key_of
-from .modern_exchange import MODERN_WINDOWS, cumulative_update_name, describe_cumulative_update, level, product_of
+from .directory_levels import cumulative_update_key
+from .modern_exchange import (
+    MODERN_WINDOWS,
+    cumulative_update_name,
+    describe_cumulative_update,
+    product_and_cu,
+    product_of,
+)
 from .package_texts import (
-    CUMULATIVE,
-    PRODUCT,
-    UPDATE,
+    CU_PATTERN,
+    PRODUCT_PATTERN,
+    UPDATE_TITLE_PATTERN,
     Proof,
     articles_in,
     builds_in,
@@ -132,12 +140,12 @@ def read_folder(
     path: str,
     known: Mapping[str, Mapping[str, Any]],
     find_hash: FindHash,
-    memory: str = "",
+    cache_folder: str = "",
     unusable: list[CatalogueError] | None = None,
 ) -> CatalogueFile:
     """Return the packages of a folder as entries of a catalogue. Raises CatalogueError.
 
-    ``known``: entries of the catalogue without the folder. ``memory``: see ``examine``.
+    ``known``: entries of the catalogue without the folder. ``cache_folder``: keeps what was read of each file.
     ``unusable``: gets the error of each file that cannot be used, which is then left out. The caller has to report
     them.
     """
@@ -150,7 +158,7 @@ def read_folder(
     candidates: dict[str, list[_Candidate]] = {}
     for file in sorted(files, key=lambda file: _PACKAGE_SUFFIXES.index(file.suffix.lower())):
         with _collect_error(file, unusable):
-            if candidate := _identify(file, known, find_hash, memory):
+            if candidate := _identify(file, known, find_hash, cache_folder):
                 candidates.setdefault(candidate.key, []).append(candidate)
     for key, candidates_of_update in candidates.items():
         best = max(candidates_of_update, key=lambda candidate: candidate.rank)
@@ -165,7 +173,7 @@ def read_folder(
     with _collect_error(path, unusable):
         for medium in _media(Path(path)):
             with _collect_error(medium, unusable):
-                entries |= _medium_entry(medium, known, entries, find_hash, memory)
+                entries |= _medium_entry(medium, known, entries, find_hash, cache_folder)
     return CatalogueFile(path, Content(), entries)
 
 
@@ -185,10 +193,10 @@ def _collect_error(path: str | Path, unusable: list[CatalogueError] | None) -> I
 
 
 def _identify(
-    file: Path, known: Mapping[str, Mapping[str, Any]], find_hash: FindHash, memory: str
+    file: Path, known: Mapping[str, Mapping[str, Any]], find_hash: FindHash, cache_folder: str
 ) -> _Candidate | None:
     """Return what a file is, or None if it is no update. Raises PackageError."""
-    info = examine(file, memory)
+    info = examine(file, cache_folder)
     recognise_package = recognise_windows if file.suffix.lower() == _WINDOWS_SUFFIX else recognise
     key, fields = recognise_package(file, info.labels, known)
     if not key:
@@ -248,10 +256,10 @@ def _medium_entry(
     known: Mapping[str, Mapping[str, Any]],
     entries: Mapping[str, Mapping[str, Any]],
     find_hash: FindHash,
-    memory: str,
+    cache_folder: str,
 ) -> dict[str, dict[str, Any]]:
     """Return key -> entry of installation media, or nothing if it is not for Exchange. ``entries``: those so far."""
-    programs = _examine_medium(medium, memory)
+    programs = _examine_medium(medium, cache_folder)
     if not programs:
         return {}
     key, cumulative = _recognise_medium(medium, programs, known)
@@ -340,10 +348,10 @@ def _media(folder: Path) -> Iterator[Path]:
             yield path
 
 
-def _examine_medium(medium: Path, memory: str) -> PackageInfo | None:
+def _examine_medium(medium: Path, cache_folder: str) -> PackageInfo | None:
     """Return what the programs of a medium say, or None if it is not one of Exchange. Raises PackageError."""
     try:
-        info = examine_medium(medium, memory)
+        info = examine_medium(medium, cache_folder)
     except ValueError as error:
         raise PackageError(medium, str(error), "Download it again, or remove it from the folder.") from None
     if info and info.unsound not in ("", NOT_SETUP):
@@ -369,16 +377,16 @@ def _recognise_medium(
         ]
         if its_builds:
             return key, {"result": {"build": its_builds[0]}}
-    if new_build := next(filter(cumulative_updates.is_new, builds), None):
+    if new_build := next(filter(cumulative_updates.is_newer_than_table, builds), None):
         name = medium.parent.name if medium.name.lower() == _SETUP else medium.name
-        number = CUMULATIVE.search(name)
+        number = CU_PATTERN.search(name)
         update = f"CU{int(number[1])}" if number else cumulative_update_name(new_build)
-        key = key_of({"product": product_of(new_build), "name": update})
+        key = cumulative_update_key({"product": product_of(new_build), "name": update})
         if key in known:
             update = cumulative_update_name(new_build)
             number = None
-            key = key_of({"product": product_of(new_build), "name": update})
-        return key, cumulative_updates.new(new_build, update if number else None)
+            key = cumulative_update_key({"product": product_of(new_build), "name": update})
+        return key, cumulative_updates.new_entry(new_build, update if number else None)
     raise PackageError(
         medium,
         f"is Exchange installation media with {', '.join(builds) or 'no version'}, which is older than every "
@@ -402,10 +410,10 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
     keys_by_file_name = [key for key, entry in known.items() if _package_name(entry) == name.casefold()]
     if keys_by_file_name:
         return keys_by_file_name[0], {}
-    names_product = PRODUCT.search(f"{metadata} {name}")
+    names_product = PRODUCT_PATTERN.search(f"{metadata} {name}")
 
     def is_update_build(build: str) -> bool:
-        exists = level(build)[1] or (names_product and cumulative_updates.is_new(build))
+        exists = product_and_cu(build)[1] or (names_product and cumulative_updates.is_newer_than_table(build))
         return bool(exists) and not _is_cumulative(build, known)
 
     signed_builds = builds_in(metadata)
@@ -451,7 +459,7 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
             "Add that to the file name, for example CU15, as shown on its download page.",
         )
     text = f"{metadata}\n{name}"
-    if not keys_by_article and names_exchange(text) and (articles or UPDATE.search(text)):
+    if not keys_by_article and names_exchange(text) and (articles or UPDATE_TITLE_PATTERN.search(text)):
         article_remark = f" ({articles[0]})" if articles else ""
         raise PackageError(
             file,
@@ -464,7 +472,8 @@ def recognise(file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str
 
 def key_of_new_update(build: str, article: str | None) -> str:
     """Return the key of a security update that the catalogue lacks: ``exchangese-rtm-kb5999901``."""
-    return f"{key_of({'product': product_of(build), 'name': cumulative_update_name(build)})}-{article or build}".lower()
+    cu_key = cumulative_update_key({"product": product_of(build), "name": cumulative_update_name(build)})
+    return f"{cu_key}-{article or build}".lower()
 
 
 def _new_update(
@@ -518,7 +527,9 @@ def _is_later_build(build: str, other: str) -> bool:
 def recognise_windows(
     file: Path, labels: Iterable[str], known: Mapping[str, Mapping[str, Any]]
 ) -> tuple[str, Recognised]:
-    """Do the same as ``recognise`` for an update of Windows, by the names of its contents and its own name.
+    """Return the key of the Windows update in a file, or "", and the fields that the catalogue lacks.
+
+    Both follow from the names of its contents, and from its own name.
 
     A cumulative update contains one of the servicing stack, which is named after the build of Windows
     (SSU-20348.4163-x64) [V, lists of such contents]. The update for Windows Server 2012 R2 is that for Windows 8.1.

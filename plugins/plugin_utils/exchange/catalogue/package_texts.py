@@ -21,17 +21,19 @@ from enum import IntEnum
 from typing import Any
 
 from ...updates.kinds import has_four_part_build
-from .modern_exchange import level
+from .modern_exchange import product_and_cu
 
 _BUILD = re.compile(r"(?<![\d.])15\.0?([012])\.0*(\d{3,5})\.0*(\d{1,3})(?![\d.])")
 _ARTICLE = re.compile(r"(?<![A-Za-z])KB[\s_-]?(\d{6,7})(?!\d)", re.IGNORECASE)
-CUMULATIVE = re.compile(r"(?:Cumulative\s+Update|(?<![A-Za-z])CU)[\s_-]*(\d{1,2})(?!\d)", re.IGNORECASE)
-PRODUCT = re.compile(
+CU_PATTERN = re.compile(r"(?:Cumulative\s+Update|(?<![A-Za-z])CU)[\s_-]*(\d{1,2})(?!\d)", re.IGNORECASE)
+PRODUCT_PATTERN = re.compile(
     r"Exchange(?:[\s_-]*Server)?[\s_-]*(2013|2016|2019|SE\b|Subscription[\s_-]*Edition)", re.IGNORECASE
 )
 _SERVER = re.compile(r"Exchange[\s_-]*Server", re.IGNORECASE)
 _OLDER_PRODUCT = re.compile(r"Exchange(?:[\s_-]*Server)?[\s_-]*(?:5\.?5|200[037]|2010)", re.IGNORECASE)
-UPDATE = re.compile(r"(?:Security|Hotfix) Update for Exchange|^Exchange.{0,200}\.msp$", re.IGNORECASE | re.MULTILINE)
+UPDATE_TITLE_PATTERN = re.compile(
+    r"(?:Security|Hotfix) Update for Exchange|^Exchange.{0,200}\.msp$", re.IGNORECASE | re.MULTILINE
+)
 """Title or file name of an update without a KB article. Tools and agents for Exchange have neither."""
 
 
@@ -60,11 +62,11 @@ def signed_proof(labels: Iterable[str], update: Mapping[str, Any], *, new: bool)
         return Proof.FULL if has_article else Proof.NONE
     build = str(update["result"]["build"])
     # The version of another product may begin with 15, too.
-    if build in builds_in(text) and (level(build)[1] or names_exchange(text)):
+    if build in builds_in(text) and (product_and_cu(build)[1] or names_exchange(text)):
         if has_article:
             return Proof.FULL
         # Release notes are confirmed by their KB article, so a name must not choose it.
-        return Proof.BUILD if not new or (not number and UPDATE.search(text)) else Proof.NONE
+        return Proof.BUILD if not new or (not number and UPDATE_TITLE_PATTERN.search(text)) else Proof.NONE
     if has_article and fits_build(text, build) and (not new or names_exchange(text)):
         return Proof.ARTICLE
     return Proof.NONE
@@ -72,7 +74,7 @@ def signed_proof(labels: Iterable[str], update: Mapping[str, Any], *, new: bool)
 
 def names_exchange(text: str) -> bool:
     """Return whether a text mentions Exchange 2013 or later."""
-    return bool(PRODUCT.search(text) or (_SERVER.search(text) and not _OLDER_PRODUCT.search(text)))
+    return bool(PRODUCT_PATTERN.search(text) or (_SERVER.search(text) and not _OLDER_PRODUCT.search(text)))
 
 
 def builds_in(text: str) -> list[str]:
@@ -87,9 +89,9 @@ def articles_in(text: str) -> list[str]:
 
 def fits_build(text: str, build: str) -> bool:
     """Return whether a text fits the product and cumulative update of a build, as far as it mentions any."""
-    product, update = level(build)
+    product, update = product_and_cu(build)
     # All products except Subscription Edition are named after a year.
-    years = {name if name.isdigit() else "" for name in PRODUCT.findall(text)}
-    updates = {f"CU{int(number)}" for number in CUMULATIVE.findall(text)}
+    years = {name if name.isdigit() else "" for name in PRODUCT_PATTERN.findall(text)}
+    updates = {f"CU{int(number)}" for number in CU_PATTERN.findall(text)}
     year = str(product) if str(product).isdigit() else ""
     return (not years or year in years) and (not updates or update in updates)

@@ -15,7 +15,7 @@ from ...formats.update import InstallerLog, Update, unknown_update
 from ...updates.kinds import has_four_part_build, kind_of
 from ...updates.security import build_numbers, describe_release, newest_keys
 from .builds import load_data
-from .modern_exchange import describe_cumulative_update, level, product_of
+from .modern_exchange import describe_cumulative_update, product_and_cu, product_of
 
 _SOURCE = "Microsoft's table of build numbers and its CVE records"
 
@@ -56,7 +56,7 @@ def _newest_by_cu() -> dict[tuple[int, ...], dict[str, str]]:
     entries: dict[str, Update] = {
         key: {
             **unknown_update(key),
-            "product": str(level(entry["result"]["build"])[0]),
+            "product": str(product_and_cu(entry["result"]["build"])[0]),
             "release": entry["release"],
             "result": entry["result"],
         }
@@ -77,12 +77,12 @@ def newest_for(build: str | None) -> dict[str, str] | None:
     return _newest_by_cu().get(build_numbers(build)[:3])
 
 
-def is_left_behind(build: str | None) -> bool:
+def gets_no_more_updates(build: str | None) -> bool:
     """Return whether a build's cumulative update gets no more security updates, while a later one of its product does.
 
     This is never true for the newest one, because its first security update may be newer than this table.
     """
-    product = level(build)[0]
+    product = product_and_cu(build)[0]
     own_cu = build_numbers(build)[:3]
     if own_cu in _newest_by_cu():
         return False
@@ -92,7 +92,7 @@ def is_left_behind(build: str | None) -> bool:
 
 def _package_key(release: str, build: str, article: str | None) -> str:
     """Return the key of a package: ``exchange2019-cu15-kb5128896``."""
-    product, update = level(build)
+    product, update = product_and_cu(build)
     suffix = article.lower() if article else release.removeprefix("exchange-")
     return f"exchange{product}-{str(update).lower()}-{suffix}"
 
@@ -109,7 +109,7 @@ def with_defaults(entry: Mapping[str, Any]) -> dict[str, Any]:
     del common_fields["commands"], common_fields["log_folders"]
     package = entry.get("package")
     names = [str(package.get(key) or "") for key in ("file", "path")] if isinstance(package, Mapping) else []
-    product = level(entry["result"]["build"])[0]
+    product = product_and_cu(entry["result"]["build"])[0]
     cumulative_update = describe_cumulative_update(entry["result"]["build"])
     title = f"{describe_release(str(entry.get('release') or 'security update'))} for {cumulative_update}"
     derived: dict[str, Any] = {

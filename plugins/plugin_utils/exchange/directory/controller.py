@@ -30,7 +30,7 @@ from .entries import (
     describe_organizations,
     describe_queues,
     describe_servers,
-    names_in,
+    names_in_dn,
 )
 from .ldap_errors import (
     ConnectionBroken,
@@ -220,7 +220,7 @@ class Directory:
     def _sees_organization(self, connection: LdapConnection, configuration: str) -> bool:
         base = f"{_EXCHANGE_CONTAINER},{configuration}"
         entries = self._entries(connection, base, _ANY_OBJECT, ["cn"], scope=SearchScope.ONE_LEVEL)
-        return any(names_in(entry["dn"][0])[0].lower() != _CONNECTOR_ENTRY for entry in entries)
+        return any(names_in_dn(entry["dn"][0])[0].lower() != _CONNECTOR_ENTRY for entry in entries)
 
     def preparation(self) -> dict[str, int | None]:
         """Return the preparation of schema, organisation and domain for Exchange, as this domain controller shows it.
@@ -228,9 +228,9 @@ class Directory:
         The result has the number of each of ``updates.cumulative.PARTS``, or None if there is none. Raises
         DirectoryError.
         """
-        return self.preparation_seen()[0]
+        return self.preparation_and_unreadable_parts()[0]
 
-    def preparation_seen(self) -> tuple[dict[str, int | None], list[str]]:
+    def preparation_and_unreadable_parts(self) -> tuple[dict[str, int | None], list[str]]:
         """Return ``preparation``, and the parts that exist although the account cannot read their number."""
 
         def read(connection: LdapConnection) -> tuple[dict[str, int | None], list[str]]:
@@ -283,7 +283,7 @@ class Directory:
         def read(connection: LdapConnection) -> list[str]:
             sites = f"CN=Sites,{self._configuration(connection)}"
             entries = self._entries(connection, sites, CONNECTOR_FILTER, ["cn"])
-            return sorted(names_in(entry["dn"][0])[2] for entry in entries)
+            return sorted(names_in_dn(entry["dn"][0])[2] for entry in entries)
 
         return self._with_connection(read)
 
@@ -440,7 +440,7 @@ class Directory:
     def _entries(
         self, connection: LdapConnection, base: str, condition: str, attributes: Sequence[str], **options: Any
     ) -> list[dict[str, list[str]]]:
-        """Return the matching entries with values as text; see ``_read``."""
+        """Return the matching entries from ``base`` on, with their values as text. Raises DirectoryError."""
         return [attributes_of(entry) for entry in self._read(connection, base, condition, attributes, **options)]
 
     def _read(

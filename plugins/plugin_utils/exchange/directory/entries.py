@@ -12,8 +12,8 @@ from collections.abc import Iterable, Mapping
 from ...formats.host import DirectoryServer
 from ...formats.update import Update
 from ..catalogue.builds import parse_serial
-from ..catalogue.directory_levels import key_of
-from ..catalogue.modern_exchange import build_of_serial, level
+from ..catalogue.directory_levels import cumulative_update_key
+from ..catalogue.modern_exchange import build_of_serial, product_and_cu
 from .attributes import Entry
 
 # V: MS-ADTS: if two domain controllers create entries of the same name, one is renamed: a line feed, CNF: and its
@@ -23,7 +23,7 @@ _CONFLICT_OR_DELETED = re.compile(r"\n(CNF|DEL):")
 
 def is_conflict_object(entry: Mapping[str, list[str]]) -> bool:
     """Return whether an entry, or one above it, is a copy that replication has renamed or deleted."""
-    return any(_CONFLICT_OR_DELETED.search(name) for name in names_in(next(iter(entry.get("dn") or [""]))))
+    return any(_CONFLICT_OR_DELETED.search(name) for name in names_in_dn(next(iter(entry.get("dn") or [""]))))
 
 
 def describe_servers(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, DirectoryServer]:
@@ -38,7 +38,7 @@ def describe_servers(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, Di
         serial = parse_serial(serial_number)
         build = build_of_serial(serial_number)
         # Since Exchange 2013 the text has the build of the cumulative update, with 30000 added to its third part.
-        product, update = level(build)
+        product, update = product_and_cu(build)
         organization, group = _organization_and_group(entry.dn)
         servers[name.upper()] = {
             "name": name,
@@ -75,7 +75,7 @@ def is_at_version(entry: DirectoryServer, wanted: object) -> bool:
     if not re.fullmatch(r"(exchange\w+-)?(cu\d+|rtm)", text):
         raise ValueError(f"{wanted} is neither a service pack nor a cumulative update")
     name = str(entry["cumulative_update"] or "").lower()
-    return bool(name) and text in (name, key_of({"product": entry["product"], "name": name}))
+    return bool(name) and text in (name, cumulative_update_key({"product": entry["product"], "name": name}))
 
 
 def _role(roles: int) -> str | None:
@@ -93,7 +93,7 @@ def _role(roles: int) -> str | None:
 
 def _target_name(link: str) -> str | None:
     """Return the name of the entry that an attribute points to."""
-    names = names_in(link)
+    names = names_in_dn(link)
     return names[0] if names else None
 
 
@@ -108,7 +108,7 @@ def describe_organizations(entries: Iterable[Mapping[str, list[str]]]) -> dict[s
     organizations: dict[str, dict[str, bool]] = {}
     for attributes in entries:
         entry = Entry("msExchMessageDeliveryConfig", attributes)
-        names = names_in(entry.dn)
+        names = names_in_dn(entry.dn)
         folded_names = [name.casefold() for name in names]
         if "global settings" not in folded_names[:-1]:
             continue
@@ -119,7 +119,7 @@ def describe_organizations(entries: Iterable[Mapping[str, list[str]]]) -> dict[s
     return organizations
 
 
-def names_in(dn: str) -> list[str]:
+def names_in_dn(dn: str) -> list[str]:
     """Return the values of a distinguished name, beginning with that of the entry itself."""
     return [_unescape(part.partition("=")[2].strip()) for part in re.findall(r"(?:[^\\,]|\\.)+", dn)]
 
@@ -129,7 +129,7 @@ def _organization_and_group(dn: str) -> tuple[str | None, str | None]:
 
     V, gscales' scripts, ExBPA: ``CN=server,CN=Servers,CN=<group>,CN=Administrative Groups,CN=<organisation>,...``.
     """
-    parts = names_in(dn)
+    parts = names_in_dn(dn)
     folded_parts = [part.casefold() for part in parts]
     if folded_parts[1:2] != ["servers"] or folded_parts[3:4] != ["administrative groups"] or len(parts) < 5:
         return None, None
@@ -179,7 +179,7 @@ def describe_queues(entries: Iterable[Mapping[str, list[str]]]) -> dict[str, lis
     for attributes in entries:
         entry = Entry("msExchMDB", attributes)
         folder = entry.value("msExchSmtpQueueDirectory")
-        names = names_in(entry.dn)
+        names = names_in_dn(entry.dn)
         if folder and len(names) > 3 and names[2].casefold() == "protocols":
             queues.setdefault(names[3].upper(), []).append(folder.rstrip("\\"))
     return {server: sorted(folders) for server, folders in queues.items()}

@@ -20,8 +20,8 @@ from ...updates.directory_requirements import relevant_controllers
 from ...updates.unreadable_directory import unreadable_problem
 from .attributes import Entry, raw_attributes
 from .controller import RETRYABLE_ERRORS, Directory
-from .entries import describe_servers, is_conflict_object, names_in
-from .hardening import denies, is_hardened
+from .entries import describe_servers, is_conflict_object, names_in_dn
+from .hardening import has_hardening_entries, is_hardened
 from .ldap_errors import DirectoryError
 
 with contextlib.suppress(ImportError):  # `Directory` says so
@@ -88,26 +88,30 @@ class _Domains(NamedTuple):
 class Forest(Directory):
     """The domain controllers of a forest, which are found through one of them."""
 
-    def read(
+    def read_replication(
         self,
-        numbers: Mapping[str, int | None],
+        preparation_numbers: Mapping[str, int | None],
         addresses: Mapping[str, str | None],
-        only: Sequence[str] = (),
-        unknown: Sequence[str] = (),
+        chosen_controllers: Sequence[str] = (),
+        unreadable_parts: Sequence[str] = (),
     ) -> Replication:
         """Return the domain controllers that have to show a preparation. Raises ``DirectoryError``.
 
-        ``numbers``: preparation as this domain controller shows it; ``unknown``: parts whose number the account cannot
-        read. ``addresses``: addresses of domain controllers by their names in the inventory; any other domain
-        controller is connected by its full name. ``only``: domain controllers that the operator has chosen.
+        * ``preparation_numbers``: the version of schema, organisation and domain, as this domain controller shows it
+        * ``addresses``: addresses of domain controllers by their names in the inventory; any other domain controller is
+          connected by its full name
+        * ``chosen_controllers``: domain controllers that the operator has chosen
+        * ``unreadable_parts``: those of schema, organisation and domain whose version the account cannot read
         """
         layout = self._with_connection(self._read_layout)
         master = layout.master
         sites = layout.sites
         controllers: list[DomainController] = []
-        for controller in relevant_controllers(layout.controllers, sites.values(), master.get("name", ""), only):
+        for controller in relevant_controllers(
+            layout.controllers, sites.values(), master.get("name", ""), chosen_controllers
+        ):
             if controller["name"] == layout.queried_controller:
-                preparation = self._numbers_or_problem(numbers, unknown)
+                preparation = self._numbers_or_problem(preparation_numbers, unreadable_parts)
             else:
                 preparation = self._numbers_of(self._controller_at(controller["name"], addresses))
             controllers.append({**controller, **preparation})
@@ -118,11 +122,14 @@ class Forest(Directory):
         return self._with_connection(self._read_domains).names
 
     def domains(
-        self, numbers: Mapping[str, int | None], addresses: Mapping[str, str | None], unknown: Sequence[str] = ()
+        self,
+        preparation_numbers: Mapping[str, int | None],
+        addresses: Mapping[str, str | None],
+        unreadable_parts: Sequence[str] = (),
     ) -> list[Domain]:
         """Return the domains of the forest, and whether each is prepared for updates since May 2022.
 
-        See ``read`` for the arguments. Raises ``DirectoryError``.
+        See ``read_replication`` for the arguments. Raises ``DirectoryError``.
         """
         layout = self._with_connection(self._read_domains)
         domains: list[Domain] = []
@@ -130,22 +137,25 @@ class Forest(Directory):
             is_root = name == layout.root_domain
             if name == layout.queried_domain:
                 preparation = self._domain_preparation(
-                    numbers, numbers["domain"], readable="domain" not in unknown, is_root=is_root
+                    preparation_numbers,
+                    preparation_numbers["domain"],
+                    readable="domain" not in unreadable_parts,
+                    is_root=is_root,
                 )
             else:
                 controllers = [
                     self._controller_at(controller_name, addresses)
                     for controller_name in layout.controllers.get(name, [])
                 ]
-                preparation = _other_domain_preparation(numbers, controllers, is_root=is_root)
+                preparation = _other_domain_preparation(preparation_numbers, controllers, is_root=is_root)
             domains.append({"name": name, **preparation})
         return domains
 
     def lost_mailboxes(self, addresses: Mapping[str, str | None]) -> LostMailboxes:
         """Return Exchange's own mailboxes without a database: ``names``, or None and the reason as ``problem``.
 
-        They can be in any domain. Those that were found count even if another domain cannot be read. See ``read`` for
-        the argument.
+        They can be in any domain. Those that were found count even if another domain cannot be read. See
+        ``read_replication`` for the argument.
         """
         try:
             layout = self._with_connection(self._read_domains)
@@ -171,10 +181,10 @@ class Forest(Directory):
         entries = self._entries(
             connection, self._naming(connection, "defaultNamingContext"), _LOST_MAILBOX_FILTER, ["cn"]
         )
-        return sorted(names_in(entry["dn"][0])[0] for entry in entries)
+        return sorted(names_in_dn(entry["dn"][0])[0] for entry in entries)
 
     def servers_to_log_on_to(self) -> dict[str, DirectoryServer]:
-        """Return ``servers`` without addresses outside the forest, because a run would log on to them.
+        """Return the Exchange servers without addresses outside the forest, because a run would log on to them.
 
         An address is accepted if it is in a domain of the forest, or below one, or if a computer of this controller's
         domain has it, because some companies use other names in DNS. It is also accepted in the domain behind the @ of
@@ -206,21 +216,21 @@ class Forest(Directory):
         return servers
 
     def _domain_preparation(
-        self, numbers: Mapping[str, int | None], number: int | None, *, readable: bool, is_root: bool
+        self, preparation_numbers: Mapping[str, int | None], number: int | None, *, readable: bool, is_root: bool
     ) -> Domain:
         """Return the preparation of this controller's domain. ``is_root``: true for the first domain of the forest."""
         if number is None:
             problem = None if readable else unreadable_problem(["domain"], self.user)[0]
             return {"exchange": not readable, "number": None, "hardened": None, "problem": problem}
-        denied = None
-        hardened = is_hardened(numbers, number, home=is_root, denied=None)
+        has_entries = None
+        hardened = is_hardened(preparation_numbers, number, is_root=is_root, has_entries=None)
         if hardened is None:
-            denied = self._with_connection(self._has_hardened_permissions)
-            hardened = is_hardened(numbers, number, home=is_root, denied=denied)
+            has_entries = self._with_connection(self._has_hardened_permissions)
+            hardened = is_hardened(preparation_numbers, number, is_root=is_root, has_entries=has_entries)
         problem = None
         if hardened is None:
             problem = f"its objectVersion, {number}, can be that of a domain with it and of one without it"
-            if denied is False:
+            if has_entries is False:
                 problem += ", and the permissions of the domain do not have what it adds"
         return {"exchange": True, "number": number, "hardened": hardened, "problem": problem}
 
@@ -258,7 +268,7 @@ class Forest(Directory):
             return None
         values = (value for entry in entries for value in raw_attributes(entry).get("ntsecuritydescriptor", []))
         descriptor = next(values, None)
-        return denies(descriptor) if descriptor else None
+        return has_hardening_entries(descriptor) if descriptor else None
 
     def membership_of(self, user: str, password: str) -> tuple[list[int] | None, bool | None]:
         """Return the account's groups by the last number of their identifiers, and whether it manages Exchange.
@@ -357,30 +367,32 @@ class Forest(Directory):
         other.uri = f"{'ldaps' if self.ldaps else 'ldap'}://{other.host}:{self.port}"
         return other
 
-    def _numbers_or_problem(self, numbers: Mapping[str, int | None], unknown: Sequence[str]) -> DomainController:
+    def _numbers_or_problem(
+        self, preparation_numbers: Mapping[str, int | None], unreadable_parts: Sequence[str]
+    ) -> DomainController:
         """Return the numbers of a domain controller, or the reason why the account cannot read them."""
-        if unknown:
-            return {"numbers": None, "problem": unreadable_problem(unknown, self.user)[0]}
-        return {"numbers": dict(numbers), "problem": None}
+        if unreadable_parts:
+            return {"numbers": None, "problem": unreadable_problem(unreadable_parts, self.user)[0]}
+        return {"numbers": dict(preparation_numbers), "problem": None}
 
     @staticmethod
     def _numbers_of(other: Forest) -> DomainController:
         """Return the numbers of another domain controller, or the reason why they are unknown."""
         try:
-            return other._numbers_or_problem(*other.preparation_seen())
+            return other._numbers_or_problem(*other.preparation_and_unreadable_parts())
         except DirectoryError as error:
             return {"numbers": None, "problem": error.message}
 
 
 def _other_domain_preparation(
-    numbers: Mapping[str, int | None], controllers: Sequence[Forest], *, is_root: bool
+    preparation_numbers: Mapping[str, int | None], controllers: Sequence[Forest], *, is_root: bool
 ) -> Domain:
     """Return the preparation of another domain."""
 
     def read(other: Forest) -> Domain:
-        own_numbers, unknown = other.preparation_seen()
+        own_numbers, unreadable_parts = other.preparation_and_unreadable_parts()
         return other._domain_preparation(
-            numbers, own_numbers["domain"], readable="domain" not in unknown, is_root=is_root
+            preparation_numbers, own_numbers["domain"], readable="domain" not in unreadable_parts, is_root=is_root
         )
 
     domain, problem = _read_from_first(controllers, read)
@@ -400,7 +412,7 @@ def _read_from_first(controllers: Sequence[Forest], read: Callable[[Forest], T])
 
 def _describe_controller(entry: Entry) -> DomainController:
     """Return a domain controller from its entry below its site: ``CN=DC1,CN=Servers,CN=<site>,CN=Sites,...``."""
-    dn_values = names_in(entry.dn)
+    dn_values = names_in_dn(entry.dn)
     name = entry.value("dNSHostName", dn_values[0]).lower()
     reference = entry.value("serverReference", "")
     return {"name": name, "site": dn_values[2], "domain": _domain_of(reference) or name.partition(".")[2]}

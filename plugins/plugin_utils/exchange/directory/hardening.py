@@ -39,12 +39,13 @@ def requires_hardening(update: Update) -> bool:
 
 
 def is_hardened(
-    numbers: Mapping[str, int | None], number: int | None, *, home: bool, denied: bool | None
+    numbers: Mapping[str, int | None], number: int | None, *, is_root: bool, has_entries: bool | None
 ) -> bool | None:
     """Return whether a domain is prepared, or None if its numbers do not show it.
 
-    ``numbers``: of schema and organisation; ``number``: of the domain. ``home``: true if setup prepares this domain
-    together with the organisation. ``denied``: result of ``denies`` for the permissions of the domain.
+    ``numbers``: the versions of schema and organisation; ``number``: the version of the domain.
+    ``is_root``: it is the forest's first domain, which Setup prepares together with the organisation.
+    ``has_entries``: the domain's permissions have the entries that the preparation adds; None if they were not read.
     """
     data = load_data("hardening.yml")
     schema = numbers.get("schema")
@@ -56,16 +57,16 @@ def is_hardened(
         return None
     if number < min(hardened_numbers):
         return False
-    if denied:
+    if has_entries:
         return True
     if number < max(hardened_numbers) or organization is None or organization in data["same"]:
         return None
     # A later cumulative update has prepared its own domain together with the organisation. The numbers of other domains
     # may be older.
-    return True if home or organization < max(data["same"]) else None
+    return True if is_root or organization < max(data["same"]) else None
 
 
-def denies(descriptor: bytes) -> bool:
+def has_hardening_entries(descriptor: bytes) -> bool:
     """Return whether a security descriptor (MS-DTYP 2.4.6) has the entries that this preparation adds to a domain."""
     data = load_data("hardening.yml")
     computer = UUID(data["computer"])

@@ -305,5 +305,5 @@ def permissions_only(flags: int) -> LDAPControl:
 
 
 def escape_filter_value(text: str) -> str:
-    """Return a text as it stands in a filter [V, RFC 4515]."""
+    """Return a text as it is written in a filter [V, RFC 4515]."""
     return "".join(f"\\{ord(character):02x}" if character in "\\*()\0" else character for character in text)

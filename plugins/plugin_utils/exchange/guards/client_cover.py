@@ -102,7 +102,10 @@ class CoverGuard:
 
 
 def check_planned(session: Session, shell: ExchangeShell, given: CoverToCheck) -> list[ClientOutage] | None:
-    """Check the session's host, if a plan has found partners for it. See ``CoverGuard.check``."""
+    """Return what users will miss without the session's host, or None if that is unknown or it has no partners.
+
+    Raises Refused if a fault keeps its partners from covering for it.
+    """
     server = next((server for server in given["servers"] if server["host"] == session.host), None)
     return CoverGuard(session, shell, server, given["servers"], given["wave"]).check() if server else None
 

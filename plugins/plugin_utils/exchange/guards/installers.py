@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let every installer end before a server with Exchange 2013 or later is restarted, or gets its services back."""
+"""Let every installer end before a server with Exchange 2013 or later is restarted, or its services are started."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from ...hosts.session import Session
 from ..installer import ended_jobs, update_progress
 from ..installer.setup_job import SetupJob
 from ..maintenance.installer_wait import wait_before_return, wait_for_installers
-from ..maintenance.running_installers import IN_PROGRESS_KEY, mark_question, read_installer
-from ..state_files.server_record import TASKS, questions
+from ..maintenance.running_installers import IN_PROGRESS_KEY, in_progress_command, read_installer
+from ..state_files.server_record import TASKS, commands_to_prefetch
 
 Jobs = list[tuple[str, SetupJob, JobState]]
 
@@ -34,7 +34,11 @@ def wait_until_idle(
     def find_all(session: Session) -> RunningInstaller | None:
         # If others can write to the folder of the runs, nothing in it is believed.
         with suppress(Refused, Unreadable):
-            lines = [ended_jobs.listing(session), *questions(session, TASKS), mark_question(session)]
+            lines = [
+                ended_jobs.list_jobs_command(session),
+                *commands_to_prefetch(session, TASKS),
+                in_progress_command(session),
+            ]
             session.ask_ahead(lines, values=[IN_PROGRESS_KEY, *keys], services=services)
             jobs[:] = read_jobs(session)
             if running := running_updates(jobs):

@@ -17,20 +17,20 @@ from typing import TypeVar
 from ...cmdlets.shell import ExchangeShell
 from ...dag.dead_partner import IF_QUORUM_STAYS_LOST
 from ...dag.maintenance_checks import Objection, after_maintenance, keeps_majority
-from ...dag.outage import has_quorum_without, is_drained, lost_databases
+from ...dag.outage import database_loss_objections, has_quorum_without, is_drained
 from ...dag.state import Dag
 from ...hosts.caller import Expected
 from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import HostError, Refused, Unreadable, WaitTimeout
 from ...hosts.failover import PAUSED, UP, FailoverCluster
 from ...hosts.session import Session
-from ..catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX, REPLICATION
+from ..catalogue.modern_exchange import CLIENT_ACCESS, MAILBOX, REPLICATION_SERVICE
 from ..maintenance import dags, obsolete_state
 from ..maintenance.components import INACTIVE, SERVER_WIDE_OFFLINE, Components
 
 ROLES_WITH_USERS = (MAILBOX, CLIENT_ACCESS)
 KEYS = (COMPUTER_NAME_KEY, obsolete_state.OFFLINE_KEY)
-SERVICES = (CLUSTER_SERVICE, REPLICATION)
+SERVICES = (CLUSTER_SERVICE, REPLICATION_SERVICE)
 """With ``KEYS``: what the guard reads, for callers that prefetch it."""
 _QUORUM_TIMEOUT = 300.0
 """Seconds for a Cluster service that an installer has just started, or for another member that is restarting."""
@@ -61,7 +61,7 @@ class OutageGuard:
         """True for a DAG member whose Cluster service runs. Without that, it has neither a vote nor a database."""
         services = self.session.services(SERVICES)
         runs = CLUSTER_SERVICE in services and services[CLUSTER_SERVICE].state != "stopped"
-        return runs and (REPLICATION in services or bool(self.cluster_node))
+        return runs and (REPLICATION_SERVICE in services or bool(self.cluster_node))
 
     def check_offline(self) -> None:
         """Raise Refused if the server accepts the connections of users."""
@@ -195,7 +195,7 @@ class OutageGuard:
             group = shell.one("Get-MailboxServer", Identity=self.name)["DatabaseAvailabilityGroup"]
             if not group:
                 raise Unreadable(f"Exchange lists no DAG for {self.name}")
-            return Dag.read(group, dags.read_groups(shell, [group])[group])
+            return Dag.read(group, dags.read_dags(shell, [group])[group])
 
         return self._ask_exchange(read)
 
@@ -214,8 +214,8 @@ class OutageGuard:
 def _find_objections(
     dag: Dag | None, voters: dict[str, str], members: Collection[str], *, accepts_single_copies: bool
 ) -> list[Objection]:
-    """Return what it costs if these members go down at once. For a single one, its cluster has judged the quorum."""
+    """Return what it costs if these members go down at once. For a single one, its cluster has checked the quorum."""
     witness_works = dag is None or dag.witness_works is True
     if len(members) > 1 and not has_quorum_without(voters, members, witness_works=witness_works):
         return [Objection("The DAG would lose quorum, and dismount all databases.", _QUORUM_REMEDY, "quorum")]
-    return lost_databases(dag, members, accepts_single_copies=accepts_single_copies) if dag else []
+    return database_loss_objections(dag, members, accepts_single_copies=accepts_single_copies) if dag else []

@@ -30,6 +30,7 @@ class BrokenInstallation(NamedTuple):
     what: str
     remedy: str
     keeps_out: bool
+    """True if the server must not return to service with it."""
     is_setup: bool = False
     """True for Setup of a cumulative update, False for a security update."""
 
@@ -85,7 +86,8 @@ def _how_to_finish_setup(session: Session, action: str) -> str:
 
 def _pick_refusal(session: Session, installations: list[BrokenInstallation]) -> BrokenInstallation | None:
     """Return the installation that keeps the server out, with the commands for a person who decides otherwise."""
-    broken = next((each for each in installations if each.keeps_out), None)
+    broken = next((installation for installation in installations if installation.keeps_out), None)
+    # ``served_broken``: the installation was already broken while the server was in service.
     if broken is None or role_of(session) == TOOLS or (read_entry(session, MAINTENANCE) or {}).get("served_broken"):
         return None
     otherwise = "To return it to service as it is, start its Exchange services or restart it, and then run there"

@@ -31,7 +31,7 @@ _REPAIRED_BY_NEXT_RUN = {"services_disabled", "service_notes"}
 """Known errors that the next run repairs itself, before it starts Setup again (see ``service_snapshot``)."""
 
 
-def judge_setup(
+def evaluate_setup(
     update: Update, exit_code: int | None, lines: Sequence[str], after: Exchange, *, interruption: str = ""
 ) -> Outcome:
     """Return the outcome. ``lines``: what the log contains since the start.

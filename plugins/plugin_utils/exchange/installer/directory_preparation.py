@@ -31,9 +31,9 @@ from ..directory.ldap_errors import DirectoryError
 from . import medium
 from .cumulative_progress import SetupProgress
 from .operator_call import Call, OperatorOptions, stop_if_call_only, wait_for_operator
-from .setup_job import IDLE, Limit, SetupJob
+from .setup_job import UNSTARTED_PHASES, Limit, SetupJob
 from .setup_log import LOG_PATH, read_setup_log
-from .setup_troubles import explain, phrases, way_on
+from .setup_troubles import explain, next_attempt_advice, phrases
 
 FOLDER = "directory"
 _TITLE = "Active Directory preparation"
@@ -140,7 +140,7 @@ def _prepare_by_job(
     if state.phase == "interrupted":
         setup.forget()
         state = setup.job.observe()
-    if state.phase in IDLE:
+    if state.phase in UNSTARTED_PHASES:
         running_programs = running_on(session, set(update["processes"]))
         if running_programs:
             raise Refused(
@@ -173,7 +173,7 @@ def _prepare_by_job(
     troubles = explain(run) or [{"explanation": f"Setup ended with exit code {state.exit_code}", "evidence": LOG_PATH}]
     problems = []
     for trouble in troubles:
-        advice = [trouble.get("remedy", "Read its log."), way_on(run)]
+        advice = [trouble.get("remedy", "Read its log."), next_attempt_advice(run)]
         problems.append(
             {"what": f"{trouble['explanation']} ({trouble['evidence']})", "remedy": " ".join(filter(None, advice))}
         )
@@ -208,8 +208,8 @@ def _prepare_by_operator(
             "Open a command prompt with Run as administrator, and run:",
             *(f"    {command}" for command in pending.commands(source or "")),
         ),
-        trouble=(f"Setup logs its steps and errors to {LOG_PATH} on that computer.",),
-        given={"command": pending.commands(source or "")[0]},
+        troubleshooting=(f"Setup logs its steps and errors to {LOG_PATH} on that computer.",),
+        paths={"command": pending.commands(source or "")[0]},
         reaction_to_failure="stops without changing any server",
         remedy="Have it prepared.",
     )

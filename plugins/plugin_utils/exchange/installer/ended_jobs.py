@@ -40,9 +40,9 @@ class EndedJobs:
     """Security updates that have broken off. They are not among ``updates``, because their jobs are the evidence."""
 
 
-def questions(session: Session) -> list[str]:
+def commands_to_prefetch(session: Session) -> list[str]:
     """Return the command lines that ``read`` needs first, to prefetch them."""
-    return [listing(session), local_shell.listing(session)]
+    return [list_jobs_command(session), local_shell.list_shells_command(session)]
 
 
 def read(session: Session) -> EndedJobs:
@@ -77,7 +77,7 @@ def clear(session: Session, updates: Iterable[str]) -> None:
             setup.job.forget_account(state)
 
 
-def listing(session: Session) -> str:
+def list_jobs_command(session: Session) -> str:
     """Return the command line that lists the jobs."""
     return f"dir /b /s {quote(session.run_path('run.cmd'))} 2>nul"
 
@@ -89,7 +89,7 @@ def observe_jobs(session: Session) -> list[tuple[str, SetupJob, JobState]]:
 
 def jobs(session: Session) -> Iterator[tuple[str, SetupJob]]:
     """Yield the jobs by the names of their folders. Only administrators can create these."""
-    for path in session.run(listing(session), changes=False).stdout.splitlines():
+    for path in session.run(list_jobs_command(session), changes=False).stdout.splitlines():
         job_folder = path.strip().rpartition("\\")[0]
         parent_folder, _separator, key = job_folder.rpartition("\\")
         if parent_folder.casefold() == session.run_folder.casefold() and _UPDATE_KEY.fullmatch(key):

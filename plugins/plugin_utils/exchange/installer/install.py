@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from typing import NotRequired
 
-from ...cmdlets.local_shell import end_local_shells, listing
+from ...cmdlets.local_shell import end_local_shells, list_shells_command
 from ...formats import run_clock
 from ...formats.action_results import ErrorDetails
 from ...formats.cluster import ServerEvent
@@ -26,11 +26,11 @@ from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
 from ...updates.broken_updates import describe_broken_update
 from ...updates.kinds import kind_of
-from ..catalogue.load import fill, is_msu
+from ..catalogue.load import fill_command_line, is_msu
 from ..catalogue.modern_exchange import EDGE, TOOLS
 from ..maintenance import incomplete_recovery
 from ..servers.exchange_info import read_exchange
-from ..servers.service_startup import DATABASE_TIMEOUT, read_started
+from ..servers.service_startup import DATABASE_TIMEOUT, read_after_startup
 from ..state_files import superseded
 from ..state_files.json_files import put_legacy_folder_away
 from . import (
@@ -60,8 +60,8 @@ from .installer_restart import finished_if_logged, wait_for_restart
 from .manual_install import install_manually
 from .operator_call import OperatorOptions, stop_if_call_only
 from .outcome import Outcome, restart_follows, superseded_by
-from .setup_job import ENDED, IDLE, Limit, SetupJob, check_account
-from .verdict import can_run_old_version, phrases, verdict, was_blocked_by_other_installer
+from .setup_job import ENDED_PHASES, UNSTARTED_PHASES, Limit, SetupJob, check_account
+from .verdict import can_run_old_version, evaluate_job, phrases, was_blocked_by_other_installer
 
 _RETRY_TIMEOUT = 1800.0
 """Seconds for which an installer is retried while another installation prevents its start. The server is out of service
@@ -144,7 +144,7 @@ def observe(session: Session, update: Update, exchange: Exchange | None = None) 
     if is_installed:
         in_use_text, boot_time_at_call = session.read_texts([in_use_path(installer), setup_session.path(installer)])
     files_in_use = parse_files_in_use(in_use_text)
-    reported = state.phase in ENDED and setup.failure_report is not None
+    reported = state.phase in ENDED_PHASES and setup.failure_report is not None
     is_on_host = not files_in_use and (exchange is None or installer.is_visible_on(exchange))
     installation: Installation = {
         **_job_status(installer, state, is_on_host=is_on_host),
@@ -188,7 +188,7 @@ def install(
     check_outage: Callable[[Exchange], None] | None = None,
     again: bool = False,
 ) -> InstallOutcome:
-    """Install the update, or continue an installation that was begun, and judge the outcome.
+    """Install the update, or continue an installation that was begun, and evaluate the outcome.
 
     * ``method``: with ``command`` a job runs the catalogue's ``extract`` and ``command``, with ``operator`` a person is
       called
@@ -248,12 +248,12 @@ def install(
     if state.phase == "interrupted" and installer.is_repeated_on(before):
         setup.forget()
         state = JobState("none")
-    if again and state.phase in ENDED and not broken_jobs.is_reinstallation(setup):
+    if again and state.phase in ENDED_PHASES and not broken_jobs.is_reinstallation(setup):
         # The job of the first installation stays until its run is complete.
         _refuse_to_remove_evidence(setup, installer)
         setup.forget()
         state = JobState("none")
-    was_started_before = state.phase not in IDLE
+    was_started_before = state.phase not in UNSTARTED_PHASES
     is_done = installer.is_installed_on(before) and not again
     if not was_started_before and is_done and not read_files_in_use(session, installer):
         # The update is there, but this job has not installed it: an operator has, perhaps after an earlier call.
@@ -269,7 +269,7 @@ def install(
             check_account(account, password, "to run the installer", installer.kind.rights)
         if check_outage and installer.kind.stops_services:
             check_outage(before)
-        installer_backup.prefetch(session, installer, lines=[listing(session)], services=SERVICES)
+        installer_backup.prefetch(session, installer, lines=[list_shells_command(session)], services=SERVICES)
         end_local_shells(session)
         check_may_install(session, installer, peers)
         installer_backup.back_up_configuration(session, installer, before)
@@ -375,7 +375,7 @@ def _evaluate_ended_job(
     database_timeout: float,
     began_at: float,
 ) -> InstallOutcome:
-    """Judge a job that has ended. ``began_at``: when it began, at the latest."""
+    """Evaluate a job that has ended. ``began_at``: when it began, at the latest."""
     session = setup.session
     state = wait_for_restart(session, installer, state)
     log_queries = [read_line(setup.job.path(name), session.token) for name in LOG_FILES]
@@ -397,11 +397,11 @@ def _evaluate_ended_job(
     log_was_written, lines = setup.job.log_since(phrases(installer))
     may_have_in_use_file = session.is_legacy or bool(read_files_in_use(session, installer))
     # Neither the next installer nor a restart may interrupt a store that is upgrading its databases.
-    after = read_started(session, database_timeout)
+    after = read_after_startup(session, database_timeout)
     proved_state = finished_if_logged(session, installer, state, after)
     if proved_state != state:
         return _evaluate_ended_job(setup, installer, before, proved_state, limit, database_timeout, began_at)
-    outcome = verdict(installer, state, lines, before, after)
+    outcome = evaluate_job(installer, state, lines, before, after)
     if is_msu(installer.update):
         later_updates = superseded_by(installer.update, state.exit_code, after)
         superseded.save(session, installer.update["result"]["hotfix"], superseded=bool(later_updates))
@@ -456,7 +456,7 @@ def _command_lines(installer: Installer, package: str | None) -> list[str]:
             remedy="Copy it there first, with mailops.exchange.update_package.",
         )
     # In a command file, a literal percent sign is written twice.
-    return [fill(line, update, package or "", installer.folder).replace("%", "%%") for line in lines]
+    return [fill_command_line(line, update, package or "", installer.folder).replace("%", "%%") for line in lines]
 
 
 def _timeout_advice(session: Session, installer: Installer) -> str:
@@ -482,7 +482,7 @@ def _timeout_advice(session: Session, installer: Installer) -> str:
 
 
 def _job_status(installer: Installer, state: JobState, *, is_on_host: bool) -> Installation:
-    """Return the state of the job, see ``observe``. ``is_on_host``: whether the update is on the host.
+    """Return the status of the job. ``is_on_host``: whether the update is on the host.
 
     If it is not, no restart is due for it, whatever the exit code says, because the next attempt starts over.
     """

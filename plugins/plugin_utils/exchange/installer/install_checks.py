@@ -21,12 +21,12 @@ from ...updates import cumulative, levels
 from ...updates.kinds import kind_of
 from ...updates.security import build_numbers
 from ..catalogue.load import is_msu
-from ..catalogue.modern_exchange import REPLICATION, has_tools_alone
+from ..catalogue.modern_exchange import REPLICATION_SERVICE, has_tools_alone
 from .installer import Installer
 
-CONFLICTING = ("setup.exe", "update.exe", "xcopy.exe")
+CONFLICTING_PROGRAMS = ("setup.exe", "update.exe", "xcopy.exe")
 """Programs that prevent the installation of a service pack while they run (KB 328839)."""
-SERVICES = (CLUSTER_SERVICE, REPLICATION)
+SERVICES = (CLUSTER_SERVICE, REPLICATION_SERVICE)
 """Services that ``check_may_install`` reads outside legacy clusters, for callers that prefetch them with others."""
 
 
@@ -35,7 +35,7 @@ def check_applies(session: Session, installer: Installer, exchange: Exchange) ->
     update = installer.update
     if not_applicable := levels.not_applicable_reason(update, exchange, session.host):
         reason, remedy = not_applicable
-        earlier = earlier_update(session, update, str(exchange["product"]), exchange["build"])
+        earlier = expected_earlier_update(session, update, str(exchange["product"]), exchange["build"])
         session.caller.refuse(Refused(reason, remedy=remedy), earlier)
         if missing_choices := cumulative.missing_choices(update):
             reason, remedy = missing_choices
@@ -44,7 +44,7 @@ def check_applies(session: Session, installer: Installer, exchange: Exchange) ->
         session.run_facts.remember(_upgrade_fact(session, update))
 
 
-def earlier_update(session: Session, update: Update, product: str, build: object) -> Expected | None:
+def expected_earlier_update(session: Session, update: Update, product: str, build: object) -> Expected | None:
     """Return the cumulative update after which an update would fit a server, or None if that is not what it lacks.
 
     A security update of another product fits only if an earlier task in check mode would have upgraded the server.
@@ -72,7 +72,7 @@ def _upgrade_fact(session: Session, update: Update) -> str:
     return f"{session.host} would have Exchange {update['product']}"
 
 
-def package_copied(session: Session, update: Update) -> Expected:
+def expected_package(session: Session, update: Update) -> Expected:
     """Return the state in which the package of an update is on the host."""
     return Expected(f"the package for {update['id']} is on {session.host}", "update_package")
 
@@ -86,7 +86,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
         service = services.get(CLUSTER_SERVICE)
         # A member of a DAG is drained instead, and its installer stops the service itself. With only
         # the management tools, a cluster contains nothing of Exchange.
-        is_dag_member = REPLICATION in services
+        is_dag_member = REPLICATION_SERVICE in services
         if service is not None and service.state != "stopped" and not is_dag_member and not has_tools_alone(session):
             error = Refused(
                 f"{installer.key} was not installed: the Cluster service of this node is "
@@ -97,7 +97,7 @@ def check_may_install(session: Session, installer: Installer, peers: Sequence[No
                 error, Expected(f"the Cluster service of {session.host} is stopped", "cluster_service")
             )
     is_modern = installer.kind.is_shown_by_build or is_msu(installer.update)
-    other_installers = MODERN_INSTALLERS if is_modern else CONFLICTING
+    other_installers = MODERN_INSTALLERS if is_modern else CONFLICTING_PROGRAMS
     running_programs = running_on(session, {*other_installers, *installer.programs})
     if running_programs:
         raise Refused(

@@ -19,10 +19,10 @@ from .outcome import has_update, shows_installation
 
 @dataclass(frozen=True)
 class Installer:
-    """The installer of an update. ``update``: its catalogue entry; ``place``: the folder of all runs on the host."""
+    """The installer of an update. ``update``: its catalogue entry; ``run_folder``: of all runs on the host."""
 
     update: Update
-    place: str
+    run_folder: str
 
     @property
     def key(self) -> str:
@@ -52,7 +52,7 @@ class Installer:
     @cached_property
     def folder(self) -> str:
         """The update's own folder on the host."""
-        return f"{self.place}\\{self.key}"
+        return f"{self.run_folder}\\{self.key}"
 
     @cached_property
     def log(self) -> str | None:

@@ -19,7 +19,7 @@ from ...hosts.session import Session
 from ..catalogue.modern_exchange import TOOLS
 from ..maintenance import configuration_backup, service_snapshot
 from ..maintenance.incomplete_recovery import IncompleteRecovery
-from ..state_files.server_record import MISSING, SERVICES, questions, read_entry, write_entries
+from ..state_files.server_record import SERVICES, UNRECOVERED, commands_to_prefetch, read_entry, write_entries
 from . import directory_preparation
 from .installer import Installer
 
@@ -41,14 +41,14 @@ def save_services(session: Session, installer: Installer) -> None:
     if not installer.kind.stops_services:
         return
     snapshot = service_snapshot.ServiceSnapshot(session)
-    if snapshot.is_over:
+    if snapshot.has_only_retries:
         write_entries(session, {SERVICES: service_snapshot.take_snapshot(session)})
     else:
         services = snapshot.enable()
         if installer.kind.result_source == "setup":
             _start_one_service(session, services)
     if installer.kind.result_source == "setup":
-        service_snapshot.forget_setups(session)
+        service_snapshot.delete_setup_state_files(session)
 
 
 def _start_one_service(session: Session, services: Mapping[str, Service]) -> None:
@@ -69,7 +69,9 @@ def prefetch(
     ``services``: names of services; ``lines``: command lines.
     """
     if installer.kind.stops_services:
-        session.ask_ahead([*questions(session, SERVICES), *lines], services=[service_snapshot.WMI, *services])
+        session.ask_ahead(
+            [*commands_to_prefetch(session, SERVICES), *lines], services=[service_snapshot.WMI, *services]
+        )
 
 
 def enable_services(session: Session, installer: Installer) -> None:
@@ -94,5 +96,5 @@ def forget(session: Session, installer: Installer) -> None:
         directory_preparation.clear(session)
     if installer.kind.stops_services:
         service_snapshot.ServiceSnapshot(session).start()
-        if not IncompleteRecovery.read(read_entry(session, MISSING)).services:
+        if not IncompleteRecovery.read(read_entry(session, UNRECOVERED)).services:
             write_entries(session, {SERVICES: None})

@@ -15,7 +15,7 @@ from ...formats.update import Update
 from ...hosts.lost_contact import CONNECTION_ERRORS
 from ...hosts.process_names import running_on
 from ...hosts.session import Session
-from ..catalogue.builds import store_difference
+from ..catalogue.builds import store_version_mismatch
 from .installer import Installer
 
 _CHECKS_WITHOUT_PROGRAM = 3
@@ -63,7 +63,7 @@ def store_problems(update: Update, after: Exchange) -> list[dict[str, str]]:
     version = after["store_version"]
     if not update["returns_early"] or not version or hotfix not in after["hotfixes"]:
         return []
-    difference = store_difference(str(after["product"]), after["service_pack"] or 0, [hotfix], version)
+    difference = store_version_mismatch(str(after["product"]), after["service_pack"] or 0, [hotfix], version)
     if difference is None:
         return []
     remedy = "Read the installer log, fix the cause and install the hotfix again."

@@ -12,7 +12,7 @@ from ...hosts.wait import ProgressReporter
 from ...wording.durations import format_wait
 
 _SECONDS_BETWEEN_MESSAGES = 300.0
-"""Seconds between two messages: enough to see that nothing hangs, and few lines in a long night."""
+"""Seconds between two messages: enough to see that nothing hangs, and few lines in a long run."""
 
 
 class InstallerProgress(ProgressReporter):

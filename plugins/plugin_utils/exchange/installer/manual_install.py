@@ -13,12 +13,12 @@ from ...formats.host import Exchange
 from ...hosts.errors import CommandFailed, Unreadable
 from ...hosts.session import Session
 from ..servers.exchange_info import read_pending_renames, read_version_facts
-from ..servers.service_startup import read_started
+from ..servers.service_startup import read_after_startup
 from . import installer_processes, setup_session
 from .installer import Installer
 from .installer_logs import ManualInstallLogs
 from .operator_call import Call, OperatorOptions, wait_for_operator
-from .outcome import Outcome, judge
+from .outcome import Outcome, evaluate_installation
 from .setup_job import Limit
 
 # V: Microsoft's support page owa-stops-working-after-update
@@ -49,9 +49,10 @@ def install_manually(
     watch: Callable[[], None] | None,
     operator_options: OperatorOptions | None,
 ) -> ManualResult:
-    """Call an operator, wait until the update is there, and judge the result.
+    """Call an operator, wait until the update is there, and evaluate the result.
 
-    ``package``: path on the host, if it was copied there. Other arguments are as in ``install.install``.
+    ``package``: path on the host, if it was copied there. ``before``: the host before the call.
+    ``database_timeout``: seconds for services that are still starting afterwards. ``watch``: called at each check.
     """
     log = ManualInstallLogs(session, installer)
     is_reinstallation = installer.is_visible_on(before)
@@ -84,10 +85,10 @@ def install_manually(
         operator_problems = [{"what": error.message, "remedy": error.remedy}]
     installer_processes.wait_for_processes(session, installer, limit.remaining_seconds)
     log_was_written, lines = log.read_new_lines()
-    after = read_started(session, database_timeout)
+    after = read_after_startup(session, database_timeout)
     # An installer moves old files to any folder, to be deleted later. So every new entry may be its own.
     has_new_pending_files = bool(read_pending_renames(session) - pending_files_before)
-    outcome = judge(
+    outcome = evaluate_installation(
         installer.update, None, lines, before, after, installer.log, has_new_pending_files=has_new_pending_files
     )
     if operator_problems:
@@ -125,7 +126,7 @@ def _describe_call(session: Session, installer: Installer, before: Exchange, pac
         task=f"run Setup for {installer.title}",
         user_impact=user_impact,
         steps=tuple(steps),
-        given={"package": str(location)} if location else {},
+        paths={"package": str(location)} if location else {},
         reaction_to_failure="restarts the services that it stopped for Setup, and stops",
         remedy=f"Run Setup for {installer.title} manually on the server.",
     )

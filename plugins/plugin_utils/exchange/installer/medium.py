@@ -29,7 +29,7 @@ from ...hosts.session import Session
 from ...updates.security import build_numbers
 from ..maintenance.edge import is_edge
 from . import medium_hashes
-from .shares import SHARE, OpenedShare
+from .shares import SHARE_PATH_PATTERN, OpenedShare
 
 STATE_FILE = "medium.txt"
 _COPY_FOLDER = "medium"
@@ -280,7 +280,7 @@ def _gets_copy(session: Session, update: Update, path: str | None) -> bool:
     """Return whether the server gets a copy. It never does of a medium on its own disk."""
     if path is None:
         return False
-    if not SHARE.match(path):
+    if not SHARE_PATH_PATTERN.match(path):
         is_on_control_node = path.startswith("/")
         return is_on_control_node
     return bool(update["package"].get("copy")) or is_edge(session)

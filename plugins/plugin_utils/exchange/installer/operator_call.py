@@ -52,9 +52,9 @@ class Call:
     """Reaction of the collection's playbooks to a failure, as the end of a sentence: "the run ..."."""
     user_impact: str = ""
     """Outage for users until then, as a sentence."""
-    given: Mapping[str, str] = field(default_factory=dict)
+    paths: Mapping[str, str] = field(default_factory=dict)
     """Paths and similar values by name."""
-    trouble: Sequence[str] = ()
+    troubleshooting: Sequence[str] = ()
     """Advice if something is not as expected."""
 
 
@@ -64,9 +64,12 @@ class CallData(TypedDict):
     computer: str
     task: str
     away: str
+    """The outage for users until then, as a sentence."""
     steps: list[str]
     trouble: list[str]
+    """Advice if something is not as expected."""
     given: dict[str, str]
+    """Paths and similar values by name."""
     until: str
     """How long the run waits, in words."""
     text: list[str]
@@ -78,7 +81,7 @@ class CallData(TypedDict):
 class OperatorTerminal(Protocol):
     """Terminal from which an operator watches the run."""
 
-    place: str
+    failure_file: str
     """File in which an operator there can report a failure, or "" if there is none."""
 
     def show(self, lines: Sequence[str], *, again: bool) -> None:
@@ -103,7 +106,7 @@ class OperatorCalled(Exception):
 class ProgressTerminal:
     """Terminal that only shows progress messages, one for each line, and cannot report a failure."""
 
-    place = ""
+    failure_file = ""
 
     def __init__(self, session: Session) -> None:
         self._session = session
@@ -168,7 +171,7 @@ def wait_for_operator(
     if session.legacy_folder is not None:
         # The operator may have been called by an earlier release, which uses that path.
         failure_files += [rf"{ROOT}\{name}" for name in _FAILED_FILES]
-    report_files = (failure_files[0], terminal.place)
+    report_files = (failure_files[0], terminal.failure_file)
     lines = call_lines(call, format_deadline(limit, session.clock.now()), report_files)
     if operator_options.call:
         # Reports on an earlier call say nothing about this one.
@@ -242,8 +245,8 @@ def call_lines(call: Call, deadline: str, report_files: tuple[str, str]) -> list
         lines.append(call.user_impact)
     lines.append("")
     lines += [f"{number}. {step}" for number, step in enumerate(call.steps, 1)]
-    if call.trouble:
-        lines += ["", *call.trouble]
+    if call.troubleshooting:
+        lines += ["", *call.troubleshooting]
     lines += ["", f"If it fails, report the failure. The run then {call.reaction_to_failure}."]
     lines += [f"At a command prompt on {call.computer}:", f"    echo what it said > {on_server}"]
     if on_control_node:
@@ -254,7 +257,7 @@ def call_lines(call: Call, deadline: str, report_files: tuple[str, str]) -> list
 def _header_lines(call: Call) -> list[str]:
     """Return the lines of the file that programs may read."""
     kind, subject = call.about
-    values = [f"{name}: {value}" for name, value in call.given.items()]
+    values = [f"{name}: {value}" for name, value in call.paths.items()]
     return [f"{kind}: {subject}", f"host: {call.computer}", *values]
 
 
@@ -264,8 +267,8 @@ def _call_data(call: Call, until: str, text: list[str], file: str) -> CallData:
         "task": call.task,
         "away": call.user_impact,
         "steps": list(call.steps),
-        "trouble": list(call.trouble),
-        "given": dict(call.given),
+        "trouble": list(call.troubleshooting),
+        "given": dict(call.paths),
         "until": until,
         "text": text,
         "file": file,

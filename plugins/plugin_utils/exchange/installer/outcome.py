@@ -37,7 +37,7 @@ def has_update(update: Update, exchange: Exchange) -> bool:
     return _shows_update(update, exchange, suite=levels.is_suite(update))
 
 
-def shown_at_once(update: Update, exchange: Exchange) -> bool:
+def shows_exchange_update(update: Update, exchange: Exchange) -> bool:
     """Return whether a host shows the update of Exchange itself, which is visible before the restart."""
     return _shows_update(update, exchange, suite=False)
 
@@ -64,7 +64,7 @@ def shows_installation(update: Update, exchange: Exchange) -> bool:
     if exchange.get("pending_restart") and is_msu(update):
         return True
     if update["restart"] == "always":
-        return shown_at_once(update, exchange)
+        return shows_exchange_update(update, exchange)
     return has_update(update, exchange)
 
 
@@ -74,7 +74,7 @@ def relevant_phrases(update: Update) -> list[str]:
     return [*log["failure"], *log["final"], *log["success"], *filter(None, (log["in_use"], log["ignore"]))]
 
 
-def judge(
+def evaluate_installation(
     update: Update,
     exit_code: int | None,
     log_lines: Sequence[str],
@@ -199,7 +199,7 @@ def log_problems(update: Update, lines: Iterable[str]) -> list[dict[str, str]]:
 
 def _file_in_use_remedy(name: str, product: str) -> str:
     """Return what to do about a file in use, from its name if that is known."""
-    trouble = virtual_server_troubles.of_file(name, product)
+    trouble = virtual_server_troubles.recognise_file_in_use(name, product)
     if trouble is not None:
         return f"{trouble['explanation']} {trouble['remedy']}"
     return (

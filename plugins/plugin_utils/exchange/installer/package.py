@@ -23,9 +23,9 @@ from ...hosts.session import Session
 from ...updates.kinds import kind_of
 from ...updates.procedures import procedure_for
 from . import medium
-from .shares import SHARE, OpenedShare
+from .shares import SHARE_PATH_PATTERN, OpenedShare
 
-WHOSE_PATH = (
+MISSING_PACKAGE_REMEDY = (
     "Put the file there on the machine that runs ansible-playbook, or correct package.path in the catalogue file. A "
     "path on a server starts with a drive letter, and a path on a share with two backslashes."
 )
@@ -37,7 +37,7 @@ class PackageProof(TypedDict):
     path: str | None
     sha256: str | None
     stamp: str | None
-    """Changes whenever the file is written. See ``Session.file_stamp``."""
+    """A text that changes whenever the file is written."""
 
 
 def observe(
@@ -64,7 +64,7 @@ def observe(
     origin = source_path(update, source)
     path = _path_on_host(update, origin, folder)
     status: StagedPackage = {
-        "needed": bool(origin and (SHARE.match(origin) or _is_on_control_node(origin))),
+        "needed": bool(origin and (SHARE_PATH_PATTERN.match(origin) or _is_on_control_node(origin))),
         "staged": False,
         "path": path,
         "size": None,
@@ -175,7 +175,7 @@ def stage(
     if before["problem"]:
         raise Refused(before["problem"]["what"], remedy=before["problem"]["remedy"])
     path = str(before["path"])
-    is_on_share = SHARE.match(origin) is not None
+    is_on_share = SHARE_PATH_PATTERN.match(origin) is not None
     control_node_share = None
     if is_on_share:
         control_node_share = session.open_share_on_control_node(origin, share_user, share_password)
@@ -229,7 +229,7 @@ def source_path(update: Update, source: str | None) -> str | None:
     return str(path)
 
 
-def missing_here(update: Update) -> str:
+def missing_package_problem(update: Update) -> str:
     """Return what is wrong with a package that is to come from the control node but is missing there, or ""."""
     path = str(update["package"]["path"] or "")
     if not _is_on_control_node(path) or Path(path).exists():
@@ -241,7 +241,9 @@ def _path_on_host(update: Update, origin: str | None, folder: str) -> str | None
     """Return the path that the package has, or will have, on the host."""
     if origin is None:
         return None
-    return f"{folder}\\{_file_name(origin)}" if _is_on_control_node(origin) or SHARE.match(origin) else origin
+    return (
+        f"{folder}\\{_file_name(origin)}" if _is_on_control_node(origin) or SHARE_PATH_PATTERN.match(origin) else origin
+    )
 
 
 def _file_name(origin: str) -> str:

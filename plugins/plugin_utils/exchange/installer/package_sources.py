@@ -30,7 +30,7 @@ Files = dict[str, SourceFile]
 """Packages by their paths in lower case."""
 
 
-def shared_here(
+def packages_on_own_shares(
     session: Session,
     updates: Iterable[Update],
     registry: RegistryReading,
@@ -64,8 +64,8 @@ def shared_here(
     return files
 
 
-def of_control_node(updates: Iterable[Update]) -> Files:
-    """Return the packages on the control node. For a medium, ``open`` is a file that any user can change."""
+def packages_on_control_node(updates: Iterable[Update]) -> Files:
+    """Return the packages on the control node. For installation media, ``open`` is a file that any user can change."""
     files: Files = {}
     for update in updates:
         origin = source_path(update, None) or ""

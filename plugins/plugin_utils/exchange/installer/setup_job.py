@@ -28,9 +28,9 @@ from .outcome import exit_code_text
 
 REPORTED_FILE = "reported.txt"
 """File in the folder of a job whose failure was reported, so that the next run may start the job again."""
-IDLE = ("none", "prepared", "armed")
+UNSTARTED_PHASES = ("none", "prepared", "armed")
 """Phases of a job that has not been started."""
-ENDED = ("finished", "interrupted")
+ENDED_PHASES = ("finished", "interrupted")
 """Phases of a job that was started, and no longer runs."""
 DEFAULT_REMEDY = "Check the server, and fix the cause."
 
@@ -53,7 +53,11 @@ class SetupJob:
     """One setup on one host, by a job. ``what``: its name in sentences ("the setup of Mailbox Manager")."""
 
     def __init__(self, session: Session, folder: str, task: str, what: str, about: str = "") -> None:
-        """Create the object. For ``folder``, ``task`` and ``about`` see ``Job``."""
+        """Create the object.
+
+        ``folder``: the job's own on the host. ``task``: the name of its scheduled task. ``about``: a text that is
+        saved with the job, for later runs.
+        """
         self.session = session
         self.job = Job(session, folder, task, about)
         self.what = what
@@ -67,11 +71,11 @@ class SetupJob:
     def resume(self) -> JobState:
         """Return the state of the job. One whose failure was reported is forgotten, so that it can start again."""
         state = self.job.observe()
-        if state.phase in ENDED and self.failure_report is not None:
+        if state.phase in ENDED_PHASES and self.failure_report is not None:
             # An operator who starts a run after a reported failure wants another attempt.
             self.forget()
             return JobState("none")
-        if state.phase not in IDLE:
+        if state.phase not in UNSTARTED_PHASES:
             self.session.progress(f"continuing {self.what}, which was already started ({state.phase})")
         return state
 
@@ -130,7 +134,7 @@ class SetupJob:
 
         ``watch``: called at each check. ``progress``: reports the progress.
         """
-        if state.phase in ENDED:
+        if state.phase in ENDED_PHASES:
             # The run that started the job may have been killed before it could do this.
             self.job.forget_account(state)
             return state

@@ -16,7 +16,7 @@ from .setup_log import SetupRun
 
 Trouble = dict[str, str]
 
-_OTHER_WAYS = {
+_MANUAL_RECOVERY_ADVICE = {
     "graphical": (
         "Unattended Setup cannot resume from here, but the Setup wizard can. Start it on the server from the same "
         "installation media, and let it complete."
@@ -95,10 +95,10 @@ def manual_recovery_advice(run: SetupRun) -> str:
         # It has left a watermark that unattended setup refuses [V, the support's page on the rule InstallWatermark].
         ways.add("graphical")
     # The more drastic way comes last in the table, and wins.
-    return next((text for way, text in reversed(_OTHER_WAYS.items()) if way in ways), "")
+    return next((text for way, text in reversed(_MANUAL_RECOVERY_ADVICE.items()) if way in ways), "")
 
 
-def way_on(run: SetupRun) -> str:
+def next_attempt_advice(run: SetupRun) -> str:
     """Return a sentence on what the next attempt does, or "" if setup has completed."""
     if run.result == "succeeded":
         return ""

@@ -28,18 +28,18 @@ from ...hosts.session import Session, explain
 
 T = TypeVar("T")
 
-SHARE = re.compile(r"^(\\\\[^\\]+\\[^\\]+)(?:\\.*)?$")
+SHARE_PATH_PATTERN = re.compile(r"^(\\\\[^\\]+\\[^\\]+)(?:\\.*)?$")
 _NET_USE_TIMEOUT = 120.0
 _REPETITIONS = 2
 """How often a reading is repeated because the share was lost meanwhile."""
 
 
-def share_is_readable(session: Session, path: str, user: str | None, password: str | None) -> str:
+def why_share_is_unreadable(session: Session, path: str, user: str | None, password: str | None) -> str:
     r"""Return why a host cannot read a path such as ``\\server\share\file``, or "" if it can.
 
     The connection to the share is removed afterwards. Raises ReadOnlyViolation in a session that may not make one.
     """
-    if SHARE.match(path) is None:
+    if SHARE_PATH_PATTERN.match(path) is None:
         return f"{path} is not a path on a share"
     if control_node_share := session.open_share_on_control_node(path, user, password):
         try:
@@ -65,7 +65,7 @@ class OpenedShare:
 
     def __init__(self, session: Session, path: str, user: str | None, password: str | None) -> None:
         """Store the account. Without a user, the host reads the share as it can."""
-        share = SHARE.match(path)
+        share = SHARE_PATH_PATTERN.match(path)
         self._session = session
         self._account = (user or "", password)
         self._share = share[1] if share and user else None

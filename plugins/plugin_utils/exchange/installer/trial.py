@@ -15,7 +15,7 @@ from ...hosts.session import Session
 from ...updates.kinds import kind_of
 from .package import no_hash_problem, source_path
 from .package_sources import Files
-from .shares import SHARE, OpenedShare
+from .shares import SHARE_PATH_PATTERN, OpenedShare
 
 _TASK = "mailops-may-log-on"
 _MISSING_FILE_REMEDY = (
@@ -33,7 +33,7 @@ def log_on(session: Session, account: str, password: str, updates: Iterable[Upda
         update for update in updates if kind_of(update).is_cumulative_update and not update["package"].get("copy")
     ]
     media_paths = [str(source_path(update, None) or "") for update in run_from_source]
-    file = next((path for path in media_paths if SHARE.match(path)), None)
+    file = next((path for path in media_paths if SHARE_PATH_PATTERN.match(path)), None)
     result: AccountTrial = {"name": account, "file": file, "problem": "", "remedy": "", "exit_code": None}
     try:
         trial = session.starter(session.run_folder, _TASK).log_on(to_down_level_name(session, account), password, file)
@@ -60,7 +60,7 @@ def shared_files(session: Session, updates: Iterable[Update], user: str | None, 
     files: Files = {}
     for update in updates:
         path = source_path(update, None) or ""
-        if not SHARE.match(path):
+        if not SHARE_PATH_PATTERN.match(path):
             continue
         try:
             source_file = _read_shared(session, update["package"], path, user, password)

@@ -34,8 +34,10 @@ _WHILE_INSTALLING = 2
 """Its value while Windows installs. It is missing or 0 on an idle server, and 1 while a restart is pending [V,
 ansible.windows 3.7.0, plugins/action/win_updates.py; Microsoft does not document it]. TiWorker.exe is no such sign: it
 can stay for hours after its work [V, rgl/packer-plugin-windows-update#22, #91 and #147]."""
-INSTALLING = f"Windows is still installing updates ({_IN_PROGRESS_VALUE} is {_WHILE_INSTALLING} in {SERVICING_KEY})"
-WHAT_ENDS_IT = (
+INSTALLING_MESSAGE = (
+    f"Windows is still installing updates ({_IN_PROGRESS_VALUE} is {_WHILE_INSTALLING} in {SERVICING_KEY})"
+)
+INSTALLING_REMEDY = (
     "Wait until it has finished. If the server's Windows Update page shows no progress for hours, restart the server."
 )
 
@@ -43,10 +45,11 @@ WHAT_ENDS_IT = (
 def observe(session: Session, update: Update) -> Installation:
     """Return the progress of an update, with the keys of an installer's job (``install.observe``).
 
-    Besides: ``state``, ``articles``, ``left_out`` and ``saved``, as in ``updates/task_updates.py``. Only Windows
-    can tell what unfinished tasks have left.
+    It also has ``state`` (how far the tasks have come), ``articles`` (the saved KB articles), ``left_out`` (offered
+    updates that were left out) and ``saved`` (whether the entry is from the current maintenance, recent or old).
+    Only Windows can tell what unfinished tasks have left.
     """
-    entries = obsolete_state.judge(session).entries
+    entries = obsolete_state.evaluate_record(session).entries
     is_windows_updates = update["id"] == WINDOWS_UPDATES
     in_maintenance = MAINTENANCE in entries
     saved = entries.get(TASKS, {}).get(update["id"]) or {}
@@ -118,7 +121,7 @@ def wait_for_windows(session: Session, seconds: float) -> None:
             tolerate=(Unreachable, ConnectionLost, Unreadable),
         )
     except WaitTimeout as error:
-        error.remedy = WHAT_ENDS_IT
+        error.remedy = INSTALLING_REMEDY
         raise
 
 

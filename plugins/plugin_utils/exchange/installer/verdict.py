@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Outcome of an update's job, judged by the rules for its kind. Pure.
+"""Outcome of an update's job, evaluated by the rules for its kind. Pure.
 
-Installers are judged by ``outcome``, the setup of Exchange 2013 and later by ``cumulative_outcome``.
+Installers are evaluated by ``outcome``, the setup of Exchange 2013 and later by ``cumulative_outcome``.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ from ...formats.host import Exchange
 from ...hosts.jobs import JobState
 from ...updates.broken_updates import manual_repair_advice
 from . import setup_troubles
-from .cumulative_outcome import has_changed_nothing, judge_setup
+from .cumulative_outcome import evaluate_setup, has_changed_nothing
 from .installer import Installer
-from .outcome import Outcome, judge, relevant_phrases
+from .outcome import Outcome, evaluate_installation, relevant_phrases
 from .setup_log import read_setup_log
 
 
@@ -37,7 +37,7 @@ def was_blocked_by_other_installer(
     return run is not None and setup_troubles.is_transient(run)
 
 
-def verdict(
+def evaluate_job(
     installer: Installer,
     state: JobState,
     lines: Sequence[str],
@@ -49,8 +49,8 @@ def verdict(
     if state.phase == "interrupted":
         interruption = "by a restart of the host" if state.restart_since else "without leaving an exit code"
     if installer.kind.result_source == "setup":
-        return judge_setup(installer.update, state.exit_code, lines, after, interruption=interruption)
-    outcome = judge(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
+        return evaluate_setup(installer.update, state.exit_code, lines, after, interruption=interruption)
+    outcome = evaluate_installation(installer.update, state.exit_code, lines, before, after, installer.log_to_read)
     if not interruption:
         return outcome
     if installer.is_repeated_on(after):

@@ -85,7 +85,7 @@ def recognise(signs: Signs, product: str | None = None) -> Trouble | None:
     return None
 
 
-def of_file(name: str, product: str) -> Trouble | None:
+def recognise_file_in_use(name: str, product: str) -> Trouble | None:
     """Return the known problem of a file in use, by its name without a folder (``mdbperf.dll``), or None."""
     file_name = name.replace("/", "\\").rpartition("\\")[2].casefold()
     for key, entry in _troubles().items():
@@ -158,7 +158,7 @@ def _evidence(sign: _Sign, signs: Signs) -> list[str]:
     """Return in words what among the observed ``signs`` matches one ``sign`` of the table, or [] if nothing does."""
     phrase = str(sign.get("text", "")).casefold()
     if "file" in sign:
-        # The installer's log shows this, see ``of_file``.
+        # The installer's log shows this, see ``recognise_file_in_use``.
         return []
     if "event" in sign:
         events = [

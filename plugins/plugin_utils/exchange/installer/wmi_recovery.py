@@ -23,7 +23,7 @@ from ...hosts.session import Session
 from ..catalogue import security_updates
 from ..catalogue.cumulative_updates import builtin_entries
 from ..maintenance import installer_wait, running_installers, service_snapshot
-from ..maintenance.interfering_services import ACTIVE
+from ..maintenance.interfering_services import ACTIVE_STATES
 from .cumulative_progress import SetupProgress
 from .installer import Installer
 
@@ -124,4 +124,4 @@ def _started_updates(session: Session) -> list[str]:
 
 def _wmi_is_running(session: Session) -> bool:
     service = session.services([_WMI]).get(_WMI)
-    return service is not None and service.state in ACTIVE
+    return service is not None and service.state in ACTIVE_STATES

@@ -16,19 +16,26 @@ from ...cmdlets.shell import ExchangeShell
 from ...dag.state import BLOCKED
 from ...formats.state_files import SavedDatabases
 from ...hosts.session import Session
-from ..state_files.server_record import GROUP, MAINTENANCE, questions, read_entry, read_record, write_entries
+from ..state_files.server_record import (
+    DAG_LAYOUT,
+    MAINTENANCE,
+    commands_to_prefetch,
+    read_entry,
+    read_record,
+    write_entries,
+)
 
 
 def block(session: Session, shell: ExchangeShell, member: str) -> None:
     """Block the member, unless it is blocked already, has begun maintenance mode, or has no saved database layout."""
-    session.ask_ahead(questions(session, GROUP, GROUP))
+    session.ask_ahead(commands_to_prefetch(session, DAG_LAYOUT, DAG_LAYOUT))
     record = read_record(session)
-    saved = record.get(GROUP)
+    saved = record.get(DAG_LAYOUT)
     if saved is None or MAINTENANCE in record:
         return
     policy = _read_policy(shell, member)
     if policy != BLOCKED:
-        write_entries(session, {GROUP: {**saved, "policy": policy}})
+        write_entries(session, {DAG_LAYOUT: {**saved, "policy": policy}})
         set_policy(shell, member, BLOCKED)
 
 
@@ -39,12 +46,12 @@ def is_left_by_run(saved: Mapping[str, object] | None) -> bool:
 
 def unblock(session: Session, shell: ExchangeShell, member: str) -> bool:
     """Undo ``block``, and return whether that was due. A policy that somebody has set since stays."""
-    saved = read_entry(session, GROUP)
+    saved = read_entry(session, DAG_LAYOUT)
     if saved is None or not saved.get("policy"):
         return False
     if _read_policy(shell, member) == BLOCKED:
         set_policy(shell, member, saved["policy"])
-    write_entries(session, {GROUP: without_policy(saved)})
+    write_entries(session, {DAG_LAYOUT: without_policy(saved)})
     return True
 
 

@@ -114,7 +114,7 @@ def maintenance_components(states: ComponentStates) -> dict[str, str]:
     }
 
 
-def requests_against_service(shell: ExchangeShell, name: str) -> list[tuple[str, str]]:
+def offline_requests(shell: ExchangeShell, name: str) -> list[tuple[str, str]]:
     """Return component and requester of each request that ends a server's maintenance mode when it is withdrawn.
 
     The list is empty for a server that is in service.

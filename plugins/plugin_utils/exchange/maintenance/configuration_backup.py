@@ -22,7 +22,7 @@ from ...hosts.models import Output
 from ...hosts.session import Session
 from ...wording.lists import join_names
 from ..catalogue.builds import load_data
-from ..catalogue.modern_exchange import SETUP_KEY, folder_of
+from ..catalogue.modern_exchange import SETUP_KEY, installation_folder
 from ..state_files.json_files import parse_json, path_of, read_command, write_json
 from .configuration_settings import changed_settings
 
@@ -50,7 +50,7 @@ def back_up_files(session: Session, update: str, build: str) -> None:
         if state_file["place"] == session.run_folder:
             _write_state_file(session, state_file["update"], state_file["build"], is_reported=False)
             return
-    exchange_folder = folder_of(answers.registry.key(SETUP_KEY))
+    exchange_folder = installation_folder(answers.registry.key(SETUP_KEY))
     backup_folder = session.run_path(rf"{FOLDER}\{build}")
     if not exchange_folder or _copy_files(session, check_name(exchange_folder, "folder"), backup_folder).exit_code:
         raise CommandFailed(
@@ -105,7 +105,7 @@ def find_settings_lost_in_setup(session: Session) -> list[str]:
     backup_folder = rf"{state_file['place']}\{FOLDER}\{state_file['build']}"
     exchange_folder = "those of Exchange"
     try:
-        exchange_folder = check_name(folder_of(session.registry_key(SETUP_KEY)) or "", "folder")
+        exchange_folder = check_name(installation_folder(session.registry_key(SETUP_KEY)) or "", "folder")
         follow_ups = [
             f"{session.host}: {message} The previous file: {backup_folder}\\{name}."
             for name, message in _describe_changed_files(session, backup_folder, exchange_folder).items()

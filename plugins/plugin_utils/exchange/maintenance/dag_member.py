@@ -21,14 +21,20 @@ from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
-from ...dag.activation import POOR_INDEX, replication_obstacle
+from ...dag.activation import UNUSABLE_INDEX_STATES, replication_obstacle
 from ...dag.dead_partner import IF_QUORUM_STAYS_LOST, StrandedDatabase, stranded_remedy
-from ...dag.maintenance_checks import Objection, after_maintenance, member_removal_advice, members_away, objections
+from ...dag.maintenance_checks import (
+    Objection,
+    after_maintenance,
+    member_removal_advice,
+    objections,
+    unavailable_member_objections,
+)
 from ...dag.names import quote
-from ...dag.remedies import VOTES, end_quarantine_command
-from ...dag.standby import find_standby_target, leaves_all_blocked, no_client_access
+from ...dag.remedies import RESTORE_VOTES, end_quarantine_command
+from ...dag.standby import client_access_objections, find_standby_target, leaves_all_blocked
 from ...dag.state import BLOCKED, HEALTHY, Dag
-from ...dag.switchover import after_switchover, moving_databases, states_of
+from ...dag.switchover import after_switchover, copy_states, moving_databases
 from ...formats.dag import DagFacts, MemberFacts
 from ...formats.state_files import SavedMember
 from ...hosts.caller import Expected
@@ -38,7 +44,7 @@ from ...hosts.failover import DOWN, PAUSED, UP, FailoverCluster
 from ...hosts.restart import RESTART_SECONDS
 from ...hosts.session import Session
 from ...wording.servers import short
-from ..catalogue.modern_exchange import REPLICATION
+from ..catalogue.modern_exchange import REPLICATION_SERVICE
 from . import activation_block, dags, member_view, missed_failover
 from .dag_hold import RebalancingHold
 from .database_moves import (
@@ -47,7 +53,7 @@ from .database_moves import (
     SWITCHOVER_SECONDS,
     Moves,
     copy_not_ready_reason,
-    reason_of,
+    innermost_reason,
     repair_copy_command,
     repair_index_command,
     suspended_copy_message,
@@ -72,24 +78,24 @@ administrator."""
 
 @dataclass
 class Membership:
-    """One member. ``group``: name of its DAG; ``policy``: its current activation policy."""
+    """One member. ``dag_name``: name of its DAG; ``policy``: its current activation policy."""
 
     session: Session
     shell: ExchangeShell
     name: str
-    group: str
+    dag_name: str
     policy: str
     timeout: float
     at_once: Sequence[str] = ()
     """Other members that are out of service at the same time, because the operator allows it."""
     standby_copies: bool = False
-    """Whether the operator allows switchovers to standby copies. See ``Dag.standby_copies``."""
+    """Whether the operator allows switchovers to healthy copies that Exchange would not choose by itself."""
     own_policy: str | None = None
     """Its policy before the run has blocked it for its switchovers, or None if the run has not."""
     _failovers: dict[str, StrandedDatabase | None] = field(default_factory=dict)
     """Database of a member that is down -> the refusal of the one attempt to activate it, None if it worked."""
     switched_over: list[str] = field(default_factory=list)
-    """Databases that ``step_back`` has found active here."""
+    """Databases that ``hand_over_duties`` has found active here."""
     _members_at_check: Mapping[str, MemberFacts] = field(default_factory=dict)
     """The members at the check."""
     _copies_left: int | None = None
@@ -97,10 +103,10 @@ class Membership:
     _dead_members: Sequence[str] = ()
     """Other members that will not return. Set by ``check``."""
     suspended_copy_messages: list[str] = field(default_factory=list)
-    """Messages on copies here that were suspended while the member was away. Set by ``wait_until_healthy``."""
+    """Messages on copies here that were suspended during the member's maintenance. Set by ``wait_until_healthy``."""
 
     _must_stay: list[str] = field(default_factory=list)
-    """Members that must not leave while this one is away. Set by ``check``."""
+    """Members that must not leave while this one is in maintenance mode. Set by ``check``."""
 
     @cached_property
     def _cluster(self) -> FailoverCluster:
@@ -120,7 +126,7 @@ class Membership:
         waits_left = dict.fromkeys(dag.databases, _MAX_WAITS_PER_DATABASE)
         # Objections that exist only while databases are moving to another member disappear within moments.
         while objections_found:
-            moving = {name for name in moving_databases(states_of(dag)) if waits_left.get(name)}
+            moving = {name for name in moving_databases(copy_states(dag)) if waits_left.get(name)}
             if not moving or self._objections(after_switchover(dag, moving), copies_left):
                 break
             have_arrived = self._wait_for_switchovers(moving)
@@ -139,7 +145,7 @@ class Membership:
             objections_found = self._client_access_objections(dag)
         if objections_found:
             error = Refused(
-                f"{self.name} in {self.group} cannot enter maintenance mode now: "
+                f"{self.name} in {self.dag_name} cannot enter maintenance mode now: "
                 f"{' '.join(objection.what for objection in objections_found)}",
                 remedy=" ".join(dict.fromkeys(objection.remedy for objection in objections_found)),
                 rule=objections_found[0].rule,
@@ -153,10 +159,10 @@ class Membership:
         if len(dag.members) <= 1 or self._cluster.can_spare(self.name, complete=not lost_members):
             return []
         cause = ""
-        remedy = VOTES
+        remedy = RESTORE_VOTES
         if lost_members:
             cause = f", because {', '.join(lost_members)} is down"
-            remedy = member_removal_advice(lost_members, self.group)
+            remedy = member_removal_advice(lost_members, self.dag_name)
         return [Objection(f"Its cluster reports that it would lose quorum{cause}.", remedy, "quorum")]
 
     def _client_access_objections(self, dag: Dag) -> list[Objection]:
@@ -165,13 +171,13 @@ class Membership:
             return []
         server = self.shell.one("Get-ExchangeServer", Identity=self.name)
         build = values.version(server["AdminDisplayVersion"])
-        return no_client_access(dag, self.name, build) if build else []
+        return client_access_objections(dag, self.name, build) if build else []
 
     def _state_to_save(self, dag: Dag, nodes: Mapping[str, str]) -> SavedMember:
         """Return the state of the member before its maintenance, for the state file."""
         databases = {name: database for name, database in dag.databases.items() if self.name in database.copies}
         replicated = {name for name, database in databases.items() if len(database.copies) > 1}
-        without_users = {name for name, database in databases.items() if database.idle}
+        without_users = {name for name, database in databases.items() if database.why_unused}
         own_copies = {name: database.copies[self.name] for name, database in databases.items()}
         unhealthy = set()
         for name, copy in own_copies.items():
@@ -180,7 +186,7 @@ class Membership:
             if replication_obstacle(without_lag, name, self.name):
                 unhealthy.add(name)
         return {
-            "group": self.group,
+            "group": self.dag_name,
             "policy": self.own_policy or self.policy,
             "paused": nodes.get(self.name) == PAUSED,
             "active": [name for name in dag.active_on(self.name) if name in replicated],
@@ -206,7 +212,7 @@ class Membership:
 
         try:
             return self.session.wait(
-                others_can_take_over, what=f"the other members of {self.group}", timeout=RESTART_SECONDS, interval=15
+                others_can_take_over, what=f"the other members of {self.dag_name}", timeout=RESTART_SECONDS, interval=15
             )
         except WaitTimeout:
             return False
@@ -222,19 +228,21 @@ class Membership:
     def _read_status(self, dead: Sequence[str], *, brief: bool = False) -> tuple[DagFacts, dict[str, str], Dag]:
         """Return the DAG's current state as facts, the states of its cluster's nodes, and the ``Dag``."""
         if brief:
-            facts = member_view.read_for_member(self.shell, self.group, self.name, dead)
+            facts = member_view.read_for_member(self.shell, self.dag_name, self.name, dead)
         else:
-            facts = dags.read_groups(self.shell, [self.group], dead)[self.group]
+            facts = dags.read_dags(self.shell, [self.dag_name], dead)[self.dag_name]
         nodes = {node.upper(): state for node, state in self._cluster.read_status().nodes.items()}
         for name, member in facts["members"].items():
             member["node"] = nodes.get(name, member["node"])
             if name == self.name and self.own_policy:
                 member["policy"] = self.own_policy
-        return facts, nodes, replace(Dag.read(self.group, facts), standby_copies=self.standby_copies)
+        return facts, nodes, replace(Dag.read(self.dag_name, facts), standby_copies=self.standby_copies)
 
     def _objections(self, dag: Dag, copies_left: int | None) -> list[Objection]:
-        # If another member is away, all other objections follow from that.
-        return members_away(dag, self.name, *self.at_once) or objections(dag, self.name, copies_left, self.at_once)
+        # If another member is unavailable, all other objections follow from that.
+        return unavailable_member_objections(dag, self.name, *self.at_once) or objections(
+            dag, self.name, copies_left, self.at_once
+        )
 
     def _expectations(self, dag: Dag, copies_left: int | None) -> list[Expected]:
         """Return what other tasks can establish so that the member may leave, or nothing if that is not enough."""
@@ -269,7 +277,7 @@ class Membership:
         self._set_policy(BLOCKED)
         return True
 
-    def step_back(self, nodes: Mapping[str, str] | None = None) -> bool:
+    def hand_over_duties(self, nodes: Mapping[str, str] | None = None) -> bool:
         """Pause the node, and move databases and the role of the primary active manager to other members.
 
         ``nodes``: nodes of the cluster, read a moment ago. Returns whether there was anything to do. Raises
@@ -287,7 +295,7 @@ class Membership:
         others.sort(key=lambda name: name.upper() in self.at_once)
         if not others:
             raise Refused(
-                f"no other member of {self.group} can become the Primary Active Manager",
+                f"no other member of {self.dag_name} can become the Primary Active Manager",
                 remedy="check which cluster nodes are down or paused, and bring them back",
             )
         has_moved_manager = self._cluster.move_core(others[0], cluster_status)
@@ -303,8 +311,8 @@ class Membership:
         gone_down = sorted(name for name, state in nodes.items() if state == DOWN and name.upper() in up_at_check)
         if gone_down and not self.may_leave(self._copies_left, self._dead_members):
             raise Refused(
-                f"{self.name} in {self.group} cannot enter maintenance mode now: {', '.join(gone_down)} has gone down "
-                "since the check",
+                f"{self.name} in {self.dag_name} cannot enter maintenance mode now: "
+                f"{', '.join(gone_down)} has gone down since the check",
                 remedy=f"find out what is wrong with {gone_down[0]}, and bring it back",
                 rule="one-away",
             )
@@ -326,7 +334,7 @@ class Membership:
         yield from (target for target in planned if short(target) in in_service)
         # Mail that is not redirected is delivered as usual.
         with suppress(CmdletFailed, Unreadable):
-            members = member_view.with_places(self.shell, self._members_at_check)
+            members = member_view.with_sites_and_fqdns(self.shell, self._members_at_check)
             in_service.sort(key=lambda name: members[name]["site"] != members[self.name]["site"])
             for name in in_service:
                 fqdn = members[name]["fqdn"]
@@ -342,7 +350,9 @@ class Membership:
             return False
         self.switched_over += still_active
         # If the content index of the active copy is poor, a switchover cannot make search worse.
-        with_poor_index = {row["DatabaseName"] for row in rows if row.value("ContentIndexState") in POOR_INDEX}
+        with_poor_index = {
+            row["DatabaseName"] for row in rows if row.value("ContentIndexState") in UNUSABLE_INDEX_STATES
+        }
         attempts: Counter[str] = Counter()
         while still_active:
             verb = "is" if len(still_active) == 1 else "are"
@@ -362,7 +372,7 @@ class Membership:
                     )
                 except CmdletFailed as error:
                     # No other switchover begins until this one has succeeded.
-                    refusal = reason_of(error)
+                    refusal = innermost_reason(error)
                     break
             still_active = dags.active_replicated_databases(self.shell, self.name)
             if stuck := [name for name in still_active if attempts[name] >= _SWITCHOVER_ATTEMPTS]:
@@ -392,10 +402,11 @@ class Membership:
     def reload_rebalancing(self, meanwhile: Callable[[], None]) -> list[str]:
         """Let the Replication service read the DAG's own rebalancing interval. Return a warning if that fails."""
         try:
-            RebalancingHold(self.session, self.shell, self.group).reload(self.timeout, meanwhile)
+            RebalancingHold(self.session, self.shell, self.dag_name).reload(self.timeout, meanwhile)
         except (CmdletFailed, CommandFailed, Refused, Unreadable, WaitTimeout) as error:
             warning = (
-                f"{self.name} may not rebalance databases until its service {REPLICATION} is restarted after the run"
+                f"{self.name} may not rebalance databases until its service {REPLICATION_SERVICE} "
+                "is restarted after the run"
             )
             return [f"{warning}: {error.message}"]
         return []

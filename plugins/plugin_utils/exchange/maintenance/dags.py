@@ -20,7 +20,7 @@ from ...cmdlets import values
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer, NotKnown
 from ...cmdlets.shell import ExchangeShell
-from ...dag.activation import COPY_QUEUE, REPLAY_QUEUE
+from ...dag.activation import COPY_QUEUE_LIMIT, REPLAY_QUEUE_LIMIT
 from ...dag.state import HEALTHY
 from ...formats.dag import CopyFacts, DagFacts, MemberFacts
 from ...hosts.errors import Refused, Unreadable
@@ -39,7 +39,7 @@ _MAX_READINGS = 9
 _SECONDS_BETWEEN_READINGS = 15.0
 
 
-def read_groups(
+def read_dags(
     shell: ExchangeShell,
     names: Sequence[str] = (),
     dead: Sequence[str] = (),
@@ -67,7 +67,7 @@ def read_until_caught_up(
         dags = read()
         any_is_behind = False
         for key, copy in _replicating_copies(dags, member):
-            if copy["copy_queue"] < COPY_QUEUE and copy["replay_queue"] < REPLAY_QUEUE:
+            if copy["copy_queue"] < COPY_QUEUE_LIMIT and copy["replay_queue"] < REPLAY_QUEUE_LIMIT:
                 short_queues[key] = {"copy_queue": copy["copy_queue"], "replay_queue": copy["replay_queue"]}
             if key in short_queues:
                 copy.update(short_queues[key])
@@ -95,7 +95,7 @@ def _replicating_copies(
 def _read_once(
     shell: ExchangeShell, names: Sequence[str], dead: Sequence[str], component_rows: dict[str, list[Answer]]
 ) -> dict[str, DagFacts]:
-    groups = named_groups(shell, names)
+    groups = read_dag_rows(shell, names)
     if not groups:
         return {}
     members = sorted(short(name) for group in groups.values() for name in group["Servers"])
@@ -112,10 +112,10 @@ def _read_once(
     dags = {}
     for name, group in groups.items():
         settings = {
-            member: place_of(exchange_servers.get(member)) | settings_of(group, member, mailbox_servers)
+            member: site_and_fqdn(exchange_servers.get(member)) | settings_of(group, member, mailbox_servers)
             for member in map(short, group["Servers"])
         }
-        dags[name] = group_facts(group, settings, in_maintenance, dead)
+        dags[name] = dag_without_databases(group, settings, in_maintenance, dead)
     if is_single_dag:
         add_databases(dags, *databases_on(shell, members, members))
     else:
@@ -123,7 +123,7 @@ def _read_once(
     return dags
 
 
-def named_groups(shell: ExchangeShell, names: Sequence[str]) -> dict[str, Answer]:
+def read_dag_rows(shell: ExchangeShell, names: Sequence[str]) -> dict[str, Answer]:
     """Return these DAGs with their status, or all. Raises Refused for an unknown name."""
     wanted = {name.casefold() for name in names}
     rows: list[Answer] = []
@@ -245,7 +245,7 @@ def requesters(state: Answer) -> dict[str, str]:
     return requests
 
 
-def group_facts(
+def dag_without_databases(
     group: Answer,
     settings: Mapping[str, MemberFacts],
     in_maintenance: Mapping[str, Mapping[str, str]],
@@ -283,7 +283,7 @@ def group_facts(
     }
 
 
-def place_of(server: Answer | None) -> MemberFacts:
+def site_and_fqdn(server: Answer | None) -> MemberFacts:
     """Return site and full name of a server from an object of Get-ExchangeServer."""
     if server is None:
         return {"site": None, "fqdn": None}

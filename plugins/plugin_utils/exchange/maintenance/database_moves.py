@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from ...cmdlets.cmdlet_errors import CmdletFailed
 from ...cmdlets.result_fields import Answer
 from ...cmdlets.shell import ExchangeShell
-from ...dag.activation import COPY_QUEUE, POOR_INDEX, REPLAY_QUEUE, has_no_index
+from ...dag.activation import COPY_QUEUE_LIMIT, REPLAY_QUEUE_LIMIT, UNUSABLE_INDEX_STATES, has_no_index
 from ...dag.names import copy_name, quote
 from ...dag.remedies import FAILED, FAILED_AND_SUSPENDED, SUSPENDED, reseed_index_command
 from ...dag.state import HEALTHY, MOUNTED
@@ -55,7 +55,7 @@ class Moves:
     timeout: float
     _rows: Rows = field(default_factory=list)  # the status of the copies that have been read so far
 
-    def where(self, database: str) -> str | None:
+    def active_server(self, database: str) -> str | None:
         """Return the member on which a database is active. Its copies are only read by the first call."""
         if not any(_is_copy_of(row, database) for row in self._rows):
             try:
@@ -67,12 +67,12 @@ class Moves:
         return active_server or None
 
     def wait_for_arrival(self, database: str) -> str | None:
-        """Return ``where``, after the end of a switchover that is in progress, such as the DAG's own failback."""
+        """Return ``active_server`` after the end of a running switchover, such as the DAG's own failback."""
 
         def is_moving(rows: Rows) -> bool:
             return any(row["Status"] in _IN_TRANSIT for row in rows if _is_copy_of(row, database))
 
-        self.where(database)
+        self.active_server(database)
         if is_moving(self._rows):
             with suppress(WaitTimeout):
                 self.session.wait(
@@ -81,16 +81,16 @@ class Moves:
                     timeout=SWITCHOVER_SECONDS,
                     expect_soon=True,
                 )
-        return self.where(database)
+        return self.active_server(database)
 
     def copy_failure(self, database: str, target: str) -> str:
         """Return the ``copy_failure_message`` for the copy on ``target``."""
-        self.where(database)
+        self.active_server(database)
         return copy_failure_message(self._find_copy(self._rows, database, target))
 
     def is_dismounted(self, database: str) -> bool:
         """Return whether a database is dismounted. Then it serves no users, wherever it is."""
-        self.where(database)
+        self.active_server(database)
         return self._is_mounted(database) is False
 
     def move(self, database: str, target: str, *, indexed: bool = True, exceeds_preferred: bool = False) -> bool:
@@ -101,7 +101,7 @@ class Moves:
         Exchange does not make the move. ``exceeds_preferred``: skip the check of MaximumPreferredActiveDatabases.
         """
         target = short(target)
-        if self.where(database) == target and self._is_mounted(database):
+        if self.active_server(database) == target and self._is_mounted(database):
             return False
         rows = (row for row in self._rows if _is_copy_of(row, database))
         indexed = indexed and not has_no_index(row.value("ContentIndexState") for row in rows)
@@ -199,7 +199,9 @@ class Moves:
                     raise move_refused_error(
                         error, f"{database} was not switched over to {target}", database, target
                     ) from None
-                self.session.progress(f"{database} was not switched over to {target}, retrying: {reason_of(error)}")
+                self.session.progress(
+                    f"{database} was not switched over to {target}, retrying: {innermost_reason(error)}"
+                )
                 self.session.clock.sleep(_RETRY_SECONDS)
             else:
                 return
@@ -247,16 +249,16 @@ def copy_not_ready_reason(row: Answer, *, lagged: bool = False, indexed: bool = 
     """
     if row["Status"] not in (HEALTHY, MOUNTED):
         return f"is {row['Status']}"
-    if row["CopyQueueLength"] >= COPY_QUEUE:
+    if row["CopyQueueLength"] >= COPY_QUEUE_LIMIT:
         return f"has a copy queue length of {row['CopyQueueLength']}"
-    if row["ReplayQueueLength"] >= REPLAY_QUEUE and not lagged:
+    if row["ReplayQueueLength"] >= REPLAY_QUEUE_LIMIT and not lagged:
         return f"has a replay queue length of {row['ReplayQueueLength']}"
-    if indexed and row["Status"] != MOUNTED and (index := row.value("ContentIndexState")) in POOR_INDEX:
+    if indexed and row["Status"] != MOUNTED and (index := row.value("ContentIndexState")) in UNUSABLE_INDEX_STATES:
         return f"has a content index that is {index}"
     return None
 
 
-def reason_of(error: CmdletFailed) -> str:
+def innermost_reason(error: CmdletFailed) -> str:
     """Return the innermost of the sentences that Active Manager wraps around a reason."""
     innermost = error.message.rpartition(" Error: ")[2]
     return innermost.partition(" [Database:")[0].strip()
@@ -271,7 +273,7 @@ def move_refused_error(error: CmdletFailed, what: str, database: str, target: st
             f"-ActivateOnServer {quote(target)} -SkipMoveSuppressionChecks (Exchange 2016 and later)",
         )
     return CommandFailed(
-        f"{what}: {reason_of(error)}",
+        f"{what}: {innermost_reason(error)}",
         remedy=f"Get-MailboxDatabaseCopyStatus {quote(database)} shows the state of its copies; repair the one on "
         f"{target}, or activate another copy",
     )

@@ -54,7 +54,7 @@ def snapshot_or_defaults(session: Session) -> service_snapshot.ServiceSnapshot:
     """
     table = load_data("services_today.yml")
     snapshot = service_snapshot.ServiceSnapshot(session)
-    if not snapshot.is_over:
+    if not snapshot.has_only_retries:
         return snapshot
     disabled = wrongly_disabled_services(_read_all_services(session))
     if not disabled:

@@ -23,8 +23,9 @@ class DeferredErrors:
     warnings: list[str] = field(default_factory=list)
 
     def attempt(self, action: Callable[[], object], kind: str = "") -> bool:
-        """Run ``action``, and defer its error. Return whether it succeeded. ``kind``: see ``tell_only``.
+        """Run ``action``, and defer its error. Return whether it succeeded.
 
+        An error of a ``kind`` in ``tell_only`` is only a warning.
         Raises ConnectionLost: then the task begins again, and finds out what was done.
         """
         try:

@@ -6,6 +6,9 @@
 It has no remote shell and is in no domain [V], so everything is done on the server itself. Its transport is paused: it
 accepts no new mail, but still delivers what it has. Senders use another server, or retry later. The queues are read
 from performance counters, which need no cmdlets.
+
+In a result, ``served`` says whether the server accepted mail before, and ``due`` are the follow-up tasks. ``lifted``,
+the components that Setup had left offline, is always empty here.
 """
 
 from __future__ import annotations
@@ -20,9 +23,9 @@ from ...hosts.session import Session
 from ..catalogue.modern_exchange import EDGE, ROLES_KEY
 from ..state_files.server_record import (
     MAINTENANCE,
-    MISSING,
     SERVICES,
     TRACKS_HOOKS,
+    UNRECOVERED,
     read_entry,
     read_record,
     write_entries,
@@ -128,7 +131,7 @@ class EdgeMaintenance:
         """
         entries = read_record(self.session)
         state_file = entries.get(MAINTENANCE)
-        last_recovery = IncompleteRecovery.read(entries.get(MISSING))
+        last_recovery = IncompleteRecovery.read(entries.get(UNRECOVERED))
         state = None
         with suppress(Unreadable):
             state = self._transport_state()

@@ -16,12 +16,12 @@ from ...formats.host import HostFacts, Unrecovered
 from ...formats.state_files import RecordChanges, SavedHealth, SavedMaintenance, SavedMember, SavedRecovery
 from ...hosts.session import Session
 from ..catalogue.modern_exchange import MAIL
-from ..state_files.server_record import MAINTENANCE, MISSING, SERVICES, read_record, write_entries
+from ..state_files.server_record import MAINTENANCE, SERVICES, UNRECOVERED, read_record, write_entries
 from .deferred_errors import DeferredErrors
 from .service_snapshot import ServiceSnapshot
 
-IDLE: Final = "idle"
-"""Key in the saved health that exists until an installer starts. See ``IncompleteRecovery.before``."""
+NO_INSTALLER_YET: Final = "idle"
+"""Key in the saved health that exists until an installer starts. It has the health before the previous update."""
 
 
 @dataclass(frozen=True)
@@ -60,7 +60,7 @@ class IncompleteRecovery:
         """Health before the last update whose installer has started."""
         if not self.before:
             return None
-        return self.before.get(IDLE, self.before) or None
+        return self.before.get(NO_INSTALLER_YET, self.before) or None
 
     @classmethod
     def read(cls, state_file: SavedRecovery | None) -> IncompleteRecovery:
@@ -112,7 +112,7 @@ class IncompleteRecovery:
         ``services_to_retry``: services that a later run starts again, or None to keep the whole snapshot.
         ``remaining_maintenance``: what remains of the state file of the maintenance.
         """
-        changes: RecordChanges = {MISSING: self.plain(), MAINTENANCE: remaining_maintenance}
+        changes: RecordChanges = {UNRECOVERED: self.plain(), MAINTENANCE: remaining_maintenance}
         if services_to_retry is not None:
             deferred.attempt(lambda: changes.update({SERVICES: snapshot.entries_to_retry(services_to_retry)}))
         if not snapshot.session.read_only:
@@ -123,25 +123,25 @@ def save_health_baseline(session: Session, before: SavedHealth | None) -> None:
     """Save the previous health of everything that is worse now, or None if nothing is worse any more."""
     if session.read_only:
         return
-    saved = IncompleteRecovery.read(read_record(session).get(MISSING))
-    write_entries(session, {MISSING: replace(saved, before=before).plain()})
+    saved = IncompleteRecovery.read(read_record(session).get(UNRECOVERED))
+    write_entries(session, {UNRECOVERED: replace(saved, before=before).plain()})
 
 
 def reset_health_baseline(session: Session) -> None:
     """Forget the health before earlier updates, because an installer starts."""
-    saved = IncompleteRecovery.read(read_record(session).get(MISSING))
-    if saved.before and IDLE in saved.before:
+    saved = IncompleteRecovery.read(read_record(session).get(UNRECOVERED))
+    if saved.before and NO_INSTALLER_YET in saved.before:
         before = saved.before.copy()
-        del before[IDLE]
+        del before[NO_INSTALLER_YET]
         if not session.read_only:
-            write_entries(session, {MISSING: replace(saved, before=before).plain()})
+            write_entries(session, {UNRECOVERED: replace(saved, before=before).plain()})
 
 
 def read_current(session: Session) -> IncompleteRecovery:
     """Return the contents of a server's state file, with the health that counts now."""
     entries = read_record(session)
-    recovery = IncompleteRecovery.read(entries.get(MISSING))
-    if recovery.before and IDLE in recovery.before and MAINTENANCE not in entries:
+    recovery = IncompleteRecovery.read(entries.get(UNRECOVERED))
+    if recovery.before and NO_INSTALLER_YET in recovery.before and MAINTENANCE not in entries:
         # The server's update has ended without starting an installer.
         return replace(recovery, before=recovery.before_installer)
     return recovery

@@ -28,10 +28,10 @@ from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.models import Service
 from ...hosts.session import Session
 from ..state_files.server_record import OTHER_SERVICES, entry_path, invalid_entry, read_entry, write_entries
-from .restore_services import NOT_DONE, put_back_each
-from .start_types import SERVICES, delayed_services, entry_to_save, saved_start_type
+from .restore_services import SERVICE_ERRORS, restore_each
+from .start_types import SERVICES_KEY, delayed_services, entry_to_save, saved_start_type
 
-ACTIVE = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
+ACTIVE_STATES = frozenset({"running", "start_pending", "continue_pending", "pause_pending", "paused"})
 """States of a service whose program is loaded."""
 START_TYPES = ("boot", "system", "auto", "manual", "disabled")
 
@@ -55,7 +55,7 @@ class StoppedServices(ServiceChanges):
     """The interfering services after ``stop``."""
 
     running: dict[str, InterferingService]
-    """As in ``observe``."""
+    """The services that were running, in the order in which they were to be stopped."""
     left: dict[str, str]
     """Service that could not be stopped -> why."""
 
@@ -74,7 +74,7 @@ def _is_complete(entries: Mapping[str, object]) -> TypeGuard[SavedServices]:
     return all(
         isinstance(entry, dict)
         and entry.get("start_type") in START_TYPES
-        and entry.get("state") in ACTIVE | {"stopped"}
+        and entry.get("state") in ACTIVE_STATES | {"stopped"}
         and isinstance(entry.get("order"), int)
         for entry in entries.values()
     )
@@ -92,8 +92,8 @@ def observe(
     ``is_protected``: whether a service must keep running; then the services on which it depends are left alone.
     ``services``: all of them, if they were read a moment ago.
 
-    In the result, ``held`` are the interfering services that cannot be stopped, with the reason, and ``needed_by`` is
-    service -> dependent services.
+    In the result, ``note`` is the state file, ``held`` are the interfering services that cannot be stopped, with the
+    reason, and ``needed_by`` is service -> dependent services.
     """
     needed_by: dict[str, list[str]] = {}
     running, unstoppable = _find_services_to_stop(session, find, is_protected, services, needed_by)
@@ -152,7 +152,7 @@ def _stop_each(session: Session, to_stop: Mapping[str, InterferingService], time
             if entry["start_type"] != "disabled":
                 session.set_start_type(name, "disabled")
             session.stop_service(name, timeout)
-        except NOT_DONE as error:
+        except SERVICE_ERRORS as error:
             refused[name] = error
     return refused
 
@@ -166,7 +166,7 @@ def _leave_running(session: Session, refused: Mapping[str, HostError], saved: Sa
     left_running = {}
     still_saved = dict(saved)
     for name, service in session.services(sorted(refused)).items():
-        if service.state not in ACTIVE:
+        if service.state not in ACTIVE_STATES:
             session.progress(f"continuing, although {name} has not stopped yet")
             continue
         left_running[name] = _refusal_reason(refused[name])
@@ -209,7 +209,7 @@ def restore(session: Session, timeout: float) -> RestoredServices:
     names = sorted(state_file, key=lambda name: state_file[name]["order"], reverse=True)
     services = session.services(names)
     existing = [name for name in names if name in services]
-    put_back_each(
+    restore_each(
         session,
         existing,
         lambda name: _restore_one(session, services[name], state_file[name], timeout),
@@ -226,14 +226,14 @@ def restore(session: Session, timeout: float) -> RestoredServices:
 
 
 def _running_or_stopped(state: str) -> str:
-    return "running" if state in ACTIVE else "stopped"
+    return "running" if state in ACTIVE_STATES else "stopped"
 
 
 def _restore_one(session: Session, service: Service, saved: SavedService, timeout: float) -> None:
     """Restore start type and state of one service from the state file."""
     name = service.name
     start_type = saved["start_type"]
-    must_start = saved["state"] in ACTIVE and service.state != "running"
+    must_start = saved["state"] in ACTIVE_STATES and service.state != "running"
     # A disabled service cannot be started, but one that was disabled after its start may be running.
     must_enable_for_start = must_start and start_type == "disabled"
     if must_enable_for_start:
@@ -287,7 +287,7 @@ def _find_services_to_stop(
         if needed_by is not None and dependents:
             needed_by[name] = dependents
         for dependent in dependents:
-            is_active = dependent in services and services[dependent].state in ACTIVE
+            is_active = dependent in services and services[dependent].state in ACTIVE_STATES
             if not is_active or dependent in (*ancestors, *order, *stopping):
                 continue
             dependent_entry = interfering.get(dependent) or _dependent_entry(services[dependent], name)
@@ -314,7 +314,7 @@ def _find_services_to_stop(
 
 def _launch_protected(session: Session, names: Sequence[str]) -> list[str]:
     """Return the services that Windows protects, so that no administrator can stop or change them."""
-    keys = session.registry_keys([f"{SERVICES}\\{name}" for name in names]) if names else []
+    keys = session.registry_keys([f"{SERVICES_KEY}\\{name}" for name in names]) if names else []
     return [name for name, key in zip(names, keys, strict=True) if key.value("LaunchProtected", 0)]
 
 

@@ -10,6 +10,8 @@ restore exactly what was changed, under the same requester.
 
 Three keys of the state file record the progress: ``transport`` says that the transport service ran before, ``drained``
 that it has been restarted in the state Draining, and ``offline`` that all steps are done.
+
+In a result, ``by_hand`` are the commands that end maintenance mode, and ``due`` the follow-up tasks.
 """
 
 from __future__ import annotations
@@ -24,7 +26,7 @@ from ...dag.state import BLOCKED
 from ...formats.state_files import RecordChanges, SavedDatabases, SavedMaintenance, SavedMember
 from ...hosts.computer import CLUSTER_SERVICE
 from ...hosts.errors import Refused
-from ..state_files.server_record import GROUP, MAINTENANCE, SERVICES, TRACKS_HOOKS, read_record, write_entries
+from ..state_files.server_record import DAG_LAYOUT, MAINTENANCE, SERVICES, TRACKS_HOOKS, read_record, write_entries
 from . import activation_block, maintenance_end, obsolete_state, service_snapshot, standalone_databases
 from .components import (
     DRAINING,
@@ -53,12 +55,12 @@ class Maintenance(MaintenanceBase):
         return not maintenance_components(self.components.read())
 
     def end(self, **options: Any) -> MaintenanceResult:
-        """End the maintenance. For the options see ``MaintenanceEnd``."""
+        """Take the server out of maintenance mode. ``options``: the fields of ``MaintenanceEnd``."""
         return maintenance_end.MaintenanceEnd(self, **options).run()
 
     def begin(
         self,
-        hand_to: Sequence[str],
+        redirect_to: Sequence[str],
         copies_left: int | None = None,
         dead: Sequence[str] = (),
         at_once: Sequence[str] = (),
@@ -66,7 +68,7 @@ class Maintenance(MaintenanceBase):
         is_second_attempt: bool = False,
         broken_off: bool = False,
     ) -> MaintenanceResult:
-        """Put the server into maintenance. Its messages go to the servers in ``hand_to`` (full names), if any.
+        """Put the server into maintenance. Its messages go to the servers in ``redirect_to`` (full names), if any.
 
         If the server is in maintenance already, its state is read again, and whatever has become active is taken
         offline again. Like ``end``, this returns whether the server ``served`` before.
@@ -83,7 +85,7 @@ class Maintenance(MaintenanceBase):
             return self._entered_result(state_file, changed=False, was_in_service=False, messages_left=None)
 
         # The entry has the member's own activation policy if this run has blocked the member for its switchovers.
-        dag_entry = record.get(GROUP)
+        dag_entry = record.get(DAG_LAYOUT)
         block_entry = dag_entry if activation_block.is_left_by_run(dag_entry) else None
         if self.member:
             self.member.at_once = at_once
@@ -125,9 +127,9 @@ class Maintenance(MaintenanceBase):
         if is_new_maintenance and self.member and (other_members := self.member.members_in_maintenance()):
             self._back_off(state_file, other_members)
             # The whole check refuses this member if the other one is still in maintenance mode.
-            return self.begin(hand_to, copies_left, dead, at_once, is_second_attempt=True, broken_off=broken_off)
+            return self.begin(redirect_to, copies_left, dead, at_once, is_second_attempt=True, broken_off=broken_off)
 
-        messages_left = self._drain_and_take_offline(state_file, states, hand_to)
+        messages_left = self._drain_and_take_offline(state_file, states, redirect_to)
         return self._entered_result(
             state_file, changed=True, was_in_service=was_in_service, messages_left=messages_left
         )
@@ -135,7 +137,7 @@ class Maintenance(MaintenanceBase):
     def _keep_in_maintenance(self, state_file: SavedMaintenance, states: ComponentStates) -> bool:
         """Take offline again what has become active on a server in maintenance mode. Return whether anything had."""
         changed = self.components.request_state(states, HUB_TRANSPORT, MAINTENANCE_REQUESTER, DRAINING)
-        if state_file.get("member") and self._step_back(states):
+        if state_file.get("member") and self._hand_over_duties(states):
             changed = True
         if not state_file.get("offline"):
             # An earlier run was killed right before it wrote this. Until then, the plan puts the server into
@@ -175,33 +177,34 @@ class Maintenance(MaintenanceBase):
             TRACKS_HOOKS: True,
         }
         if broken_off and INACTIVE not in states[SERVER_WIDE_OFFLINE].values():
+            # It has served users with the broken installation, so it may return to service with it, too.
             state_file["served_broken"] = True
         changes: RecordChanges = {MAINTENANCE: state_file, SERVICES: services}
         if block_entry:
             # From now on the member's own policy is in ``saved_member``.
-            changes[GROUP] = activation_block.without_policy(block_entry)
+            changes[DAG_LAYOUT] = activation_block.without_policy(block_entry)
         write_entries(self.session, changes)
         return state_file
 
     def _drain_and_take_offline(
-        self, state_file: SavedMaintenance, states: ComponentStates, hand_to: Sequence[str]
+        self, state_file: SavedMaintenance, states: ComponentStates, redirect_to: Sequence[str]
     ) -> int | None:
         """Do the steps after transport was set to Draining. Return how many messages remain, or None if unknown."""
         transport_ran = state_file.get("transport", True)
         must_restart_transport = transport_ran and not state_file.get("drained")
         if must_restart_transport:
             self.transport.begin_restart()
-        # Transport takes a while to start. Meanwhile a member can give away its duties.
-        self._step_back(states)
+        # Transport takes a while to start. Meanwhile a member can hand over its duties.
+        self._hand_over_duties(states)
         if must_restart_transport:
             self.transport.end_restart()
         if not state_file.get("drained"):
             state_file["drained"] = True
             write_entries(self.session, {MAINTENANCE: state_file})
 
-        redirect_targets: Iterable[str] = hand_to
-        if self.member and (self.planned or not hand_to):
-            redirect_targets = self.member.mail_targets(hand_to)
+        redirect_targets: Iterable[str] = redirect_to
+        if self.member and (self.planned or not redirect_to):
+            redirect_targets = self.member.mail_targets(redirect_to)
         messages_left = self.transport.empty_queues(redirect_targets) if transport_ran else 0
         self.components.request_state(states, SERVER_WIDE_OFFLINE, MAINTENANCE_REQUESTER, INACTIVE)
         write_entries(self.session, {MAINTENANCE: {**state_file, "offline": True}})
@@ -267,15 +270,15 @@ class Maintenance(MaintenanceBase):
                 "server was removed from its DAG, disable its ClusSvc service",
             )
 
-    def _step_back(self, states: ComponentStates) -> bool:
+    def _hand_over_duties(self, states: ComponentStates) -> bool:
         """Take a member out of its duties in the DAG. Return whether there was anything to do."""
         if self.member is None:
             return False
         nodes = self.member.wait_for_others()
         has_blocked = self.member.block()
         has_deactivated = self.components.request_state(states, HIGH_AVAILABILITY, MAINTENANCE_REQUESTER, INACTIVE)
-        has_stepped_back = self.member.step_back(nodes)
-        return has_blocked or has_deactivated or has_stepped_back
+        has_handed_over = self.member.hand_over_duties(nodes)
+        return has_blocked or has_deactivated or has_handed_over
 
 
 def _keep_earlier_originals(saved_member: SavedMember, earlier: SavedMember | None) -> None:

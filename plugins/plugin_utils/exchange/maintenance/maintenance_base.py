@@ -19,15 +19,15 @@ from ...hosts.computer import CLUSTER_SERVICE, COMPUTER_NAME_KEY, computer_name
 from ...hosts.errors import Unreadable
 from ...hosts.session import Session
 from ...wording.servers import short
-from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, MAILBOX, REPLICATION, role_of
-from ..state_files.server_record import GROUP, MAINTENANCE, questions, read_entry
+from ..catalogue.modern_exchange import EDGE, INSTALLED_KEYS, MAILBOX, REPLICATION_SERVICE, role_of
+from ..state_files.server_record import DAG_LAYOUT, MAINTENANCE, commands_to_prefetch, read_entry
 from .components import Components
 from .dag_member import Membership
 from .dags import MAINTENANCE_REQUESTER
 from .draining import SERVICE as TRANSPORT_SERVICE
 from .draining import Transport
 from .obsolete_state import REQUEST_KEYS
-from .running_installers import IN_PROGRESS_KEY, mark_question
+from .running_installers import IN_PROGRESS_KEY, in_progress_command
 from .service_snapshot import WMI
 
 
@@ -41,9 +41,9 @@ def identify_server(session: Session, name: str | None = None) -> tuple[str, str
     """
     # A prefetched answer is used once, so a question is repeated as often as it will be asked.
     session.ask_ahead(
-        [*questions(session, *[MAINTENANCE] * 5, GROUP, GROUP), mark_question(session)],
+        [*commands_to_prefetch(session, *[MAINTENANCE] * 5, DAG_LAYOUT, DAG_LAYOUT), in_progress_command(session)],
         values=[*INSTALLED_KEYS, COMPUTER_NAME_KEY, *REQUEST_KEYS * 3, IN_PROGRESS_KEY],
-        services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION, WMI],
+        services=[CLUSTER_SERVICE, TRANSPORT_SERVICE, REPLICATION_SERVICE, WMI],
     )
     state_file: SavedMaintenance = {}
     with suppress(Unreadable):
@@ -73,7 +73,7 @@ class MaintenanceBase:
     planned: bool = False
     """True for a step of a plan. Its preflight checks have read the whole DAG, and its databases have been moved."""
     standby_copies: bool = False
-    """Whether the operator allows switchovers to standby copies. See ``Dag.standby_copies``."""
+    """Whether the operator allows switchovers to healthy copies that Exchange would not choose by itself."""
 
     @cached_property
     def components(self) -> Components:
@@ -91,7 +91,7 @@ class MaintenanceBase:
         try:
             return self.shell.one("Get-MailboxServer", Identity=self.name)
         except (CmdletFailed, NotKnown):
-            if self.session.services([REPLICATION]):
+            if self.session.services([REPLICATION_SERVICE]):
                 raise
             return None  # a Client Access server, which that cmdlet does not know
 

@@ -47,16 +47,16 @@ class ServiceStatus(TypedDict):
 
 def read(session: Session, shell: ExchangeShell | None, name: str) -> ServiceStatus:
     """Return the status. ``shell``: None if the server has no cmdlets, as an Edge Transport server."""
-    judged = obsolete_state.judge(session)
-    state_file = judged.entries.get(MAINTENANCE)
+    record = obsolete_state.evaluate_record(session)
+    state_file = record.entries.get(MAINTENANCE)
     if _is_edge(session, state_file):
         return _read_edge_status(session, name)
 
-    status = _status_from_state_file(judged, name)
+    status = _status_from_state_file(record, name)
     if shell is None:
         return status
     try:
-        requests = components.requests_against_service(shell, name)
+        requests = components.offline_requests(shell, name)
         commands = status["by_hand"]
         if requests and not commands:
             is_member = MaintenanceBase(session, shell, name, timeout=0).member is not None
@@ -80,10 +80,10 @@ def _read_edge_status(session: Session, name: str) -> ServiceStatus:
     return {"service": IN_SERVICE, "by_hand": [], "databases": {}, "problem": ""}
 
 
-def _status_from_state_file(judged: obsolete_state.Judged, name: str) -> ServiceStatus:
+def _status_from_state_file(record: obsolete_state.EvaluatedRecord, name: str) -> ServiceStatus:
     """Return the status as far as it is known without any cmdlet."""
-    state_file = judged.entries.get(MAINTENANCE)
-    if judged.ended:
+    state_file = record.entries.get(MAINTENANCE)
+    if record.ended:
         service = IN_SERVICE
     elif state_file is None or state_file.get("apart"):
         # ``apart``: a member is out of maintenance mode, but had not joined its cluster.
@@ -91,9 +91,9 @@ def _status_from_state_file(judged: obsolete_state.Judged, name: str) -> Service
     else:
         service = OUT_OF_SERVICE
 
-    stopped_services = {stopped: saved or {} for stopped, saved in judged.entries.get(OTHER_SERVICES, {}).items()}
+    stopped_services = {stopped: saved or {} for stopped, saved in record.entries.get(OTHER_SERVICES, {}).items()}
     commands = []
-    if state_file and (not judged.ended or stopped_services or state_file.get("member")):
+    if state_file and (not record.ended or stopped_services or state_file.get("member")):
         commands = end_maintenance_commands(name, state_file, services=stopped_services)
     return {"service": service, "by_hand": commands, "databases": {}, "problem": ""}
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...hosts.session import Session
-from ..state_files.server_record import MISSING, read_record
+from ..state_files.server_record import UNRECOVERED, read_record
 from .deferred_errors import DeferredErrors
 from .incomplete_recovery import IncompleteRecovery
 from .maintenance_result import MaintenanceResult
@@ -45,7 +45,7 @@ class ToolsMaintenance:
         """
         snapshot = ServiceSnapshot(self.session)
         deferred = DeferredErrors()
-        last_recovery = IncompleteRecovery.read(read_record(self.session).get(MISSING))
+        last_recovery = IncompleteRecovery.read(read_record(self.session).get(UNRECOVERED))
         has_started_services = snapshot.start()
         must_wait = wait and (retry or not last_recovery.has_unrecovered)
         stopped_services = snapshot.wait(self.timeout if must_wait else 0)

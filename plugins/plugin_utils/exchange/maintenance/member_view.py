@@ -24,7 +24,7 @@ from . import dags
 
 
 def read_for_member(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str]) -> DagFacts:
-    """Return a DAG like ``read_groups``, with only the settings that concern ``member``.
+    """Return a DAG like ``dags.read_dags``, with only the settings that concern ``member``.
 
     Only the queues of the member's own databases are waited for. Raises Refused for an unknown DAG.
     """
@@ -32,19 +32,19 @@ def read_for_member(shell: ExchangeShell, dag: str, member: str, dead: Sequence[
     return facts
 
 
-def with_places(shell: ExchangeShell, members: Mapping[str, MemberFacts]) -> dict[str, MemberFacts]:
+def with_sites_and_fqdns(shell: ExchangeShell, members: Mapping[str, MemberFacts]) -> dict[str, MemberFacts]:
     """Return the members with their sites and full names, which are read if ``read_for_member`` has left them out."""
     completed = {}
     for name, facts in members.items():
         if "fqdn" in facts:
             completed[name] = facts
         else:
-            completed[name] = facts | dags.place_of(shell.one("Get-ExchangeServer", Identity=name))
+            completed[name] = facts | dags.site_and_fqdn(shell.one("Get-ExchangeServer", Identity=name))
     return completed
 
 
 def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str]) -> DagFacts:
-    (group,) = dags.named_groups(shell, [dag]).values()
+    (group,) = dags.read_dag_rows(shell, [dag]).values()
     names = sorted(short(server) for server in group["Servers"])
     databases, rows = dags.databases_on(shell, names, [member])
     unusual = _unusual_members(group, names, rows)
@@ -59,9 +59,9 @@ def _read_once(shell: ExchangeShell, dag: str, member: str, dead: Sequence[str])
         if limits["max_active"] is not None or limits["max_preferred"] is not None:
             # A recovery database does not count towards that limit.
             databases += shell.read("Get-MailboxDatabase", Server=name)
-    facts = dags.group_facts(group, settings, components_in_maintenance, dead)
+    facts = dags.dag_without_databases(group, settings, components_in_maintenance, dead)
     if any(member_settings["policy"] == "IntrasiteOnly" for member_settings in settings.values()):
-        facts["members"] = with_places(shell, facts["members"])
+        facts["members"] = with_sites_and_fqdns(shell, facts["members"])
     dags.add_databases({dag: facts}, databases, rows)
     return facts
 

@@ -21,7 +21,7 @@ from ...hosts.errors import Unreadable
 from ...hosts.failover import DOWN, FailoverCluster
 from ...hosts.session import Session
 from ...wording.servers import short
-from .database_moves import MOVE_COMMENT, reason_of
+from .database_moves import MOVE_COMMENT, innermost_reason
 
 _DISCONNECTED_STATES = ("DisconnectedAndHealthy", "DisconnectedAndResynchronizing")
 """States of a copy that has lost its active copy, and can be activated [V, Microsoft's "Active Manager"]."""
@@ -46,5 +46,5 @@ def activate(session: Session, shell: ExchangeShell, copy: Answer) -> StrandedDa
         shell.change("Move-ActiveMailboxDatabase", Identity=database, MoveComment=MOVE_COMMENT)
     except CmdletFailed as error:
         member = short(copy["MailboxServer"])
-        return StrandedDatabase(database, down_member, member, copy["CopyQueueLength"], reason_of(error))
+        return StrandedDatabase(database, down_member, member, copy["CopyQueueLength"], innermost_reason(error))
     return None

@@ -118,7 +118,7 @@ class Balancing:
         """Place in the rotation: in, out, draining or unknown."""
         return _ROTATION_BY_STATE.get(self.state, UNKNOWN)
 
-    def place(self, name: str) -> Rotation:
+    def as_rotation(self, name: str) -> Rotation:
         """Return the host's place in its load balancer pool, as the plan takes it."""
         return {"set": name, "method": "nlb", "state": self.rotation, "held": self.state_file is not None}
 

@@ -26,11 +26,11 @@ from ...hosts.session import Session
 from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import EDGE, ROLES_KEY
 from ..state_files.server_record import (
-    GROUP,
+    DAG_LAYOUT,
     MAINTENANCE,
-    MISSING,
     OTHER_SERVICES,
     SERVICES,
+    UNRECOVERED,
     read_record,
     removal_of,
     select_entries,
@@ -39,8 +39,8 @@ from ..state_files.server_record import (
 from .components import HUB_TRANSPORT, SAVED_COMPONENTS, SERVER_WIDE_OFFLINE, SETUP_REQUESTER
 from .dags import MAINTENANCE_REQUESTER
 from .draining import SERVICE as TRANSPORT_SERVICE
-from .incomplete_recovery import IDLE, IncompleteRecovery
-from .service_snapshot import GIVEN_BACK
+from .incomplete_recovery import NO_INSTALLER_YET, IncompleteRecovery
+from .service_snapshot import RETURNED_TO_SERVICE
 
 REQUEST_KEYS = [rf"{ROLES_KEY}\ServerComponentStates\{component}" for component in SAVED_COMPONENTS]
 """Keys with a value for each requester [V, Microsoft's post "Server Component States in Exchange 2013"]."""
@@ -55,7 +55,7 @@ _RECENT_SECONDS = 86400.0
 _EXPIRY_SECONDS = 21 * 86400.0
 """Seconds after which an entry expires that the server can neither confirm nor contradict: longer than a run that is
 spread over weekly maintenance windows, and shorter than the time until the next month's update."""
-_MAINTENANCE_ENTRIES = (MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING)
+_MAINTENANCE_ENTRIES = (MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED)
 """Entries that describe the server before a maintenance, and become obsolete with it."""
 
 
@@ -68,7 +68,7 @@ class _Request(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Judged:
+class EvaluatedRecord:
     """The state file of a server, divided into the entries that count and the obsolete ones."""
 
     entries: ServerRecord
@@ -106,10 +106,10 @@ class Judged:
     @property
     def expired_block(self) -> str | None:
         """The own activation policy of a member that a run has blocked weeks ago, and has not unblocked."""
-        return self.obsolete[GROUP].get("policy") if GROUP in self.obsolete else None
+        return self.obsolete[DAG_LAYOUT].get("policy") if DAG_LAYOUT in self.obsolete else None
 
 
-def judge(session: Session) -> Judged:
+def evaluate_record(session: Session) -> EvaluatedRecord:
     """Read the state file, and compare it with the server. Raises Unreadable if the file is not valid."""
     entries: ServerRecord = {} if session.is_legacy else read_record(session)
     state_file = entries.get(MAINTENANCE)
@@ -119,7 +119,7 @@ def judge(session: Session) -> Judged:
         seconds_since_end = _seconds_since_end(session, state_file, keys)
         if seconds_since_end is None:
             is_online = bool(keys) and shows_offline(keys[SERVER_WIDE_OFFLINE]) is False
-            return Judged(entries, online=is_online)
+            return EvaluatedRecord(entries, online=is_online)
 
     obsolete_names = set()
     for name, written_at in _times_of_expiring_entries(entries).items():
@@ -131,7 +131,7 @@ def judge(session: Session) -> Judged:
         state_file is None and OTHER_SERVICES in entries and not _any_is_still_stopped(session, entries[OTHER_SERVICES])
     ):
         obsolete_names.add(OTHER_SERVICES)
-    return Judged(
+    return EvaluatedRecord(
         entries=select_entries(session, entries, entries.keys() - obsolete_names),
         obsolete=select_entries(session, entries, obsolete_names),
         ended=seconds_since_end is not None and MAINTENANCE not in obsolete_names,
@@ -143,16 +143,16 @@ def _times_of_expiring_entries(entries: ServerRecord) -> dict[str, float | None]
 
     The health before an update expires only if no run has compared it with the health afterwards.
     """
-    dag_entry = entries.get(GROUP)
+    dag_entry = entries.get(DAG_LAYOUT)
     dag_saved_at = dag_entry.get("since") if dag_entry else None
     stop_times = [(saved or {}).get("since") or 0 for saved in entries.get(OTHER_SERVICES, {}).values()]
-    recovery = IncompleteRecovery.read(entries.get(MISSING))
+    recovery = IncompleteRecovery.read(entries.get(UNRECOVERED))
     health = recovery.before or {}
-    health_never_expires = recovery.has_unrecovered or health.get("last") or health.get(IDLE)
+    health_never_expires = recovery.has_unrecovered or health.get("last") or health.get(NO_INSTALLER_YET)
     times = {
-        GROUP: dag_saved_at or entries.get(MAINTENANCE, {}).get("since"),
+        DAG_LAYOUT: dag_saved_at or entries.get(MAINTENANCE, {}).get("since"),
         OTHER_SERVICES: max(stop_times, default=None),
-        MISSING: None if health_never_expires else health.get("at"),
+        UNRECOVERED: None if health_never_expires else health.get("at"),
     }
     return {name: written_at for name, written_at in times.items() if name in entries}
 
@@ -302,12 +302,12 @@ def describe(session: Session, obsolete: ServerRecord) -> list[str]:
         if commands:
             message += f" Unless it was changed on purpose, these commands restore the rest: {'; '.join(commands)}"
         messages.append(message)
-    if GROUP in obsolete:
+    if DAG_LAYOUT in obsolete:
         messages.append(
-            f"{session.host}: a run on {obsolete[GROUP]['dag']} was not completed for weeks. The databases stay "
+            f"{session.host}: a run on {obsolete[DAG_LAYOUT]['dag']} was not completed for weeks. The databases stay "
             "where they are now. If that run has paused the DAG's automatic failback, it is resumed."
         )
-        if policy := obsolete[GROUP].get("policy"):
+        if policy := obsolete[DAG_LAYOUT].get("policy"):
             messages.append(
                 f"{session.host}: that run had blocked the activation of its databases. If it is still blocked, its "
                 f"DatabaseCopyAutoActivationPolicy is set back to {policy}."
@@ -321,13 +321,13 @@ def clear(session: Session) -> list[str]:
     If the server has only just left maintenance mode, no installer has disabled its services, so that from now on a
     disabled one stays disabled.
     """
-    judged = judge(session)
-    obsolete = select_entries(session, judged.obsolete, judged.obsolete.keys() - {GROUP})
+    record = evaluate_record(session)
+    obsolete = select_entries(session, record.obsolete, record.obsolete.keys() - {DAG_LAYOUT})
     messages = describe(session, obsolete)
     changes = removal_of(obsolete)
-    if judged.ended and SERVICES in judged.entries:
-        mark: ServiceEntry = {GIVEN_BACK: True}
-        changes[SERVICES] = {name: (saved or {}) | mark for name, saved in judged.entries[SERVICES].items()}
+    if record.ended and SERVICES in record.entries:
+        mark: ServiceEntry = {RETURNED_TO_SERVICE: True}
+        changes[SERVICES] = {name: (saved or {}) | mark for name, saved in record.entries[SERVICES].items()}
     if changes:
         write_entries(session, changes)
     return messages

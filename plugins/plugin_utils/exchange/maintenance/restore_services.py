@@ -12,11 +12,11 @@ from ...formats.state_files import SavedService
 from ...hosts.errors import CommandFailed, HostError, WaitTimeout
 from ...hosts.session import Session
 
-NOT_DONE = (CommandFailed, WaitTimeout)
+SERVICE_ERRORS = (CommandFailed, WaitTimeout)
 """The errors of a service that does not start or stop."""
 
 
-def put_back_each(
+def restore_each(
     session: Session,
     names: Iterable[str],
     put_back: Callable[[str], object],
@@ -32,7 +32,7 @@ def put_back_each(
     for name in names:
         try:
             put_back(name)
-        except NOT_DONE as error:
+        except SERVICE_ERRORS as error:
             problems.append(error)
             session.progress(error.message)
     if problems:
@@ -44,7 +44,7 @@ def put_back_each(
         )
 
 
-def after_putting_back(
+def restore_after_error(
     error: CommandFailed | WaitTimeout, put_back: Callable[[], object], what: str, remedy: str
 ) -> CommandFailed:
     """Call ``put_back``, and return ``error`` extended by its result.

@@ -38,7 +38,7 @@ _BEGUN, _ENDED = 1040, 1042
 _EVENT_SECONDS = 24 * 3600
 
 
-def mark_question(session: Session) -> str:
+def in_progress_command(session: Session) -> str:
     """Return the command line that asks for ``IN_PROGRESS_FILE``, for callers that prefetch it with the key."""
     path = f"{session.system_root}\\{IN_PROGRESS_FILE}"
     return f"if exist {quote(path)} (echo yes) else (echo no)"
@@ -59,7 +59,7 @@ def read_installer(session: Session, processes: Sequence[tuple[str, int]] | None
     if not all(packages.values()):
         return {"sign": "unknown_package", "programs": [_MSIEXEC]}
     if not has_mark:
-        # Another product's setup may have stood at its last page for weeks.
+        # Another product's setup may have been waiting at its last page for weeks.
         return None
     if packages and _may_own_mark(session, packages.keys()):
         return {"sign": "other_product", "programs": sorted({f"{_MSIEXEC} ({name})" for name in packages.values()})}
@@ -69,7 +69,7 @@ def read_installer(session: Session, processes: Sequence[tuple[str, int]] | None
 def has_open_installation(session: Session) -> bool:
     """Return whether Windows Installer is at work. Its mark alone may be left from a crash."""
     with suppress(Unreadable):
-        answers = session.ask([mark_question(session)], values=[IN_PROGRESS_KEY])
+        answers = session.ask([in_progress_command(session)], values=[IN_PROGRESS_KEY])
         if answers.outputs[0].stdout.strip() == "yes" or answers.registry.key(IN_PROGRESS_KEY).exists:
             service = session.services([_MSI_SERVICE]).get(_MSI_SERVICE)
             return service is not None and service.state == "running"
@@ -82,7 +82,7 @@ def other_products_package(command_line: str) -> str:
     Only an .msi names its product. Exchange's updates are patches of any name, and a product code names nothing.
     """
     arguments = [quoted or plain for quoted, plain in _ARGUMENT.findall(command_line)]
-    names = [PureWindowsPath(each).name for each in arguments if each.casefold().endswith((".msi", ".msp"))]
+    names = [PureWindowsPath(path).name for path in arguments if path.casefold().endswith((".msi", ".msp"))]
     if not names or any(name.casefold().endswith(".msp") or _MAY_BE_EXCHANGE.search(name) for name in names):
         return ""
     return names[0] if names[0].isprintable() else ""

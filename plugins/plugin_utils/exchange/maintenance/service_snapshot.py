@@ -30,7 +30,7 @@ from ..catalogue.builds import load_data
 from ..catalogue.modern_exchange import NOT_WAITED_FOR, ON_DEMAND_SERVICES, stopped_by_installers
 from ..state_files.json_files import has_legacy_file
 from ..state_files.server_record import (
-    FIRST_FORMAT,
+    FORMAT_1_FILES,
     OTHER_SERVICES,
     SERVICES,
     invalid_entry,
@@ -38,7 +38,7 @@ from ..state_files.server_record import (
     write_entries,
 )
 from .installer_wait import wait_before_return
-from .interfering_services import ACTIVE, START_TYPES
+from .interfering_services import ACTIVE_STATES, START_TYPES
 from .start_types import delayed_services, entry_to_save, saved_start_type
 
 _MAX_NAMED_SERVICES = 5
@@ -51,7 +51,7 @@ _START_SECONDS = 180.0
 _RESTART_SECONDS = 60.0
 """Seconds after which a service that has stopped again is started once more."""
 SavedServices = dict[str, SavedService]
-GIVEN_BACK: Final = "given_back"
+RETURNED_TO_SERVICE: Final = "given_back"
 """Mark on a service that did not start when its server returned to service, next to its original start type."""
 _SETUP_STATE_FILES = (r"C:\ExchangeSetupLogs\ServiceState*.xml", r"C:\ExchangeSetupLogs\ServiceStartupMode*.xml")
 """Setup's own state files on the services [V, its published logs]."""
@@ -83,7 +83,7 @@ def start_again(session: Session, names: Sequence[str]) -> list[str]:
     return stopped
 
 
-def forget_setups(session: Session) -> None:
+def delete_setup_state_files(session: Session) -> None:
     """Delete the state files of earlier setups on the services, before another setup starts.
 
     It would take those of a failed setup for its own, and fail to start services [V, Microsoft's article on failed
@@ -113,9 +113,9 @@ class ServiceSnapshot:
         return _read_state_file(self.session)
 
     @property
-    def is_over(self) -> bool:
+    def has_only_retries(self) -> bool:
         """True if the state file contains only services that did not start when the server returned to service."""
-        return all(GIVEN_BACK in entry for entry in (self.state_file or {}).values())
+        return all(RETURNED_TO_SERVICE in entry for entry in (self.state_file or {}).values())
 
     def entries_to_retry(self, names: Container[str]) -> SavedServices | None:
         """Return the state file with these services alone. They did not start, and a later run retries them.
@@ -126,7 +126,10 @@ class ServiceSnapshot:
         if not saved:
             return None
         still_disabled = _disabled_since(self.session.services(list(saved)), saved)
-        return {name: entry if name in still_disabled else {**entry, GIVEN_BACK: True} for name, entry in saved.items()}
+        return {
+            name: entry if name in still_disabled else {**entry, RETURNED_TO_SERVICE: True}
+            for name, entry in saved.items()
+        }
 
     def enable(self) -> dict[str, Service]:
         """Restore the start types of services that were disabled since. Return all services in their current state."""
@@ -138,7 +141,7 @@ class ServiceSnapshot:
             enable_wmi(self.session, self.state_file)
             services = self.session.all_services()
         disabled = _disabled_since(services, self.state_file)
-        disabled_after_return = [name for name in disabled if GIVEN_BACK in self.state_file[name]]
+        disabled_after_return = [name for name in disabled if RETURNED_TO_SERVICE in self.state_file[name]]
         if disabled_after_return and not _left_by_failed_installer(services):
             self._forget_disabled(disabled_after_return)
             disabled = [name for name in disabled if name not in disabled_after_return]
@@ -229,7 +232,7 @@ class ServiceSnapshot:
 
     def no_longer_running(self, services: Mapping[str, Service]) -> list[str]:
         """Return the services that ran when the state file was written, and do not run now."""
-        ran_before = [name for name, saved in (self.state_file or {}).items() if saved["state"] in ACTIVE]
+        ran_before = [name for name, saved in (self.state_file or {}).items() if saved["state"] in ACTIVE_STATES]
         return [name for name in ran_before if name in services and services[name].state not in ("running", "paused")]
 
 
@@ -259,7 +262,7 @@ def _sc_start_type(entry: SavedService) -> str:
 
 
 def _read_state_file(session: Session) -> SavedServices | None:
-    if has_legacy_file(session, FIRST_FORMAT[SERVICES]) and not session.read_only:
+    if has_legacy_file(session, FORMAT_1_FILES[SERVICES]) and not session.read_only:
         # Only WMI reports who wrote the state file, and WMI may be among the services to restore.
         enable_wmi(session, {})
     entries = read_record(session)
@@ -292,7 +295,7 @@ def _left_by_failed_installer(services: Mapping[str, Service]) -> bool:
 def enable_wmi(session: Session, state_file: Mapping[str, SavedService]) -> None:
     """Start WMI, which reports the services, as an installer may have disabled it. ``state_file``: previous states."""
     service = session.services([WMI]).get(WMI)
-    if service is None or service.state in ACTIVE:
+    if service is None or service.state in ACTIVE_STATES:
         return
     wait_before_return(session)
     if service.start_type == "disabled":

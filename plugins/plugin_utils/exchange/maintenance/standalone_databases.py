@@ -18,7 +18,7 @@ from ...cmdlets.shell import ExchangeShell
 from ...dag.names import quote
 from ...hosts.errors import CommandFailed, ConnectionLost, WaitTimeout
 from ...hosts.session import Session
-from .database_moves import reason_of
+from .database_moves import innermost_reason
 
 _AUTOMATIC_MOUNT_SECONDS = 120.0
 """Seconds in which the store mounts its databases by itself after its start. Then Exchange is told to do it."""
@@ -61,7 +61,7 @@ def mount(session: Session, shell: ExchangeShell, server: str, names: Sequence[s
             with suppress(ConnectionLost):
                 shell.change("Mount-Database", Identity=name)
         except CmdletFailed as error:
-            refusals[name] = f" ({reason_of(error)})"
+            refusals[name] = f" ({innermost_reason(error)})"
     some_may_still_mount = not session.read_only and len(refusals) < len(dismounted)
     if some_may_still_mount and wait_until_mounted(timeout):
         return

@@ -13,12 +13,12 @@ from collections.abc import Collection
 from ...formats.state_files import SavedService
 from ...hosts.session import Session
 
-SERVICES = r"HKLM\SYSTEM\CurrentControlSet\Services"
+SERVICES_KEY = r"HKLM\SYSTEM\CurrentControlSet\Services"
 
 
 def delayed_services(session: Session, names: Collection[str]) -> set[str]:
     """Return the automatic services with a delayed start [V, DelayedAutostart in exported keys]."""
-    keys = session.registry_keys([f"{SERVICES}\\{name}" for name in names]) if names else []
+    keys = session.registry_keys([f"{SERVICES_KEY}\\{name}" for name in names]) if names else []
     return {name for name, key in zip(names, keys, strict=True) if key.value("DelayedAutostart", 0)}
 
 

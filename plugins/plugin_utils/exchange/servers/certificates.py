@@ -22,7 +22,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from ...cmdlets.values import words
+from ...cmdlets.values import split_list
 from ...files import printable
 from ...formats.organization import CertificateFacts, Certificates
 from ...hosts.registry_fields import Key
@@ -105,7 +105,9 @@ def _authentication_thumbprint(config: Iterable[Mapping[str, Any]]) -> str | Non
     return thumbprint_of(current) if current else ""
 
 
-def table(answers: Iterable[Mapping[str, Any]], server: str, known: Uses) -> tuple[list[CertificateFacts], int]:
+def certificate_facts(
+    answers: Iterable[Mapping[str, Any]], server: str, known: Uses
+) -> tuple[list[CertificateFacts], int]:
     """Return the certificates of ``Get-ExchangeCertificate`` for a result, and how many cannot be read.
 
     If a shell returns the services, certificates without any are left out. Otherwise all are listed, and ``services``
@@ -114,7 +116,7 @@ def table(answers: Iterable[Mapping[str, Any]], server: str, known: Uses) -> tup
     rows: list[CertificateFacts] = []
     unread = 0
     for answer in answers:
-        reported_services = words(answer["Services"]) if "Services" in answer else None
+        reported_services = split_list(answer["Services"]) if "Services" in answer else None
         certificate = read(answer)
         if certificate is None:
             unread += 1
@@ -133,15 +135,15 @@ def table(answers: Iterable[Mapping[str, Any]], server: str, known: Uses) -> tup
     return rows, unread
 
 
-def in_store(session: Session) -> Certificates:
+def read_store(session: Session) -> Certificates:
     """Return the ``certificates`` of a machine, and the number of ``unread_certificates``. Their uses are unknown."""
     keys = session.registry_read(trees=[STORE_KEY]).tree(STORE_KEY) or {}
     stored = [{"RawData": _properties(key).get(_CERTIFICATE)} for name, key in keys.items() if name]
-    rows, unread = table(stored, session.host, Uses())
+    rows, unread = certificate_facts(stored, session.host, Uses())
     return {"certificates": rows, "unread_certificates": unread}
 
 
-def usable(store: Mapping[str, Key]) -> set[str | None]:
+def usable_thumbprints(store: Mapping[str, Key]) -> set[str | None]:
     """Return the thumbprints of the certificates in a store, without those that certainly have no private key."""
     stored = {name: _properties(key) for name, key in store.items() if name}
     return {

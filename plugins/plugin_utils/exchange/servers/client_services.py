@@ -15,9 +15,9 @@ from ...dag.client_cover import SERVICES, WHOLE_SERVER, find_partners
 from ...formats.clients import ClientServer, InventoryHost
 from ...formats.incoming import read_as
 from ...wording.servers import short
-from ..catalogue.modern_exchange import level
+from ..catalogue.modern_exchange import product_and_cu
 from ..maintenance.components import ACTIVE
-from ..maintenance.dags import place_of, read_component_rows
+from ..maintenance.dags import read_component_rows, site_and_fqdn
 from . import health_pages
 
 _COMPONENTS = {WHOLE_SERVER, *(service.component for service in SERVICES.values())}
@@ -39,15 +39,15 @@ def list_servers(
     for answer in (answer for query in queries for answer in shell.read("Get-ExchangeServer", **query)):
         name = short(answer["Name"])
         version = values.version(answer.value("AdminDisplayVersion"))
-        product, _update = level(version)
-        roles = [role.lower() for role in values.words(answer.value("ServerRole"))]
+        product, _update = product_and_cu(version)
+        roles = [role.lower() for role in values.split_list(answer.value("ServerRole"))]
         if product is None or "edge" in roles:
             continue
         servers.append(
             {
                 **(inventory.get(name) or read_as(InventoryHost, {}, name)),
                 "name": name,
-                "site": place_of(answer)["site"],
+                "site": site_and_fqdn(answer)["site"],
                 "dag": dag_of.get(name),
                 "front_end": "clientaccess" in roles or not str(version).startswith(_SEPARATE_FRONT_END),
                 "mailbox": "mailbox" in roles,

@@ -32,8 +32,8 @@ from ..catalogue.modern_exchange import (
     MODERN_WINDOWS,
     ON_DEMAND_SERVICES,
     TOOLS,
-    level,
     own_services,
+    product_and_cu,
     read_installed,
 )
 from ..catalogue.security_updates import release_of
@@ -187,7 +187,7 @@ def _with_modern_version(session: Session, exchange: Exchange) -> Exchange | Non
         "version_shown": f"Version {version} (Build {build})",
         "build": installed.build,
         "service_pack": 0,
-        "cumulative_update": level(installed.build)[1],
+        "cumulative_update": product_and_cu(installed.build)[1],
         "security_update": release_of(installed.build),
         "unfinished_setup": installed.unfinished,
         "role": installed.role,
@@ -208,7 +208,7 @@ def _store_path(registry: RegistryReading) -> str | None:
 
 def exchange_folder(registry: RegistryReading) -> str | None:
     """Return the folder of Exchange, which has a key of its own since 2013."""
-    modern_folder = modern_exchange.folder_of(registry.key(modern_exchange.SETUP_KEY))
+    modern_folder = modern_exchange.installation_folder(registry.key(modern_exchange.SETUP_KEY))
     return modern_folder or registry.key(SETUP_KEY).value("Services")
 
 

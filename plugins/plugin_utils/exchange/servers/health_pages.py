@@ -17,11 +17,11 @@ from concurrent.futures import ThreadPoolExecutor
 from ...dag.client_cover import WEB_SERVICES
 from ...hosts.sockets import LimitedTlsSocket, connect
 
-PAGES = {name: service.words for name, service in WEB_SERVICES.items()}
+PAGES = {name: service.title for name, service in WEB_SERVICES.items()}
 """Folder of the page -> name of the clients that need it."""
 SECONDS = 15
 """Timeout for a page, in real seconds."""
-SILENT = "no answer"
+NO_ANSWER = "no answer"
 """Beginning of the reason if there is no response."""
 
 
@@ -66,7 +66,7 @@ def _check_page(address: str, port: int, name: str) -> str:
             # The status says everything, so the page itself is not read.
             answer = connection.getresponse()
     except (OSError, http.client.HTTPException) as error:
-        return f"{SILENT} ({' '.join(str(error).split()) or type(error).__name__})"
+        return f"{NO_ANSWER} ({' '.join(str(error).split()) or type(error).__name__})"
     return "" if answer.status == http.client.OK else f"{answer.status} {answer.reason}".strip()
 
 

@@ -21,7 +21,7 @@ from ...wording.servers import short
 
 DELIVERED = "delivered"
 RETURNED = "returned"
-LEFT = "through"
+LEFT_ORGANIZATION = "through"
 _DELIVERY_EVENTS = ("DELIVER", "DUPLICATEDELIVER")
 _FAILURE_EVENTS = ("FAIL", "BADMAIL", "DROP", "POISONMESSAGE")
 _SENT = "SEND"
@@ -43,7 +43,7 @@ class Trail:
     """Servers that have had the message."""
     _servers: list[str] = field(default_factory=list)
 
-    def end(self) -> tuple[str, str] | None:
+    def final_result(self) -> tuple[str, str] | None:
         """Return the result and its reason or place, or None while the message is in transit. Raises HostError.
 
         ``through``: the message has left the organisation.
@@ -65,11 +65,14 @@ class Trail:
             if final := _final_result(rows):
                 return final
             if external_sends := [row for row in rows if row["EventId"].upper() == _SENT_EXTERNALLY]:
-                return LEFT, f"handed to {short(external_sends[0].value('ServerHostname')) or 'a server elsewhere'}"
+                return (
+                    LEFT_ORGANIZATION,
+                    f"handed to {short(external_sends[0].value('ServerHostname')) or 'a server elsewhere'}",
+                )
             next_hops = [short(row.value("ServerHostname")) for row in rows if row["EventId"].upper() == _SENT]
             for target in filter(None, next_hops):
                 if target not in self._servers:
-                    return LEFT, f"handed to {target}"
+                    return LEFT_ORGANIZATION, f"handed to {target}"
                 if target not in asked_servers:
                     servers_to_ask.insert(0, target)
         return None

@@ -31,8 +31,8 @@ from ...formats.organization import (
 )
 from ...hosts.errors import Refused
 from ...wording.servers import short
-from ..catalogue.modern_exchange import level
-from ..catalogue.security_updates import is_left_behind, newest_for
+from ..catalogue.modern_exchange import product_and_cu
+from ..catalogue.security_updates import gets_no_more_updates, newest_for
 from ..maintenance.components import ACTIVE
 from . import certificates
 from .cmdlet_rights import missing_cmdlets
@@ -55,7 +55,7 @@ Problem = dict[str, str]
 
 
 def read_organization(
-    shell: ExchangeShell, names: Sequence[str], aspects: Sequence[str], tell: Callable[[str], None]
+    shell: ExchangeShell, names: Sequence[str], aspects: Sequence[str], progress: Callable[[str], None]
 ) -> tuple[OrganizationFacts, list[Problem]]:
     """Return the servers of the organisation, its databases, and the problems of both.
 
@@ -87,7 +87,7 @@ def read_organization(
 
     def read_server(shell: ExchangeShell, name: str) -> tuple[Aspects, list[Problem]]:
         if (number := next(counter)) % _SERVERS_PER_PROGRESS_LINE == 0:
-            tell(f"Reading {name}, server {number} of {len(readable_servers)}")
+            progress(f"Reading {name}, server {number} of {len(readable_servers)}")
         return _read_aspects(shell, name, aspects, uses)
 
     per_server = any(aspect in (*_READERS, "certificates") for aspect in aspects)
@@ -168,7 +168,7 @@ def read_routes(shell: ExchangeShell) -> Routes:
 
 def _server_facts(answer: Answer) -> OrganizationServer:
     version = values.version(answer.value("AdminDisplayVersion"))
-    product, update = level(version)
+    product, update = product_and_cu(version)
     # Nothing depends on this value, so an unexpected one does not stop a run.
     mitigations = _read_or_report(partial(answer.value, "MitigationsApplied"), "", []) or []
     return {
@@ -179,7 +179,7 @@ def _server_facts(answer: Answer) -> OrganizationServer:
         "version": version,
         "newest_update": newest_for(version),
         "edition": answer.value("Edition"),
-        "roles": [role.lower() for role in values.words(answer.value("ServerRole"))],
+        "roles": [role.lower() for role in values.split_list(answer.value("ServerRole"))],
         "site": str(answer.value("Site") or "").rpartition("/")[2] or None,
         "mitigations": [str(mitigation) for mitigation in mitigations],
         "dag": None,
@@ -260,7 +260,7 @@ def _read_certificate_uses(shell: ExchangeShell, problems: list[Problem]) -> cer
 
 def _read_certificates(shell: ExchangeShell, name: str, uses: certificates.Uses) -> tuple[list[CertificateFacts], int]:
     """Return the certificates that Exchange uses or may use, and the number of those that cannot be read."""
-    return certificates.table(shell.read("Get-ExchangeCertificate", Server=name), name, uses)
+    return certificates.certificate_facts(shell.read("Get-ExchangeCertificate", Server=name), name, uses)
 
 
 _READERS: dict[
@@ -297,7 +297,7 @@ def _database_facts(answer: Answer) -> MailboxDatabase:
 def problems_of(server: OrganizationServer, now: datetime) -> Iterator[Problem]:
     """Yield the problems of a server. Aspects that were not read have none."""
     name = server["name"]
-    if is_left_behind(server["version"]):
+    if gets_no_more_updates(server["version"]):
         yield {
             "what": f"{name}: {server['cumulative_update']} no longer receives security updates",
             "remedy": "install a newer cumulative update, or move its mailboxes to a newer server",

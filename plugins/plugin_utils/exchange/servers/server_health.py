@@ -24,7 +24,7 @@ from ..maintenance.database_moves import copy_not_ready_reason, suspended_copy_m
 from . import certificates, event_errors, health_pages
 
 Aspect = dict[str, str]
-Found = dict[str, Aspect | None]
+HealthReading = dict[str, Aspect | None]
 """Aspect -> result, or None if unknown."""
 
 WEB = "web"
@@ -67,7 +67,7 @@ class HealthCheck:
     unknown: dict[str, str] = field(default_factory=dict)
     """Aspect -> why it is unknown."""
 
-    def read_status(self, aspects: Iterable[str], since: float) -> Found:
+    def read_status(self, aspects: Iterable[str], since: float) -> HealthReading:
         """Check these aspects. One that cannot be read is unknown, and no error. ``since``: for errors in the logs."""
         readers: dict[str, Callable[[], Aspect]] = {
             EVENTS: lambda: event_errors.read(self.session, since, self.started)
@@ -93,7 +93,7 @@ class HealthCheck:
 
     def _web(self) -> Aspect:
         pages = health_pages.check_pages(self.address, self.port)
-        if not self.reached and all(why.startswith(health_pages.SILENT) for why in pages.values()):
+        if not self.reached and all(why.startswith(health_pages.NO_ANSWER) for why in pages.values()):
             raise Unreadable(f"{self.address} does not respond on port {self.port}")
         self.certificate = certificates.decode(health_pages.certificate(self.address, self.port) or b"")
         return pages
@@ -139,7 +139,7 @@ class HealthCheck:
         }
 
 
-def failed_checks(reading: Found) -> dict[str, Aspect]:
+def failed_checks(reading: HealthReading) -> dict[str, Aspect]:
     """Return the problems by aspect. Healthy aspects are left out."""
     failed = {}
     for aspect, results in reading.items():
@@ -157,7 +157,7 @@ class Difference:
     unsure: dict[str, Aspect] = field(default_factory=dict)
 
 
-def compare_health(before: Mapping[str, Mapping[str, str] | None], now: Found) -> Difference:
+def compare_health(before: Mapping[str, Mapping[str, str] | None], now: HealthReading) -> Difference:
     """Compare the results with those from before."""
     difference = Difference()
     for aspect, things in failed_checks(now).items():

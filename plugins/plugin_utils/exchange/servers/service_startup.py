@@ -43,7 +43,7 @@ def starting_services(services: Mapping[str, ServiceFacts]) -> list[str]:
     )
 
 
-def read_started(
+def read_after_startup(
     session: Session,
     timeout: float,
     exchange: Exchange | None = None,

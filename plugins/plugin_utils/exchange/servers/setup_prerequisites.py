@@ -7,7 +7,7 @@ For the setup of a cumulative update these are runtimes, .NET Framework, IIS URL
 packages below ``C:\Windows\Installer``: Windows can remove an installed version only with its package. For a patch,
 such as a security update, it needs that package and those of all earlier patches [V, "Rebuilding the Installer Cache"
 in Microsoft's blog on setup]. Everything is read by reg.exe and ``dir``, in one round trip with other queries
-(``questions`` for ``ask_ahead``).
+(``queries_to_prefetch`` for ``ask_ahead``).
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from ...hosts.session import Session
 from ...updates import cumulative, security
 from ...updates.kinds import kind_of
 from ..catalogue.builds import load_data
-from ..catalogue.modern_exchange import MAILBOX, SETUP_KEY, folder_of
+from ..catalogue.modern_exchange import MAILBOX, SETUP_KEY, installation_folder
 from ..maintenance.configuration_backup import decode_file
 
 FRAMEWORK_KEY = r"HKLM\SOFTWARE\Microsoft\NET Framework Setup\NDP\v4\Full"
@@ -78,7 +78,7 @@ _COMMAND_LINES = (
 )
 
 
-def are_due(updates: Sequence[Update], exchange: Exchange) -> bool:
+def are_needed(updates: Sequence[Update], exchange: Exchange) -> bool:
     """Return whether a host still gets an update with these prerequisites. ``exchange``: as ``read_exchange``."""
     build = exchange["build"]
     security_updates = [
@@ -89,7 +89,7 @@ def are_due(updates: Sequence[Update], exchange: Exchange) -> bool:
     )
 
 
-def questions() -> dict[str, list[str]]:
+def queries_to_prefetch() -> dict[str, list[str]]:
     """Return the command lines and registry keys that ``read`` needs."""
     return {
         "lines": list(_COMMAND_LINES),
@@ -100,10 +100,10 @@ def questions() -> dict[str, list[str]]:
 def read(session: Session, exchange: Exchange, updates: Sequence[Update]) -> SetupPrerequisites:
     """Return the prerequisites on a host. ``updates``: those of the run."""
     gets_cumulative_update = cumulative.is_due(updates, exchange)
-    answers = session.ask(**questions())
+    answers = session.ask(**queries_to_prefetch())
     names, packages, patches, installer_folder, files, deleted = answers.outputs
     registry = answers.registry
-    root = folder_of(registry.key(SETUP_KEY)) if gets_cumulative_update else None
+    root = installation_folder(registry.key(SETUP_KEY)) if gets_cumulative_update else None
     system_files = {name.strip().lower() for name in files.stdout.split("\n")}
     titles = _values_by_code(session.host, names, "DisplayName")
     return {

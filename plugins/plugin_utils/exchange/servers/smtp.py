@@ -24,11 +24,11 @@ _ACCEPTED = (250, 251)
 
 
 class MessageRefused(Exception):
-    """The server refused the message, in its own words. ``again``: whether it may accept the message later."""
+    """The server refused the message, in its own words. ``is_temporary``: whether it may accept the message later."""
 
-    def __init__(self, words: str, *, again: bool) -> None:
-        super().__init__(words)
-        self.again = again
+    def __init__(self, reason: str, *, is_temporary: bool) -> None:
+        super().__init__(reason)
+        self.is_temporary = is_temporary
 
 
 def message(recipient: str, name: str, number: str) -> EmailMessage:
@@ -74,10 +74,10 @@ def submit_message(
             client.quit()
     except smtplib.SMTPResponseException as error:
         _expect((error.smtp_code, error.smtp_error), *_ACCEPTED)
-        raise MessageRefused("its response is not valid SMTP", again=True) from error
+        raise MessageRefused("its response is not valid SMTP", is_temporary=True) from error
     except (smtplib.SMTPException, OSError) as error:
         raise MessageRefused(
-            f"{server} does not respond on port {port} ({error or type(error).__name__})", again=True
+            f"{server} does not respond on port {port} ({error or type(error).__name__})", is_temporary=True
         ) from None
     finally:
         client.close()
@@ -89,4 +89,4 @@ def _expect(answer: tuple[int, bytes | str], *codes: int) -> None:
     if code not in codes:
         reply = text.decode("ascii", "replace") if isinstance(text, bytes) else text
         is_temporary = 400 <= code < 500 or code < 0
-        raise MessageRefused(f"it replies {code} {' '.join(reply.split())}".rstrip(), again=is_temporary)
+        raise MessageRefused(f"it replies {code} {' '.join(reply.split())}".rstrip(), is_temporary=is_temporary)

@@ -9,8 +9,8 @@ times are those of the host's own clock, like those of its event log.
 
 It is written before the installation (``begin``) and completed after it (``complete``), so that the backup is not
 forgotten if a run is interrupted in between. On a cluster of Exchange 2000 or 2003 the databases are not upgraded with
-the node, but when a virtual server first comes online on it. The state file is completed at the end of the turn in
-which that happens. If the turn fails, the state file stays incomplete until a later run gets to that point.
+the node, but when a virtual server first comes online on it. The state file is completed at the end of the node's
+update in which that happens. If that fails, the state file stays incomplete until a later run gets to that point.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ _LATEST_TIME = 1e11
 
 ReadEvents = Callable[[float], Sequence[Event]]
 """Returns the events about backups since a time, in epoch seconds of the host's clock. May raise HostError."""
-Newest = Callable[[Sequence[Event], float], Mapping[str, Mapping[str, Any]]]
+FindNewestBackups = Callable[[Sequence[Event], float], Mapping[str, Mapping[str, Any]]]
 """Returns, from events and the host's time, lower-case database -> ``file`` and ``time`` of its last full backup."""
 
 
@@ -80,7 +80,9 @@ def begin(session: Session, update: str) -> bool:
     return True
 
 
-def complete(session: Session, update: str, databases: Iterable[str], newest: Newest, events: ReadEvents) -> bool:
+def complete(
+    session: Session, update: str, databases: Iterable[str], newest: FindNewestBackups, events: ReadEvents
+) -> bool:
     """Save that the service pack has just been installed. Return False if that is saved already.
 
     ``databases``: files of the server's databases if they are known. Otherwise the state file contains those with a
@@ -109,7 +111,7 @@ def complete(session: Session, update: str, databases: Iterable[str], newest: Ne
 def observe(
     session: Session,
     installed: Callable[[str], bool],
-    newest: Newest,
+    newest: FindNewestBackups,
     events: ReadEvents,
     elsewhere: Iterable[Mapping[str, float]] = (),
 ) -> BackupDue | None:
@@ -165,10 +167,10 @@ def forget(session: Session) -> None:
     remove_json(session, STATE_FILE)
 
 
-def describe_due_backup(host: str, backup: BackupDue, title: str, *, old: bool = False) -> str:
-    """Return a sentence on the due backup. ``title``: of the service pack; ``old``: whether it is for Exchange 5.5."""
+def describe_due_backup(host: str, backup: BackupDue, title: str, *, is_exchange_55: bool = False) -> str:
+    """Return a sentence on the due backup. ``title``: of the service pack."""
     # The article is less sure of 5.5 (G5).
-    consequence = "may no longer be usable" if old else "can no longer be restored to this server"
+    consequence = "may no longer be usable" if is_exchange_55 else "can no longer be restored to this server"
     when = datetime.fromisoformat(str(backup["installed_at"])).strftime("%d %B %Y, %H:%M UTC").lstrip("0")
     text = f"{host}: full backup due of all Exchange databases."
     text += f" {title} was installed on {when}; earlier backups {consequence}."

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the mailops.exchange contributors
 # GNU General Public License v3.0+ (see LICENSES or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""State files: small JSON files on a host in which a run saves for later runs how things were.
+"""State files: small JSON files on a host in which a run saves for later runs the original state.
 
 They are identified by name, and ``path_of`` returns their path. Files of an earlier release in another folder are read
 there, if their owner and rights can be trusted, until they are written again or removed.
@@ -20,9 +20,9 @@ from ...hosts.legacy_folder import ROOT
 from ...hosts.run_folder import remember_folder
 from ...hosts.session import Session
 
-LARGEST = 4 << 20
+MAX_CHARACTERS = 4 << 20
 """Most characters of a state file."""
-DEPTH = 64
+MAX_DEPTH = 64
 """Most levels of its nesting."""
 _FOLDER = "roll"
 """Folder for state files of a whole run, not of one of its updates."""
@@ -83,8 +83,8 @@ def parse_json(session: Session, name: str, text: str | None) -> dict[str, Any] 
 def parse_object(text: str) -> dict[str, Any] | None:
     """Return the JSON object in the text of a state file, or None if it has none, or one beyond the limits."""
     try:
-        content = json.loads(text) if len(text) <= LARGEST else None
-        return content if isinstance(content, dict) and _is_within_depth(content, DEPTH) else None
+        content = json.loads(text) if len(text) <= MAX_CHARACTERS else None
+        return content if isinstance(content, dict) and _is_within_depth(content, MAX_DEPTH) else None
     except (ValueError, RecursionError):
         return None
 
@@ -115,7 +115,7 @@ def remove_json(session: Session, name: str) -> None:
     """Remove a state file, if it exists."""
     session.delete(path_of(session, name))
     if _delete_legacy_file(session, name):
-        put_legacy_folder_away(session, judged=False)
+        put_legacy_folder_away(session, update_has_ended=False)
 
 
 def replace_json(session: Session, name: str, content: Mapping[str, Any]) -> None:
@@ -130,10 +130,10 @@ def _delete_legacy_file(session: Session, name: str) -> bool:
     return session.legacy_folder is not None and session.legacy_folder.delete(rf"{_FOLDER}\{name}")
 
 
-def put_legacy_folder_away(session: Session, *, judged: bool = True) -> None:
+def put_legacy_folder_away(session: Session, *, update_has_ended: bool = True) -> None:
     """Move the folder of an earlier release away, unless it contains state files that are still needed.
 
-    ``judged``: the server's turn has ended, so the results of jobs there are no longer needed.
+    ``update_has_ended``: the server's update has ended, so the results of jobs there are no longer needed.
     """
     legacy_folder = session.legacy_folder
     if legacy_folder is None or session.read_only:
@@ -142,7 +142,7 @@ def put_legacy_folder_away(session: Session, *, judged: bool = True) -> None:
         text = legacy_folder.text(rf"{_FOLDER}\{name}")
         if text is not None and '"told": true' not in text:
             return
-    legacy_folder.move_away(results_evaluated=judged)
+    legacy_folder.move_away(results_evaluated=update_has_ended)
 
 
 def json_lines(state_file: Mapping[str, Any]) -> list[str]:

@@ -46,7 +46,7 @@ NO_SERVER = Server("", "")
 
 @dataclass(frozen=True)
 class Run:
-    """A run, as others see it."""
+    """A run, as others see it. The names of the fields are keys of the lock file."""
 
     run: str = ""
     """Its own name."""
@@ -66,7 +66,7 @@ class Run:
     """Hash of this start of the control node. Locks of 1.4.0 and earlier have neither."""
 
     @property
-    def whence(self) -> str:
+    def location(self) -> str:
         """Place where the run works, in words."""
         return f"in AWX job {self.job}" if self.job else f"in a run on {self.node or 'another control node'}"
 
@@ -127,25 +127,25 @@ class ObservedLock:
     ahead: float
 
     @property
-    def quiet(self) -> float:
+    def seconds_since_heartbeat(self) -> float:
         """Seconds since the last heartbeat."""
         return max(0.0, self.now - self.lock.alive)
 
     @property
     def has_timed_out(self) -> bool:
         """True if the run counts as dead."""
-        return self.quiet > (self.lock.silent or HEARTBEAT_TIMEOUT)
+        return self.seconds_since_heartbeat > (self.lock.silent or HEARTBEAT_TIMEOUT)
 
     @property
-    def forgotten(self) -> bool:
+    def is_abandoned(self) -> bool:
         """True if a run has left the lock long ago. One for a server's maintenance lasts without a run."""
-        return not self.lock.out and self.quiet > FORGOTTEN_AFTER
+        return not self.lock.out and self.seconds_since_heartbeat > FORGOTTEN_AFTER
 
     def plain(self) -> OtherRun:
         """Return plain values for the preflight checks and the plan.
 
-        ``run``, ``out``, ``computer``, ``silent``: see ``Lock``. ``since``: beginning and place of the run. ``words``:
-        a sentence on the lock.
+        ``run``, ``out``, ``computer`` and ``silent`` are the fields of the lock. ``quiet``: seconds since the last
+        heartbeat. ``since``: beginning and place of the run. ``words``: a sentence on the lock.
         """
         lock = self.lock
         began = run_clock.at(max(0.0, lock.since - self.ahead))
@@ -157,11 +157,11 @@ class ObservedLock:
             "run": lock.run,
             "out": lock.out,
             "computer": lock.computer,
-            "quiet": self.quiet,
+            "quiet": self.seconds_since_heartbeat,
             "silent": lock.silent,
             "user": user,
-            "since": f"{lock.whence}, since {since}",
-            "words": f"{user} {activity} {lock.whence}, since {since}",
+            "since": f"{lock.location}, since {since}",
+            "words": f"{user} {activity} {lock.location}, since {since}",
         }
 
 
@@ -211,8 +211,8 @@ def acquire(
 ) -> ObservedLock | None:
     """Lock the server for ``run``. If another run has a valid lock, return that and change nothing.
 
-    ``out``, ``silent``: see ``Lock``. ``held``: the run has locked the server before. Raises LockLost if that lock is
-    gone.
+    ``out``: the server for whose maintenance the lock lasts without a run. ``silent``: seconds for which the run may
+    send no heartbeat. ``held``: the run has locked the server before. Raises LockLost if that lock is gone.
     """
     current = read(session)
     if held and (current is None or current.lock.run != run.run):
@@ -249,7 +249,7 @@ def _write_new(session: Session, run: Run, out: Server, silent: float) -> bool:
 def update_heartbeat(session: Session, run: str, silent: float | None = None) -> float:
     """Update the heartbeat of ``run``. Return the previous ``silent``. Raises LockLost.
 
-    ``silent``: see ``Lock``; None leaves it unchanged.
+    ``silent``: seconds for which the run may send no further heartbeat; None leaves that unchanged.
     """
     lock = _read_file(session)
     if lock is None or lock.run != run:
@@ -284,27 +284,27 @@ class Heartbeat:
         self._sent_at_uptime = _uptime()
         self._previous_silence = 0.0
 
-    def __call__(self, *, lasts: bool | None = None) -> None:
+    def __call__(self, *, long_work: bool | None = None) -> None:
         """Send a heartbeat if one is due. Called at each check during a wait.
 
-        ``lasts``: True before long work without checks, and False after it.
+        ``long_work``: True before long work without checks, and False after it.
         """
         session = self._session
         now = self._session.clock.now()
         uptime = _uptime()
         # The clock stands still while a laptop sleeps.
-        if max(now - self._sent_at, uptime - self._sent_at_uptime) < HEARTBEAT_INTERVAL and lasts is None:
+        if max(now - self._sent_at, uptime - self._sent_at_uptime) < HEARTBEAT_INTERVAL and long_work is None:
             return
         self._sent_at = now
         self._sent_at_uptime = uptime
         had_mutated = session.mutated
         # The custom tasks for which the run may be silent can include tasks of this collection.
         silent = None
-        if lasts is not None:
-            silent = LONG_WORK_TIMEOUT if lasts else self._previous_silence
+        if long_work is not None:
+            silent = LONG_WORK_TIMEOUT if long_work else self._previous_silence
         try:
             previous_silence = update_heartbeat(session, self._run, silent)
-            if lasts:
+            if long_work:
                 self._previous_silence = previous_silence
         except LockLost:
             raise

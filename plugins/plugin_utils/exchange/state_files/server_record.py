@@ -34,32 +34,39 @@ from .json_files import has_legacy_file, parse_json, path_of, read_command, read
 STATE_FILE = "server.json"
 FORMAT = 2
 MAINTENANCE: Final = "maintenance"
+"""The server before its maintenance, and how far that has come."""
 SERVICES: Final = "services"
+"""The services that an installer stops, as they were before it."""
 OTHER_SERVICES: Final = "other_services"
-MISSING: Final = "missing"
-GROUP: Final = "group"
+"""The interfering services that the run itself has stopped."""
+UNRECOVERED: Final = "missing"
+"""What has not recovered since an update."""
+DAG_LAYOUT: Final = "group"
+"""Where the databases of the DAG were active, and the interval of its automatic failback."""
 ROTATION: Final = "rotation"
+"""The settings of Network Load Balancing before the server left its pool."""
 TASKS: Final = "tasks"
-FIRST_FORMAT = {
+"""The progress of the updates that are task files."""
+FORMAT_1_FILES = {
     MAINTENANCE: "maintenance.json",
     SERVICES: "exchange-services.json",
     OTHER_SERVICES: "services.json",
-    MISSING: "unwell.json",
-    GROUP: "databases.json",
+    UNRECOVERED: "unwell.json",
+    DAG_LAYOUT: "databases.json",
     ROTATION: "balancing.json",
 }
 """Entry -> its file in format 1, which does not have ``tasks``."""
 TRACKS_HOOKS: Final = "tracks_hooks"
 """Field of ``maintenance``. Release 1.0.0 has neither this nor a file with the pending hooks."""
 
-_ENTRIES: Final = (MAINTENANCE, SERVICES, OTHER_SERVICES, MISSING, GROUP, ROTATION, TASKS)
+_ENTRIES: Final = (MAINTENANCE, SERVICES, OTHER_SERVICES, UNRECOVERED, DAG_LAYOUT, ROTATION, TASKS)
 
 
-def questions(session: Session, *entries: str) -> list[str]:
+def commands_to_prefetch(session: Session, *entries: str) -> list[str]:
     """Return the command lines that read these entries one after the other, to prefetch them."""
     if session.is_legacy:
-        return [read_command(session, FIRST_FORMAT[name]) for name in entries]
-    return [read_command(session, file) for file in (STATE_FILE, *FIRST_FORMAT.values())] * len(entries)
+        return [read_command(session, FORMAT_1_FILES[name]) for name in entries]
+    return [read_command(session, file) for file in (STATE_FILE, *FORMAT_1_FILES.values())] * len(entries)
 
 
 def read_record(session: Session) -> ServerRecord:
@@ -84,7 +91,7 @@ def read_entry(session: Session, name: str) -> object:
 
     Servers up to Windows Server 2003 have only ``other_services`` and ``rotation``, which their readers check.
     """
-    return read_json(session, FIRST_FORMAT[name]) if session.is_legacy else read_record(session).get(name)
+    return read_json(session, FORMAT_1_FILES[name]) if session.is_legacy else read_record(session).get(name)
 
 
 def select_entries(session: Session, record: ServerRecord, names: Container[str]) -> ServerRecord:
@@ -94,7 +101,7 @@ def select_entries(session: Session, record: ServerRecord, names: Container[str]
 
 def entry_path(session: Session, name: str) -> str:
     """Return the path of the file that contains an entry, for messages."""
-    return path_of(session, FIRST_FORMAT[name] if session.is_legacy else STATE_FILE)
+    return path_of(session, FORMAT_1_FILES[name] if session.is_legacy else STATE_FILE)
 
 
 def invalid_entry(session: Session, name: str, by_hand: str, why: str = "") -> Unreadable:
@@ -108,9 +115,9 @@ def write_entries(session: Session, entries: RecordChanges) -> None:
     if session.is_legacy:
         for name, entry in entries.items():
             if isinstance(entry, Mapping):
-                write_json(session, FIRST_FORMAT[name], entry)
+                write_json(session, FORMAT_1_FILES[name], entry)
             else:
-                remove_json(session, FIRST_FORMAT[name])
+                remove_json(session, FORMAT_1_FILES[name])
         return
     before, first_format_files = _read(session)
     after = {name: entry for name, entry in {**before, **entries}.items() if entry is not None}
@@ -136,8 +143,8 @@ def removal_of(names: Container[str]) -> RecordChanges:
 
 def _read(session: Session) -> tuple[ServerRecord, list[str]]:
     """Return the entries, and the files of format 1 that exist."""
-    text, *texts = session.read_texts([path_of(session, file) for file in (STATE_FILE, *FIRST_FORMAT.values())])
-    first_format_texts = dict(zip(FIRST_FORMAT.values(), texts, strict=True))
+    text, *texts = session.read_texts([path_of(session, file) for file in (STATE_FILE, *FORMAT_1_FILES.values())])
+    first_format_texts = dict(zip(FORMAT_1_FILES.values(), texts, strict=True))
     files = [
         file for file, content in first_format_texts.items() if content is not None or has_legacy_file(session, file)
     ]
@@ -177,5 +184,5 @@ def _faults(record: Mapping[str, object]) -> Iterator[tuple[str, str]]:
 
 def _read_first_format(session: Session, texts: Mapping[str, str | None]) -> Mapping[str, object]:
     """Return the entries from the files of an earlier release. ``texts``: file -> its text."""
-    entries = {name: parse_json(session, file, texts[file]) for name, file in FIRST_FORMAT.items()}
+    entries = {name: parse_json(session, file, texts[file]) for name, file in FORMAT_1_FILES.items()}
     return {name: entry for name, entry in entries.items() if entry is not None}
